@@ -110,7 +110,7 @@ pub(crate) async fn add(
         let title = given.or(found).unwrap_or_else(|| UNTITLED.to_owned());
         let (job_ad, date) = (JobAdId(fresh()), write.body.interview_date);
         write.staged.after(date.map(|_| QuestionChange::SetDate { job_ad, date }.by(person)));
-        Ok(Command::JobAd(Box::new(JobAdCommand::Add { job_ad, person, title, text })))
+        Ok(JobAdCommand::Add { job_ad, person, title, text }.into())
     };
     let done = write.run(&app, command).await?;
     let CommandOutcome::JobAd { job_ad } = done.outcome else { return Err(not_found().into()) };
@@ -133,7 +133,7 @@ pub(crate) async fn change(
     let (person, job_ad) = (write.caller.person()?.id, job_ad_id(&id)?);
     let JobAdChange { title, interview_date } = &write.body;
     let title = title.as_deref().map(|title| text_validation::name("title", title)).transpose()?;
-    let rename = title.map(|title| Box::new(JobAdCommand::Rename { job_ad, person, title }));
+    let rename = title.map(|title| JobAdCommand::Rename { job_ad, person, title });
     let set_date = interview_date.map(|date| QuestionChange::SetDate { job_ad, date }.by(person));
     let mut commands = rename.map(Command::JobAd).into_iter().chain(set_date);
     let nothing = || Refusal::field("title", "give a title, an interview_date, or both");
@@ -149,7 +149,7 @@ pub(crate) async fn remove(
     write: WriteRequest<EmptyBody>,
 ) -> Result<NoContent, ApiError> {
     let (person, job_ad) = (write.caller.person()?.id, job_ad_id(&id)?);
-    let delete = Box::new(JobAdCommand::Delete { job_ad, person });
+    let delete = JobAdCommand::Delete { job_ad, person };
     let done = write.run(&app, async || Ok(Command::JobAd(delete))).await?;
     Ok(done.no_content())
 }

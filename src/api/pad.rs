@@ -7,7 +7,6 @@ pub(crate) mod tasks;
 use axum::Json;
 use axum::extract::{Path, Query, State};
 use greenroom_cluster::fresh;
-use greenroom_domain::command::Command;
 use greenroom_domain::id::InterviewId;
 use greenroom_domain::limit;
 use greenroom_domain::pad::{self, Pad, PadCommand, PadEdit};
@@ -102,7 +101,7 @@ pub(crate) async fn replace(
         if before.version != *base_version {
             return Err(pad::stale(before.version).into());
         }
-        Ok(Command::Pad(Box::new(PadCommand::Edit { interview, edit })))
+        Ok(PadCommand::Edit { interview, edit }.into())
     };
     let done = write.run(&app, edit).await?;
     // Another member may have typed since. The response is of this write.

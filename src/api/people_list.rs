@@ -6,7 +6,7 @@ use axum::response::IntoResponse;
 use greenroom_domain::refusal::Refusal;
 use greenroom_formats::documents::uploads;
 use greenroom_formats::documents::uploads::list::ListFile;
-use greenroom_formats::tables::people::{ColumnField, ListOptions, ListPreview};
+use greenroom_formats::tables::people::{ColumnField, ListOptions, PeopleList};
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::Reply;
 use greenroom_http::write::{JsonOrFile, Upload, WriteRequest};
@@ -34,7 +34,7 @@ pub(crate) struct PeopleListBody {
 /// Shows how a list would be imported. Nothing is stored.
 pub(crate) async fn preview(
     write: WriteRequest<JsonOrFile<PeopleListBody>>,
-) -> Result<Reply<ListPreview>, ApiError> {
+) -> Result<Reply<PeopleList>, ApiError> {
     let JsonOrFile { fields, file } = &write.body;
     // The parser's JSON is passed on as it is: decoded, it would take many times the memory.
     let json = parse(fields.clone(), file.as_ref(), None).await?;

@@ -10,7 +10,7 @@ use std::sync::Arc;
 use axum::Json;
 use axum::extract::{Path, Query, State};
 use greenroom_domain::command::{
-    Command, CommandOutcome, Envelope, ImportedLine, RecruitingCommand, TranscriptFileCommand,
+    Command, CommandOutcome, Envelope, ImportedLine, InterviewCommand, TranscriptFileCommand,
     TranscriptImport,
 };
 use greenroom_domain::id::PersonId;
@@ -196,7 +196,7 @@ fn command_for(
         }
     }
     let import = TranscriptImport { interview, source: draft.source.clone(), lines };
-    Ok(Command::Recruit(Box::new(RecruitingCommand::Transcript(import))))
+    Ok(InterviewCommand::ImportTranscript(import).into())
 }
 
 fn continues(line: &ImportedLine, text: &str, from_ms: u64) -> bool {

@@ -120,10 +120,10 @@ async fn read_compressed(
         DecoderError::Refused(refusal) => ApiError::from(refusal),
         DecoderError::Process(error) => Fault::new("cannot run the audio decoder", error).into(),
     };
-    let decoder = DecoderProcess::start(file).await.map_err(decode_error)?;
+    let decoder = DecoderProcess::from_bytes(file).await.map_err(decode_error)?;
     let mut decoder = decoder.with_length(app.speech.passage_length());
     let (mut parts, mut options) = (Vec::new(), TranscriptionOptions::default());
-    while let Some(passage) = decoder.next_passage().await.map_err(decode_error)? {
+    while let Some(passage) = decoder.read_passage().await.map_err(decode_error)? {
         let times = passage.without_samples();
         let result = app.speech.read(requester, passage, options.clone()).await.map_err(refusal)?;
         options.follow(&result.text);

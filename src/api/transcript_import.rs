@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 use axum::Json;
 use axum::extract::{Path, State};
-use greenroom_domain::command::{Command, ImportedLine, RecruitingCommand, TranscriptImport};
+use greenroom_domain::command::{ImportedLine, InterviewCommand, TranscriptImport};
 use greenroom_domain::id::PersonId;
 use greenroom_domain::limit;
 use greenroom_domain::permission::RoomPermission;
@@ -113,7 +113,7 @@ pub(crate) async fn import(
     let response = TranscriptImportResponse { lines: lines.len() };
     let source = import_source(&Sha256::digest(&write.body.file));
     let import = TranscriptImport { interview, source, lines };
-    let command = Command::Recruit(Box::new(RecruitingCommand::Transcript(import)));
+    let command = InterviewCommand::ImportTranscript(import).into();
     let done = write.run(&app, async move || Ok(command)).await?;
     app.outlines.request(interview);
     Ok(done.reply(Json(response)))

@@ -63,7 +63,7 @@ impl Secrets {
 
     /// Verifies an access token of this cluster. The caller checks that its person and session are
     /// still valid.
-    pub fn read_access(&self, token: &str, now: Time, issuer: &str) -> Result<Claims, Refusal> {
+    pub fn verify_access(&self, token: &str, now: Time, issuer: &str) -> Result<Claims, Refusal> {
         if token.len() > TOKEN_BYTES_MAX {
             return Err(invalid());
         }
@@ -199,14 +199,14 @@ mod tests {
     #[test]
     fn token_has_subject_role_and_expiry() {
         let secrets = secrets();
-        let claims = secrets.read_access(&good(&secrets), NOW, ISSUER).unwrap();
+        let claims = secrets.verify_access(&good(&secrets), NOW, ISSUER).unwrap();
         assert_eq!((claims.sub, claims.sid, claims.role), (PERSON, SESSION, Role::Candidate));
         assert_eq!(claims.iat, 1_795_000_000);
         assert_eq!(claims.exp, 1_795_000_000 + limit::ACCESS_TOKEN_SECONDS);
         assert_eq!(good(&secrets), good(&secrets), "the same moment of the same login");
         let later =
             secrets.sign_access(PERSON, (SESSION, None), Role::Candidate, NOW.plus_ms(1), ISSUER);
-        let later = secrets.read_access(&later, NOW, ISSUER).unwrap();
+        let later = secrets.verify_access(&later, NOW, ISSUER).unwrap();
         assert_ne!(later.jti, claims.jti, "each other token has its own jti");
     }
 
@@ -216,15 +216,15 @@ mod tests {
         let token = good(&secrets);
         let end = Time(NOW.0 - NOW.0 % 1_000 + limit::ACCESS_TOKEN_SECONDS * 1_000);
         let last = end.plus_ms(LEEWAY_SECONDS * 1_000 - 1);
-        assert!(secrets.read_access(&token, NOW.plus_ms(-60_000), ISSUER).is_ok());
-        let long_before = secrets.read_access(&token, Time(0), ISSUER);
+        assert!(secrets.verify_access(&token, NOW.plus_ms(-60_000), ISSUER).is_ok());
+        let long_before = secrets.verify_access(&token, Time(0), ISSUER);
         assert_eq!(
             code(long_before),
             RefusalCode::AuthExpired,
             "a clock was ahead when it was signed"
         );
-        assert!(secrets.read_access(&token, last, ISSUER).is_ok());
-        let after = secrets.read_access(&token, last.plus_ms(1), ISSUER);
+        assert!(secrets.verify_access(&token, last, ISSUER).is_ok());
+        let after = secrets.verify_access(&token, last.plus_ms(1), ISSUER);
         assert_eq!(code(after), RefusalCode::AuthExpired);
     }
 
@@ -232,15 +232,15 @@ mod tests {
     fn cached_token_is_rejected_once_its_key_is_retired() {
         let secrets = secrets();
         let token = good(&secrets);
-        assert!(secrets.read_access(&token, NOW, ISSUER).is_ok());
-        assert_eq!(code(secrets.read_access(&token, NOW, "another")), RefusalCode::AuthInvalid);
+        assert!(secrets.verify_access(&token, NOW, ISSUER).is_ok());
+        assert_eq!(code(secrets.verify_access(&token, NOW, "another")), RefusalCode::AuthInvalid);
         let (next, _) = Secrets::mint().unwrap();
         let retired = NOW.plus_ms(1_000);
         secrets.set_signing_keys(&next, &[(secrets.public_key(), retired)], None).unwrap();
-        assert!(secrets.read_access(&token, NOW, ISSUER).is_ok());
-        assert_eq!(code(secrets.read_access(&token, retired, ISSUER)), RefusalCode::AuthInvalid);
+        assert!(secrets.verify_access(&token, NOW, ISSUER).is_ok());
+        assert_eq!(code(secrets.verify_access(&token, retired, ISSUER)), RefusalCode::AuthInvalid);
         secrets.set_signing_keys(&next, &[], None).unwrap();
-        assert_eq!(code(secrets.read_access(&token, NOW, ISSUER)), RefusalCode::AuthInvalid);
+        assert_eq!(code(secrets.verify_access(&token, NOW, ISSUER)), RefusalCode::AuthInvalid);
         assert!(secrets.names_another_key(&token, NOW));
     }
 
@@ -263,7 +263,7 @@ mod tests {
         ];
         for token in forged {
             assert_eq!(
-                code(secrets.read_access(&token, NOW, ISSUER)),
+                code(secrets.verify_access(&token, NOW, ISSUER)),
                 RefusalCode::AuthInvalid,
                 "{token}"
             );
@@ -274,23 +274,29 @@ mod tests {
     fn changing_any_byte_invalidates_the_token() {
         let secrets = secrets();
         let token = good(&secrets);
-        assert!(secrets.read_access(&token, NOW, ISSUER).is_ok(), "and now it is cached");
+        assert!(secrets.verify_access(&token, NOW, ISSUER).is_ok(), "and now it is cached");
         for at in 0..token.len() {
             let put = if token.as_bytes()[at] == b'A' { "B" } else { "A" };
             let mut changed = token.clone();
             changed.replace_range(at..=at, put);
-            assert_eq!(code(secrets.read_access(&changed, NOW, ISSUER)), RefusalCode::AuthInvalid);
+            assert_eq!(
+                code(secrets.verify_access(&changed, NOW, ISSUER)),
+                RefusalCode::AuthInvalid
+            );
         }
         let elsewhere = good(&self::secrets());
         for malformed in ["", ".", "..", "a.b.c", &elsewhere, &"a".repeat(5_000)] {
-            assert_eq!(code(secrets.read_access(malformed, NOW, ISSUER)), RefusalCode::AuthInvalid);
+            assert_eq!(
+                code(secrets.verify_access(malformed, NOW, ISSUER)),
+                RefusalCode::AuthInvalid
+            );
         }
     }
 
     #[test]
     fn missing_or_foreign_claims_are_rejected() {
         let secrets = secrets();
-        assert!(secrets.read_access(&signed(&secrets, &claims()), NOW, ISSUER).is_ok());
+        assert!(secrets.verify_access(&signed(&secrets, &claims()), NOW, ISSUER).is_ok());
         let changes = [
             ("iss", json!("https://elsewhere.example.org")),
             ("iss", Value::Null),
@@ -314,7 +320,7 @@ mod tests {
             if !value.is_null() {
                 fields.insert(name.to_owned(), value.clone());
             }
-            let read = secrets.read_access(&signed(&secrets, &claims), NOW, ISSUER);
+            let read = secrets.verify_access(&signed(&secrets, &claims), NOW, ISSUER);
             assert_eq!(code(read), RefusalCode::AuthInvalid, "{name} = {value}");
         }
     }
@@ -324,7 +330,7 @@ mod tests {
         let secrets = secrets();
         let mut claims = claims();
         claims["jti"] = json!("x".repeat(TOKEN_BYTES_MAX));
-        let read = secrets.read_access(&signed(&secrets, &claims), NOW, ISSUER);
+        let read = secrets.verify_access(&signed(&secrets, &claims), NOW, ISSUER);
         assert_eq!(code(read), RefusalCode::AuthInvalid);
     }
 

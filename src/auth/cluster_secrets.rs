@@ -96,7 +96,7 @@ const CLAIMS_BYTES: [usize; 2] = [16 + 4, 16 + 4 + 16];
 pub type LinkClaims = (Uuid, u32, Option<InterviewId>);
 
 impl Secrets {
-    /// Generates a new cluster's signing key and link key, in the form of `Command::Found`.
+    /// Generates a new cluster's signing key and link key, for `ClusterCommand::Initialize`.
     pub fn mint() -> Result<(String, String), SecretsError> {
         let mut link_key = [0; LINK_KEY_BYTES];
         rand::fill(&mut link_key).map_err(|_| SecretsError::NoRandomness)?;

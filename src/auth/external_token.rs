@@ -110,7 +110,7 @@ impl IssuerKeys {
     }
 
     /// Verifies a token and returns its claims.
-    pub fn verify(
+    pub fn verify_token(
         &self,
         token: &str,
         expected: &ExpectedClaims<'_>,
@@ -212,7 +212,7 @@ pub fn external_user(
 
 /// The `email` claim, verified or not. An issuer cannot claim another account's placeholder.
 fn email(claims: &ExternalClaims) -> Option<Email> {
-    let email = Email::parse("email", claims.get("email")?.as_str()?).ok()?;
+    let email = Email::new("email", claims.get("email")?.as_str()?).ok()?;
     (!is_placeholder(&email)).then_some(email)
 }
 
@@ -270,7 +270,7 @@ fn own_address(issuer: &str, subject: &str) -> Option<Email> {
     hash.update([0]);
     hash.update(subject.as_bytes());
     let name: String = hash.finalize()[..10].iter().map(|byte| format!("{byte:02x}")).collect();
-    Email::parse("email", &format!("{name}{PLACEHOLDER_DOMAIN}")).ok()
+    Email::new("email", &format!("{name}{PLACEHOLDER_DOMAIN}")).ok()
 }
 
 fn check_times(claims: &ExternalClaims, needs_end: bool, now: Time) -> Result<(), VerifyError> {

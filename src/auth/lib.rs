@@ -22,5 +22,5 @@ pub mod webhook_signature;
 
 pub mod rate_limiter;
 
-mod compat;
+pub mod compat;
 pub mod failed_sign_in_audit;

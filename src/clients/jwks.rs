@@ -102,7 +102,7 @@ impl JwksCache {
         let mut keys = self.current(false).await;
         for may_retry in [true, false] {
             let Some(known) = &keys else { return Err(VerifyError::UnknownKey) };
-            match known.keys.verify(token, expected, now) {
+            match known.keys.verify_token(token, expected, now) {
                 Err(VerifyError::UnknownKey) if may_retry => keys = self.current(true).await,
                 result => return result,
             }

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use greenroom_domain::command::{ClockRewind, Command, CommandOutcome, Envelope};
+use greenroom_domain::command::{ClockRewind, ClusterCommand, CommandOutcome, Envelope};
 use greenroom_domain::limit::CLOCK_LOOK_MS;
 use greenroom_domain::schema_version::LOCKS;
 use greenroom_domain::time::Time;
@@ -54,7 +54,7 @@ impl Replica {
             return Ok(());
         }
         let to = self.now();
-        let rewind = Command::TurnBack(ClockRewind { to });
+        let rewind = ClusterCommand::RewindClock(ClockRewind { to }).into();
         if self.propose_command(Envelope::own(to, rewind)).await? == CommandOutcome::Done {
             tracing::warn!(
                 %from,

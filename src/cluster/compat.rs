@@ -1,7 +1,8 @@
 //! Adapters for released programs that Rust allows only in this crate. The root crate's `compat`
 //! has the others. The product does not use them.
 
-use greenroom_domain::compat::{CommandOutcome, Envelope};
+use greenroom_domain::compat::{CommandOutcome, Envelope, Freeze, Person};
+use greenroom_domain::{id::SessionId, person::Session};
 use greenroom_store::Fault;
 use greenroom_store::compat::Applied;
 use tokio::sync::watch;
@@ -18,6 +19,11 @@ pub type OnApplied = Box<dyn Fn(&Envelope, &Applied) + Send + Sync>;
 
 #[doc(hidden)]
 impl Replica {
+    /// Now [`Self::find_session`].
+    pub async fn session(&self, id: SessionId) -> Result<Option<(Person, Session)>, Fault> {
+        Ok(self.find_session(id).await?.freeze())
+    }
+
     /// Now [`Self::sweep_files`].
     pub async fn delete_unnamed_files(&self) -> Result<bool, Fault> {
         self.sweep_files().await

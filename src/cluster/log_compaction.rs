@@ -65,7 +65,7 @@ impl Replica {
         &self,
         envelope: &Envelope,
     ) -> Result<Option<Refusal>, Unavailable> {
-        let vital = envelope.command.is_vital();
+        let vital = envelope.command.policy().is_vital;
         let needed = if vital { FreeSpace::Scarce } else { FreeSpace::Enough };
         if self.inner.disk_monitor.space() < needed {
             return Err(Unavailable::Full);

@@ -4,7 +4,7 @@ use std::io;
 use std::sync::{Arc, PoisonError};
 use std::time::Duration;
 
-use greenroom_domain::command::{Command, CommandOutcome, Envelope};
+use greenroom_domain::command::{ClusterCommand, CommandOutcome, Envelope};
 use greenroom_domain::id::ClusterId;
 use greenroom_store::Fault;
 use greenroom_store::query;
@@ -148,7 +148,8 @@ impl Replica {
             .ok_or_else(|| Fault::plain("this node's key is invalid"))?;
         let (kept, node) = (certificate.clone(), self.node());
         let command =
-            Command::KeepAuthority { certificate: kept, key: key.clone(), node, public_key };
+            ClusterCommand::StoreCa { certificate: kept, key: key.clone(), node, public_key }
+                .into();
         match self.propose_command(Envelope::own(self.now(), command)).await {
             Ok(CommandOutcome::Done) => Ok(query::node::StoredCa { certificate, key }),
             Ok(other) => Err(Fault::plain(format!("cannot store the cluster's CA: {other:?}"))),
@@ -370,7 +371,9 @@ mod tests {
         let replica = open(dir.path()).await;
         replica.wait_for_leadership().await.unwrap();
         let (cluster_id, key) = (ClusterId(crate::fresh()), "a2V5".to_owned());
-        let found = Command::Found { cluster_id, signing_key: key.clone(), link_key: key };
+        let found =
+            ClusterCommand::Initialize { cluster_id, signing_key: key.clone(), link_key: key }
+                .into();
         replica.propose_command(Envelope::own(replica.now(), found)).await.unwrap();
         replica.upgrade_schema_if_alone().await.unwrap();
         let public_key = || certificate_authority::machine_key().unwrap().public;

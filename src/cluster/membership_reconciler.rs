@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use std::sync::PoisonError;
 use std::time::Duration;
 
-use greenroom_domain::command::{Command, Envelope};
+use greenroom_domain::command::{ClusterCommand, Command, Envelope};
 use greenroom_domain::limit;
 use greenroom_store::query;
 use openraft::ChangeMembers;
@@ -181,11 +181,10 @@ async fn reconcile(replica: &Replica, barrier: &mut FileBarrier) -> bool {
 fn address_update(replica: &Replica, node: &query::node::StoredNode) -> Option<Command> {
     let about = replica.inner.addresses.reported_info(node.id)?;
     let same = about.address == node.cluster && about.http == node.http;
-    (!same).then_some(Command::PlaceNode {
-        node: node.id,
-        cluster: about.address,
-        http: about.http,
-    })
+    (!same).then_some(
+        ClusterCommand::SetNodeAddress { node: node.id, cluster: about.address, http: about.http }
+            .into(),
+    )
 }
 
 async fn remove(replica: &Replica, node: u64, voters: &BTreeSet<u64>, files_at: u64) -> bool {
@@ -261,7 +260,7 @@ mod tests {
         replica.upgrade_schema_if_alone().await.unwrap();
         let node = replica.node();
         let (certificate, key, public_key) = (String::new(), String::new(), String::new());
-        let known = Command::KeepAuthority { certificate, key, node, public_key };
+        let known = ClusterCommand::StoreCa { certificate, key, node, public_key }.into();
         let known = replica.propose_command(Envelope::own(replica.now(), known)).await.unwrap();
         assert_eq!(known, CommandOutcome::Done);
 

@@ -7,7 +7,7 @@
 use std::collections::BTreeMap;
 use std::io;
 
-use greenroom_domain::command::{Batch, Command, CommandOutcome, Envelope};
+use greenroom_domain::command::{Batch, ClusterCommand, Command, CommandOutcome, Envelope};
 use greenroom_domain::limit;
 use greenroom_store::data_dir::DataDir;
 use greenroom_store::state::StateDb;
@@ -163,14 +163,15 @@ impl Replica {
 
     async fn admit(&self, old: u64, public_key: String) -> io::Result<u64> {
         let (token, now) = (fresh(), self.now());
-        let mut before = vec![Command::InviteNode { token, expires_at: now.plus_ms(60_000) }];
+        let mut before =
+            vec![ClusterCommand::InviteNode { token, expires_at: now.plus_ms(60_000) }.into()];
         // The caller is stopped, so a node that responds is the original of a clone.
         if self.build_of(old).await.is_none() {
             self.check_removal(old).await.map_err(io::Error::other)?;
-            before.push(Command::RetireNode { node: old });
+            before.push(ClusterCommand::RemoveNode { node: old }.into());
         }
         let (cluster, http) = (String::new(), String::new());
-        let main = Command::AdmitNode { token, public_key, cluster, http };
+        let main = ClusterCommand::AdmitNode { token, public_key, cluster, http }.into();
         let batch = Command::Batch(Box::new(Batch { before, main, after: Vec::new() }));
         match self.propose_command(Envelope::own(now, batch)).await.map_err(io::Error::other)? {
             CommandOutcome::Admitted { node } => Ok(node),

@@ -7,7 +7,7 @@ use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use std::time::{Duration, Instant};
 
 use futures_util::future::BoxFuture;
-use greenroom_domain::command::{Command, CommandOutcome, Envelope};
+use greenroom_domain::command::{ClusterCommand, Command, CommandOutcome, Envelope};
 use greenroom_domain::limit::{self, pools};
 use greenroom_domain::refusal::Refusal;
 use greenroom_runtime::pool::{Pool, Requester};
@@ -269,7 +269,8 @@ impl Replica {
 
     /// Proposes a command and waits until it is durable on a majority and applied here.
     pub async fn propose_command(&self, envelope: Envelope) -> Result<CommandOutcome, Unavailable> {
-        let requester = Requester { vital: envelope.command.is_vital(), ..Requester::current() };
+        let requester =
+            Requester { vital: envelope.command.policy().is_vital, ..Requester::current() };
         let permit = self.inner.proposal_pool.take(requester, 1);
         let _permit = permit.map_err(|_| Unavailable::Busy)?;
         if let Some(why) = self.schema_too_old_for(&envelope.command).await? {
@@ -281,7 +282,8 @@ impl Replica {
         let debug_enabled = tracing::enabled!(tracing::Level::DEBUG);
         let request_id = debug_enabled.then(|| envelope.request_id.clone()).flatten();
         let started = Instant::now();
-        let is_upgrade = matches!(envelope.command, Command::RaiseLevel { .. });
+        let is_upgrade =
+            matches!(envelope.command, Command::Cluster(ClusterCommand::Upgrade { .. }));
         let seconds = if is_upgrade { UPGRADE_SECONDS } else { limit::PROPOSAL_SECONDS };
         let limit = Duration::from_secs(seconds);
         let write = timing::write(&self.inner.raft, Proposal::new(envelope));

@@ -10,7 +10,7 @@ use std::fs::File;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use greenroom_domain::command::{Command, CommandOutcome, Envelope};
+use greenroom_domain::command::{ClusterCommand, Command, CommandOutcome, Envelope};
 use greenroom_domain::limit;
 use greenroom_store::backup::directory::{BackupDir, BackupFile};
 use greenroom_store::backup::lineage::Lineage;
@@ -150,7 +150,7 @@ impl Replica {
             return Ok(());
         }
         self.wait_for_leadership().await?;
-        let raise = Envelope::own(self.now(), Command::RaiseLevel { to: NEWEST });
+        let raise = Envelope::own(self.now(), ClusterCommand::Upgrade { to: NEWEST }.into());
         match self.propose_command(raise).await {
             Ok(CommandOutcome::Done) => {
                 tracing::info!(from = level, to = NEWEST, "upgraded the schema")
@@ -254,7 +254,7 @@ impl Replica {
         &self,
         command: &Command,
     ) -> Result<Option<String>, Unavailable> {
-        let needed = greenroom_domain::schema_version::needed_by(command);
+        let needed = command.policy().schema_version;
         if needed <= schema::FIRST {
             return Ok(None);
         }
@@ -372,7 +372,9 @@ pub(super) mod tests {
         let replica = open(dir.path()).await;
         replica.wait_for_leadership().await.unwrap();
         let (token, expires_at) = (uuid::Uuid::from_u128(7), Time(9));
-        let invite = || Envelope::own(replica.now(), Command::InviteNode { token, expires_at });
+        let invite = || {
+            Envelope::own(replica.now(), ClusterCommand::InviteNode { token, expires_at }.into())
+        };
         let before = last_index(&replica);
         let Ok(CommandOutcome::Refused { refusal }) = replica.propose_command(invite()).await
         else {

@@ -172,7 +172,7 @@ impl<R: RaftRuntime> MachineAdapter<R> {
     fn apply_and_check(&self, batch: &[Entry]) -> Result<Vec<Option<CommandOutcome>>, Fault> {
         let is_check = |entry: &Entry| match &entry.payload {
             EntryPayload::Normal(proposal) => match &proposal.0.command {
-                Command::Operations(step) => **step == OperationsCommand::CheckState {},
+                Command::Operations(step) => *step == OperationsCommand::CheckState {},
                 _ => false,
             },
             _ => false,

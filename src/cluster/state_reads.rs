@@ -47,7 +47,7 @@ impl Replica {
     }
 
     /// A session and its account as stored, from the cache if possible.
-    pub async fn session(&self, id: SessionId) -> Result<Option<(Person, Session)>, Fault> {
+    pub async fn find_session(&self, id: SessionId) -> Result<Option<(Person, Session)>, Fault> {
         let cache = &self.inner.state.accounts;
         if let Some(found) = cache.session(id) {
             return Ok(Some(found));

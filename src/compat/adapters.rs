@@ -5,13 +5,13 @@ use greenroom_cli::exit::CliError;
 use greenroom_config::compat::Settings;
 use greenroom_config::help_and_template;
 use greenroom_domain::compat::{
-    Batch, Command, CommandOutcome, Envelope, Event, EventKind, RoomCommand, released_only,
+    Batch, Command, CommandOutcome, Envelope, Event, EventKind, Freeze, Refusal, RoomCommand,
+    released_only,
 };
 use greenroom_domain::id::PersonId;
-use greenroom_domain::refusal::Refusal;
 use greenroom_domain::room::{self, Room};
+use greenroom_domain::room_rules;
 use greenroom_domain::time::Time;
-use greenroom_domain::{room_rules, schema_version};
 use greenroom_services::jobs::key_rotation;
 use greenroom_store::compat::Applied;
 use greenroom_store::query::tokens_and_keys::StoredKeys;
@@ -27,7 +27,7 @@ pub fn decide(
     by: Option<PersonId>,
     command: &RoomCommand,
 ) -> Result<Vec<EventKind>, Refusal> {
-    room_rules::decide(room, by, &command.clone().into()).map(released_only)
+    room_rules::decide(room, by, &command.clone().into()).map(released_only).freeze()
 }
 
 pub fn acting_as(room: &Room, by: PersonId, command: &RoomCommand) -> PersonId {
@@ -35,7 +35,7 @@ pub fn acting_as(room: &Room, by: PersonId, command: &RoomCommand) -> PersonId {
 }
 
 pub fn needed_by(command: &Command) -> u32 {
-    schema_version::needed_by(&command.clone().into())
+    greenroom_domain::command::Command::from(command.clone()).policy().schema_version
 }
 
 pub fn time_after(newest: Time, envelope: &Envelope, applied: &Applied) -> Time {
@@ -53,7 +53,7 @@ pub fn find(
 }
 
 pub fn of_batch(db: &Connection, batch: &Batch) -> Result<Option<Refusal>, Fault> {
-    quota_checks::of_batch(db, &batch.clone().into())
+    Ok(quota_checks::of_batch(db, &batch.clone().into())?.freeze())
 }
 
 pub fn of_panel(
@@ -61,7 +61,7 @@ pub fn of_panel(
     room: &Room,
     command: &RoomCommand,
 ) -> Result<Option<Refusal>, Fault> {
-    quota_checks::of_panel(db, room, &command.clone().into())
+    Ok(quota_checks::of_panel(db, room, &command.clone().into())?.freeze())
 }
 
 pub fn command(keys: &StoredKeys, now: Time, at_once: bool) -> Result<Command, SecretsError> {

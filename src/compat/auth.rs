@@ -23,11 +23,11 @@ pub mod error {
     pub use greenroom_auth::error::{SecretsError as Fault, SecretsError};
 }
 pub mod external_token {
+    pub use crate::compat::refusals::{external_user as stranger, read_unverified};
+    pub use greenroom_auth::compat::{VerifyError as Failure, VerifyError};
     pub use greenroom_auth::external_token::{
         ExpectedClaims as Expected, ExpectedClaims, ExternalClaims as Claims, ExternalClaims,
-        ExternalUser, ExternalUser as Stranger, IssuerKeys, IssuerKeys as Keys,
-        VerifyError as Failure, VerifyError, external_user as stranger, peek, read_unverified,
-        role,
+        ExternalUser, ExternalUser as Stranger, IssuerKeys, IssuerKeys as Keys, peek, role,
     };
 }
 pub mod failed_sign_in_audit {
@@ -37,9 +37,8 @@ pub mod key_ring {
     pub use greenroom_auth::key_ring::{KeyIds, KeyIds as KeyNames, new_signing_key, public_half};
 }
 pub mod password {
-    pub use greenroom_auth::password::{
-        DIGEST_SALT_BYTES, PasswordError, Passwords, check_strength,
-    };
+    pub use crate::compat::refusals::check_strength;
+    pub use greenroom_auth::password::{DIGEST_SALT_BYTES, PasswordError, Passwords};
 }
 pub mod rate_limiter {
     pub use greenroom_auth::rate_limiter::{

@@ -22,12 +22,13 @@ pub mod appointment {
     }
 }
 pub mod candidate_profile {
+    pub use crate::compat::refusals::not_correctable;
     pub use greenroom_domain::candidate_profile::{
-        CHANGES_MAX, COMMENT_BYTES_MAX, COMMENTS_MAX, CandidateDetails, CandidateDetailsPatch,
-        CandidateField, FIELD_BYTES_MAX, FIELDS_MAX, INTERVIEWS_SHOWN_MAX, ImportedProfile,
-        LINE_BYTES_MAX, LINK_BYTES_MAX, LINKS_MAX, ProfileChange, UNUSED_PROFILE_DAYS,
-        not_correctable,
+        CHANGES_MAX, COMMENT_BYTES_MAX, COMMENTS_MAX, CandidateField, FIELD_BYTES_MAX, FIELDS_MAX,
+        INTERVIEWS_SHOWN_MAX, ImportedProfile, LINE_BYTES_MAX, LINK_BYTES_MAX, LINKS_MAX,
+        ProfileChange, UNUSED_PROFILE_DAYS,
     };
+    pub use greenroom_domain::compat::{CandidateDetails, CandidateDetailsPatch};
 }
 pub mod candidate_requests {
     pub use greenroom_domain::candidate_requests::{Adjustments, Demographics, Ethnicity, Sex};
@@ -39,18 +40,17 @@ pub mod career {
 }
 pub mod command {
     pub use greenroom_domain::command::{
-        AccessCommand, AuditedAction, AuditedAction as Witnessed, CandidateCommand,
-        CandidateCommand as Visit, CareerUpdate, CareerUpdate as Told, ClockRewind,
-        ClockRewind as TurnBack, ContentCheck, DecisionEmail, Delivery, ENVELOPE_VERSION,
-        ExternalSubject, ExternalSubject as Outsider, HiringCommand as Hire, HiringCommand,
+        AuditedAction, AuditedAction as Witnessed, CandidateCommand, CandidateCommand as Visit,
+        CareerUpdate, CareerUpdate as Told, ClockRewind, ClockRewind as TurnBack, ContentCheck,
+        DecisionEmail, Delivery, ENVELOPE_VERSION, ExternalSubject, ExternalSubject as Outsider,
         IdempotencyKey, IdempotencyKey as Once, ImportedLine, ImportedProfile, KeyRotation,
-        KeyRotation as Rotation, KeyStep, KitPrecondition, NewPerson, OutboxCommand,
-        PipelineCommand, ProfileCommand, RotatedKeys as Locks, RotatedKeys, ScheduleCommand,
-        ScorecardCommand as Rate, ScorecardCommand, SecondFactor as Factor, SecondFactor,
-        TranscriptImport,
+        KeyRotation as Rotation, KeyStep, KitPrecondition, NewPerson, PipelineCommand,
+        RotatedKeys as Locks, RotatedKeys, ScheduleCommand, ScorecardCommand as Rate,
+        ScorecardCommand, SecondFactor as Factor, SecondFactor, TranscriptImport,
     };
     pub use greenroom_domain::compat::{
-        Batch, Command, CommandOutcome, CommandOutcome as Outcome, Envelope, RecruitingCommand,
+        AccessCommand, Batch, Command, CommandOutcome, CommandOutcome as Outcome, Envelope,
+        HiringCommand, HiringCommand as Hire, OutboxCommand, ProfileCommand, RecruitingCommand,
     };
 }
 pub mod content_check {
@@ -221,16 +221,16 @@ pub mod metrics_sample {
     pub use greenroom_domain::metrics_sample::{MinuteMetrics as Minute, MinuteMetrics, beginning};
 }
 pub mod permission {
+    pub use crate::compat::refusals::may;
     pub use greenroom_domain::permission::{
         AccessRequest, AccessRequest as Action, Actor, Actor as Who, CardPermission,
         CardPermission as OnCards, CardProgress, CardProgress as Standing, Permission,
-        RoomPermission as InRoom, RoomPermission, may,
+        RoomPermission as InRoom, RoomPermission,
     };
 }
 pub mod person {
-    pub use greenroom_domain::person::{
-        BY_INTERVIEW, CandidateContext, NewPerson, Person, Role, Session,
-    };
+    pub use greenroom_domain::compat::Person;
+    pub use greenroom_domain::person::{BY_INTERVIEW, CandidateContext, NewPerson, Role, Session};
 }
 pub mod pipeline {
     pub use greenroom_domain::pipeline::{
@@ -239,34 +239,38 @@ pub mod pipeline {
     };
 }
 pub mod position {
-    pub use greenroom_domain::position::{PinnedKit, Position, Round, minutes};
+    pub use crate::compat::refusals::minutes;
+    pub use greenroom_domain::position::{PinnedKit, Position, Round};
 }
 pub mod privacy {
+    pub use crate::compat::refusals::{check_retention as check, under_hold};
     pub use greenroom_domain::privacy::{
         DeletionCounts as Counts, DeletionCounts, ExpiredData as Expired, ExpiredData, HoldSubject,
         HoldSubject as Subject, RetentionKind as Kept, RetentionKind, RetentionRule,
-        RetentionRule as Rule, check, under_hold,
+        RetentionRule as Rule,
     };
 }
 pub mod rate_policy {
+    pub use crate::compat::refusals::check_rates as check;
     pub use greenroom_domain::rate_policy::{
         RateClass as Class, RateClass, RatePolicy as Policy, RatePolicy, RateRule,
-        RateRule as Rule, RateTier, RateTier as Tier, by_default, check,
+        RateRule as Rule, RateTier, RateTier as Tier, by_default,
     };
 }
 pub mod refusal {
-    pub use greenroom_domain::refusal::{FieldError, Refusal, RefusalCode as Code, RefusalCode};
+    pub use greenroom_domain::compat::{FieldError, Refusal};
+    pub use greenroom_domain::refusal::{RefusalCode as Code, RefusalCode};
 }
 pub mod room {
     pub use crate::compat::adapters::decide;
     pub use crate::compat::adapters::fold;
+    pub use crate::compat::refusals::declined;
     pub use greenroom_domain::compat::{RoomCommand as Act, RoomCommand};
     pub use greenroom_domain::room::{Room, follow_up_id};
-    pub use greenroom_domain::room_rules::declined;
 }
 pub mod room_rules {
     pub use crate::compat::adapters::{acting_as, decide};
-    pub use greenroom_domain::room_rules::declined;
+    pub use crate::compat::refusals::declined;
 }
 pub mod schema_version {
     pub use crate::compat::adapters::needed_by;
@@ -285,9 +289,11 @@ pub mod search {
     pub use greenroom_domain::search::{MatchRank, QUERY_CHARS_MAX, SearchQuery, fold};
 }
 pub mod text_validation {
+    pub use crate::compat::refusals::{
+        key, name, optional_name, optional_prose, prose, slug, title, wrong,
+    };
     pub use greenroom_domain::text_validation::{
-        Email, SLUG_CHARS_MAX, in_one_line, key, name, optional_name, optional_prose, prose, slug,
-        title, without_direction_marks, wrong,
+        Email, SLUG_CHARS_MAX, in_one_line, without_direction_marks,
     };
 }
 pub mod time {

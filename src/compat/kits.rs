@@ -2,9 +2,9 @@
 
 pub use greenroom_formats::kits::built_in;
 pub mod file {
+    pub use crate::compat::uploads::{KitPreview, draft, preview, read};
     pub use greenroom_formats::kits::file::{
-        FILE_BYTES_MAX, KitFormat as Format, KitFormat, KitPreview, best_sheet, draft, preview,
-        read, sheet_text, write,
+        FILE_BYTES_MAX, KitFormat as Format, KitFormat, best_sheet, sheet_text, write,
     };
 }
 pub mod question_bank {

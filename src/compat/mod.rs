@@ -1,14 +1,16 @@
 //! The Rust paths of the releases, each mapped to today's item. Never remove one, and add none:
 //! `tests/it/releases/paths.rs` imports them all, and `tests/released_api` fixes their shapes.
 //!
-//! Commands, events, frames and settings are exported as frozen copies, from the `compat` module of
-//! their crate. The product's own types are not exported, so they can grow.
+//! A type that has to grow is exported as a frozen copy, from the `compat` module of its crate.
 
 #![allow(missing_docs, reason = "the items are documented where they are defined")]
 
 mod adapters;
 mod entry_points;
 mod people_csv;
+mod queries;
+mod refusals;
+mod uploads;
 
 pub mod api;
 pub mod auth;

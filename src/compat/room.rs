@@ -11,10 +11,10 @@ pub mod attempts {
     pub use greenroom_room::attempts::{POINT, QuestionAttempts, RETRY};
 }
 pub mod build_command {
-    pub use greenroom_room::build_command::{
-        AnswerAnalyser as Analyst, AnswerAnalyser, PrepareError, PrepareError as Unfit,
+    pub use greenroom_room::build_command::{AnswerAnalyser as Analyst, AnswerAnalyser};
+    pub use greenroom_room::compat::{
+        Draft, PrepareError, PrepareError as Unfit, room_command, simple,
     };
-    pub use greenroom_room::compat::{Draft, room_command, simple};
 }
 pub mod calibrations {
     pub use greenroom_room::calibrations::{CalibrationChange, Calibrations, effective_mode};
@@ -37,20 +37,23 @@ pub mod hub {
     };
 }
 pub mod protocol {
+    pub use crate::compat::refusals::{check_duration, check_words, hello, refused};
+    pub use greenroom_room::compat::BadFrame;
     pub use greenroom_room::compat::{ClientFrame, ClientRequest, ClientRequest as Wish, read};
     pub use greenroom_room::protocol::{
-        BadFrame, CloseReason as Bye, CloseReason, HeardFrame as Heard, HeardFrame,
-        HelloFrame as Hello, HelloFrame, ListenRequest as Listen, ListenRequest, SUBPROTOCOL,
-        WelcomeFrame as Welcome, WelcomeFrame, ack, bye, check_duration, check_words, close, heard,
-        hearing, hello, hint, hushed, partial, pong, refused, signal, welcome,
+        CloseReason as Bye, CloseReason, HeardFrame as Heard, HeardFrame, HelloFrame as Hello,
+        HelloFrame, ListenRequest as Listen, ListenRequest, SUBPROTOCOL, WelcomeFrame as Welcome,
+        WelcomeFrame, ack, bye, close, heard, hearing, hint, hushed, partial, pong, signal,
+        welcome,
     };
 
     pub use self::tunnel_frames as peer;
     pub mod tunnel_frames {
+        pub use crate::compat::refusals::opening;
         pub use greenroom_room::protocol::tunnel_frames::{
             LeaderFrame, LeaderFrame as Passing, RehelloFrame as Rehello, RehelloFrame,
             ReplayPolicy as Keeping, ReplayPolicy, SeatedFrame as Seated, SeatedFrame,
-            TunnelOpening as Opening, TunnelOpening, frame, leader_frame_of as passing, opening,
+            TunnelOpening as Opening, TunnelOpening, frame, leader_frame_of as passing,
             replay_policy as keeping,
         };
     }

@@ -1,9 +1,9 @@
 //! The released paths of `greenroom::speech`.
 
+pub use crate::compat::refusals::refusal;
 pub use greenroom_inference::speech::{
     GAP_TEXT, PASSAGE_SECONDS_MAX, Passage, RATE, TranscribedWord, TranscribedWord as Word,
     Transcription as Heard, Transcription, TranscriptionOptions, TranscriptionOptions as Wish,
-    refusal,
 };
 
 pub use self::{
@@ -17,9 +17,8 @@ pub mod audio {
     };
 }
 pub mod decoder_process {
-    pub use greenroom_inference::speech::decoder_process::{
-        DecoderError, DecoderProcess, run_child,
-    };
+    pub use greenroom_inference::compat::DecoderError;
+    pub use greenroom_inference::speech::decoder_process::{DecoderProcess, run_child};
 }
 pub mod diarization {
     pub use greenroom_inference::speech::diarization::{VoiceAnalyser, VoiceStatistics, assign};

@@ -103,14 +103,15 @@ pub mod query {
         };
     }
     pub mod candidate_access {
+        pub use crate::compat::queries::may_correct;
         pub use greenroom_store::query::candidate_access::{
-            Application, Candidacy, CandidateAccess, Viewer, candidacies, cv, may_correct, of,
+            Application, Candidacy, CandidateAccess, Viewer, candidacies, cv, of,
         };
     }
     pub mod candidate_profile {
+        pub use crate::compat::queries::details;
         pub use greenroom_store::query::candidate_profile::{
-            APPLICATION_CV, StoredChange, StoredComment, StoredCv, changes, comments, cv, details,
-            known,
+            APPLICATION_CV, StoredChange, StoredComment, StoredCv, changes, comments, cv, known,
         };
     }
     pub mod candidate_retention {
@@ -186,7 +187,8 @@ pub mod query {
         };
     }
     pub mod kit_tag {
-        pub use greenroom_store::query::kit_tag::{check, of_content, of_draft, of_version};
+        pub use crate::compat::queries::check;
+        pub use greenroom_store::query::kit_tag::{of_content, of_draft, of_version};
     }
     pub mod legacy_import {
         pub use greenroom_store::query::legacy_import::{
@@ -213,9 +215,10 @@ pub mod query {
         pub use greenroom_store::query::outbox::{StalledTarget, interview_of, labels, stalled};
     }
     pub mod person {
+        pub use crate::compat::queries::{by_email, by_id, is_last_admin, list, staff};
         pub use greenroom_store::query::person::{
-            LAST_PLACEHOLDER, NOBODY, by_email, by_id, career, context, count, is_elsewhere,
-            is_last_admin, list, only_visited, session, sessions, staff, visit,
+            LAST_PLACEHOLDER, NOBODY, career, context, count, is_elsewhere, only_visited, session,
+            sessions, visit,
         };
     }
     pub mod personal_data {
@@ -249,7 +252,7 @@ pub mod query {
     }
     pub mod quota_checks {
         pub use crate::compat::adapters::{of_batch, of_panel};
-        pub use greenroom_store::query::quota_checks::{of_organisation, of_position};
+        pub use crate::compat::queries::{of_organisation, of_position};
     }
     pub mod report {
         pub use greenroom_store::query::report::{body, of_practices};
@@ -273,15 +276,15 @@ pub mod query {
         };
     }
     pub mod search {
-        pub use greenroom_store::query::search::{
-            FoundPosition, account_page, accounts, candidates, positions,
-        };
+        pub use crate::compat::queries::{account_page, candidates};
+        pub use greenroom_store::query::search::{FoundPosition, accounts, positions};
     }
     pub mod share {
         pub use greenroom_store::query::share::{StoredShare, by_token_hash, list};
     }
     pub mod speech {
-        pub use greenroom_store::query::speech::{has_source, is_transcribed, may_import};
+        pub use crate::compat::queries::may_import;
+        pub use greenroom_store::query::speech::{has_source, is_transcribed};
     }
     pub mod stats {
         pub use greenroom_store::query::stats::{

@@ -12,8 +12,9 @@ pub mod encoding {
     pub use greenroom_formats::tables::encoding::{DecodedText, decode, decode_as};
 }
 pub mod people {
+    pub use crate::compat::uploads::{from_bytes, from_sheets, from_text, with_ids};
+    pub use greenroom_formats::compat::PeopleList;
     pub use greenroom_formats::tables::people::{
-        ColumnField, ListColumn, ListLine, ListOptions, ListedPerson, PeopleList, deliverable,
-        from_bytes, from_sheets, from_text, with_ids,
+        ColumnField, ListColumn, ListLine, ListOptions, ListedPerson, deliverable,
     };
 }

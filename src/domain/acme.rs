@@ -7,6 +7,8 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
+use crate::command_policy::Policy;
+use crate::schema_version::{CERTIFICATES, FILE_STORE};
 use crate::time::Time;
 
 const MINUTE_MS: i64 = 60_000;
@@ -156,9 +158,18 @@ pub enum AcmeCommand {
 }
 
 impl AcmeCommand {
-    /// Whether it belongs to resuming an order, which older releases cannot do.
-    pub fn is_about_resuming(&self) -> bool {
-        matches!(self, AcmeCommand::StoreOrder(_) | AcmeCommand::Postpone { .. })
+    /// All are vital, because signing in needs a valid certificate.
+    pub(crate) fn policy(&self) -> Policy {
+        match self {
+            Self::Begin { .. }
+            | Self::StoreAccount { .. }
+            | Self::PublishChallenge(_)
+            | Self::StoreCertificate { .. }
+            | Self::Fail { .. }
+            | Self::ScheduleRenewal { .. }
+            | Self::Retry => Policy::since(CERTIFICATES).vital(),
+            Self::StoreOrder(_) | Self::Postpone { .. } => Policy::since(FILE_STORE).vital(),
+        }
     }
 }
 

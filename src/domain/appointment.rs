@@ -40,7 +40,7 @@ impl Appointment {
     }
 
     /// Returns all validation errors. The caller checks that the time zone exists.
-    pub fn check(&self) -> Vec<FieldError> {
+    pub fn errors(&self) -> Vec<FieldError> {
         let mut found: Vec<FieldError> =
             position::minutes("minutes", self.minutes).into_iter().collect();
         found.extend(self.place.as_deref().and_then(check_place));

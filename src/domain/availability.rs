@@ -14,7 +14,9 @@ pub use local_time::{DAY_MS, MINUTE_MS, TimeOfDay, Zone, local_days, weekday};
 pub use periods::Period;
 use serde::{Deserialize, Serialize};
 
+use crate::command_policy::Policy;
 use crate::id::PersonId;
+use crate::schema_version::{BOOKING, PLAN_CHANGES};
 use crate::time::Time;
 
 /// A command on interviewers' hours and busy times.
@@ -76,9 +78,15 @@ pub enum AvailabilityCommand {
 }
 
 impl AvailabilityCommand {
-    /// Whether the command requires a signed-in person, and is refused to API tokens.
-    pub(crate) fn is_personal(&self) -> bool {
-        // A feed's control of a person's free time, and an allowed host, would outlast the token.
-        matches!(self, Self::ConnectCalendar { .. } | Self::ChangeCalendarHosts { .. })
+    /// A feed's control of a person's free time, and an allowed host, would outlast an API token.
+    pub(crate) fn policy(&self) -> Policy {
+        match self {
+            Self::SetHours { .. }
+            | Self::DisconnectCalendar { .. }
+            | Self::UpdateCalendar { .. }
+            | Self::RecordCalendarFailure { .. } => Policy::since(BOOKING),
+            Self::ConnectCalendar { .. } => Policy::since(BOOKING).interactive(),
+            Self::ChangeCalendarHosts { .. } => Policy::since(PLAN_CHANGES).interactive(),
+        }
     }
 }

@@ -9,10 +9,12 @@ use uuid::Uuid;
 
 use crate::availability::Period;
 use crate::candidate_requests::Adjustments;
+use crate::command_policy::Policy;
 use crate::id::{PersonId, PositionId};
 use crate::interview::{InterviewPlan, Question};
 use crate::position::PinnedKit;
 use crate::refusal::Refusal;
+use crate::schema_version::BOOKING;
 use crate::time::{Day, Time};
 
 /// How far ahead a link can offer times: a leap year, and a day for zones ahead of UTC.
@@ -163,14 +165,21 @@ pub enum BookingCommand {
 }
 
 impl BookingCommand {
+    /// A booking link leads to a guest link, which API tokens never get.
+    pub(crate) fn policy(&self) -> Policy {
+        match self {
+            Self::Send { .. } => Policy::since(BOOKING).interactive(),
+            Self::Book { .. }
+            | Self::Reschedule { .. }
+            | Self::RequestTimes { .. }
+            | Self::Adjust { .. }
+            | Self::Withdraw { .. } => Policy::since(BOOKING),
+        }
+    }
+
     /// Whether open rooms must reload their time and members.
     pub fn changes_appointment(&self) -> bool {
         matches!(self, BookingCommand::Reschedule { .. })
-    }
-
-    /// A link leads to a guest link, which API tokens never get.
-    pub(crate) fn is_personal(&self) -> bool {
-        matches!(self, BookingCommand::Send { .. })
     }
 }
 

@@ -42,7 +42,7 @@ pub const UNUSED_PROFILE_DAYS: i64 = 30;
 const LOCATION_LABELS: [&str; 3] = ["location", "city", "current location"];
 
 /// A candidate's contact details and source.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, ToSchema)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct CandidateDetails {
     /// The phone number, as it was entered.
     #[schema(required)]
@@ -202,6 +202,13 @@ pub fn check_field_count(fields: usize) -> Result<(), Refusal> {
 }
 
 impl CandidateDetailsPatch {
+    /// The schema version that stores every field which this patch sets.
+    pub(crate) fn schema_version(&self) -> u32 {
+        // No `..`, so that a new field has to name its version.
+        let Self { phone: _, location: _, source: _, links: _, other: _ } = self;
+        super::schema_version::RECRUITING
+    }
+
     /// The patch in the form in which it is stored, or every error in it.
     pub fn validated(&self) -> Result<CandidateDetailsPatch, Refusal> {
         let mut errors = Vec::new();

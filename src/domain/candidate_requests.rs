@@ -53,7 +53,7 @@ impl Adjustments {
     }
 
     /// Validates the adjustments.
-    pub fn check(&self) -> Result<(), Vec<FieldError>> {
+    pub fn validate(&self) -> Result<(), Vec<FieldError>> {
         let mut found = Vec::new();
         if ![0, 25, 50, 100].contains(&self.more_time) {
             found.push(wrong("more_time", "must be 0, 25, 50 or 100 percent"));

@@ -64,7 +64,7 @@ impl Career {
     /// # Errors
     ///
     /// A refusal that lists every invalid field.
-    pub fn checked(self) -> Result<Career, Refusal> {
+    pub fn validated(self) -> Result<Career, Refusal> {
         let mut errors: Vec<FieldError> = Vec::new();
         let mut keep = |field: &str, checked: Result<Option<String>, FieldError>| match checked {
             Ok(text) => text,

@@ -4,13 +4,12 @@ use serde::{Deserialize, Serialize};
 
 use super::analysis::{Analysis, Conflict};
 pub use super::chosen_rubric::{ChosenRubric, RubricSource};
+use super::command_policy::Policy;
 use super::content_detail::ContentDetail;
 use super::id::{AnswerId, InterviewId, QuestionId};
-use super::kit::essential::EssentialPoints;
-use super::practice_privacy::PracticePrivacyCommand;
-use super::questions::{QuestionChange, QuestionCommand};
+use super::schema_version::COACHING;
 
-/// The commands about feedback, saved questions and a practice's privacy.
+/// The commands about the feedback on a practice.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "step", rename_all = "snake_case")]
 pub enum CoachingCommand {
@@ -65,30 +64,16 @@ pub enum CoachingCommand {
         /// False takes it back.
         dismissed: bool,
     },
-    /// Marks essential key points in the kit version that the same batch publishes.
-    SetEssentialPoints {
-        /// The kit's id.
-        kit: String,
-        /// The points of its questions.
-        essential: EssentialPoints,
-    },
-    /// Changes a person's own questions, cue notes, or a job's date or list.
-    Question(QuestionCommand),
-    /// Deletes a practice or an attempt, or sets what a share link shows.
-    Privacy(PracticePrivacyCommand),
 }
 
 impl CoachingCommand {
-    /// Whether it deletes answers, which an API token may not.
-    pub(crate) fn deletes_answers(&self) -> bool {
-        matches!(self, CoachingCommand::Privacy(step) if step.deletes())
-    }
-
-    /// Whether it only deletes, and so may run on a full disk.
-    pub(crate) fn deletes(&self) -> bool {
+    pub(crate) fn policy(&self) -> Policy {
         match self {
-            CoachingCommand::Question(step) => matches!(step.change, QuestionChange::Delete { .. }),
-            _ => self.deletes_answers(),
+            Self::StoreCheck { .. }
+            | Self::Deny { .. }
+            | Self::ChooseRubric { .. }
+            | Self::LinkRetry { .. }
+            | Self::Dismiss { .. } => Policy::since(COACHING),
         }
     }
 }

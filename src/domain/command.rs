@@ -1,63 +1,178 @@
 //! Commands: every durable write, with all that applying it needs. Their stored JSON only grows.
 
-mod access;
+mod account;
 mod application;
 mod candidate_profile;
+mod cluster;
+mod cv;
 mod envelope;
-mod hiring;
-mod interactive_only;
-mod kit_precondition;
+mod interview;
+mod key;
+mod kit;
 mod outbox;
 mod outcome;
-mod payloads;
 mod pipeline;
-mod priority;
-mod recruiting;
+mod position;
+mod privacy;
 mod rounds;
 mod schedule;
+mod scoring;
+mod session;
+mod share_link;
+mod stored_form;
 mod transcript_import;
-mod variants;
 
-pub use application::ApplicationCommand;
-pub use kit_precondition::KitPrecondition;
-pub use rounds::RoundCommand;
-pub use transcript_import::{ImportedLine, TranscriptFileCommand, TranscriptImport};
-pub use variants::Command;
-pub use {access::AccessCommand, envelope::*, hiring::*, outcome::*, payloads::*};
-pub use {candidate_profile::*, outbox::*, pipeline::*, recruiting::*, schedule::*};
+use serde::{Deserialize, Serialize};
 
-// For `variants`, whose one enum fills its file.
-use crate::{file, id::*, interview, kit, legacy_import, llm_review, metrics_sample};
-use crate::{person, position, privacy, room, text_validation, time::*};
+pub use self::{
+    account::*, application::*, candidate_profile::*, cluster::*, cv::*, envelope::*, interview::*,
+    key::*, kit::*, outbox::*, outcome::*, pipeline::*, position::*, privacy::*, rounds::*,
+    schedule::*, scoring::*, session::*, share_link::*, transcript_import::*,
+};
+pub use crate::command_policy::Policy;
+use crate::id::{InterviewId, PersonId};
+use crate::operations::OperationsCommand;
+pub use crate::person::NewPerson;
+use crate::questions::{QuestionChange, QuestionCommand};
+use crate::room::RoomCommand;
+use crate::schema_version::BATCHES;
 
-impl crate::questions::QuestionChange {
+/// Declares [`Command`] with one variant for each subject, and `From` for that subject's type.
+macro_rules! subjects {
+    ($($subject:ident($type:ty),)*) => {
+        /// A durable write.
+        #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+        // `stored_form` implements the traits around the derived functions.
+        #[serde(remote = "Self", tag = "do", rename_all = "snake_case")]
+        #[allow(missing_docs, reason = "each subject's type is documented")]
+        pub enum Command {
+            $($subject($type),)*
+            Room { interview: InterviewId, act: Box<RoomCommand> },
+            Batch(Box<Batch>),
+        }
+
+        impl Command {
+            /// When the command is accepted.
+            pub fn policy(&self) -> Policy {
+                match self {
+                    $(Self::$subject(command) => command.policy(),)*
+                    Self::Room { act, .. } => act.policy(),
+                    Self::Batch(_) => {
+                        let empty = Policy::since(BATCHES).vital();
+                        self.parts().map(Self::policy).fold(empty, Policy::and)
+                    }
+                }
+            }
+        }
+
+        $(impl From<$type> for Command {
+            fn from(command: $type) -> Self {
+                Self::$subject(command)
+            }
+        })*
+    };
+}
+
+subjects! {
+    // The installation
+    Cluster(ClusterCommand),
+    Key(KeyCommand),
+    Acme(crate::acme::AcmeCommand),
+    Operations(OperationsCommand),
+    LegacyImport(crate::legacy_import::Import),
+
+    // People
+    Account(AccountCommand),
+    Session(SessionCommand),
+    Privacy(PrivacyCommand),
+
+    // Interviews
+    Kit(KitCommand),
+    Interview(InterviewCommand),
+    Pad(crate::pad::PadCommand),
+    TranscriptFile(TranscriptFileCommand),
+    Outline(crate::outline::OutlineCommand),
+    Quote(crate::quote::QuoteCommand),
+    Language(crate::spoken_language::LanguageCommand),
+    Scoring(ScoringCommand),
+    ContentCheck(ContentCheck),
+
+    // Practice
+    Practice(crate::practice::PracticeCommand),
+    PracticePrivacy(crate::practice_privacy::PracticePrivacyCommand),
+    Coaching(crate::coaching::CoachingCommand),
+    Question(QuestionCommand),
+    Cv(CvCommand),
+    JobAd(crate::job_ad::JobAdCommand),
+    ShareLink(ShareLinkCommand),
+
+    // Hiring
+    Position(PositionCommand),
+    Revision(crate::revision::RevisionCommand),
+    Intake(crate::intake::IntakeCommand),
+    Application(ApplicationCommand),
+    Profile(ProfileCommand),
+    Pipeline(PipelineCommand),
+    Round(RoundCommand),
+    Staffing(crate::staffing::StaffingCommand),
+    Availability(crate::availability::AvailabilityCommand),
+    Booking(crate::booking::BookingCommand),
+    Schedule(ScheduleCommand),
+
+    // Notifications
+    Mail(crate::mail::MailCommand),
+    Outbox(OutboxCommand),
+    Delivery(crate::mail::DeliveryCommand),
+    Task(crate::tasks::TaskCommand),
+}
+
+/// Commands of one request that are applied together or not at all.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Batch {
+    /// What the main command depends on, such as new accounts.
+    pub before: Vec<Command>,
+    /// The command whose outcome is the outcome of the batch.
+    pub main: Command,
+    /// What completes it, such as the members of a new interview.
+    pub after: Vec<Command>,
+}
+
+impl Command {
+    /// The commands of a batch in the order in which they are applied; otherwise this one alone.
+    pub fn parts(&self) -> impl Iterator<Item = &Command> {
+        let (before, main, after) = match self {
+            Command::Batch(batch) => (&batch.before[..], &batch.main, &batch.after[..]),
+            single => (&[][..], single, &[][..]),
+        };
+        before.iter().chain([main]).chain(after)
+    }
+
+    /// The bytes that travel beside the log for this command. They count against the quota too.
+    pub fn file_bytes(&self) -> u64 {
+        match self {
+            Command::Operations(OperationsCommand::BeginFile { bytes, .. }) => (*bytes).into(),
+            Command::Batch(_) => self.parts().map(Command::file_bytes).sum(),
+            _ => 0,
+        }
+    }
+
+    /// The person whom the command signs in. The write counts against their quota, although the
+    /// request is not authenticated yet.
+    pub fn signing_in_person(&self) -> Option<PersonId> {
+        match self {
+            Command::Session(
+                SessionCommand::SignIn { session }
+                | SessionCommand::SignInWithFactor { session, .. },
+            ) => Some(session.person),
+            Command::Batch(batch) => batch.main.signing_in_person(),
+            _ => None,
+        }
+    }
+}
+
+impl QuestionChange {
     /// The command that makes this change for a person.
-    pub fn by(self, person: crate::id::PersonId) -> Command {
-        let step = crate::questions::QuestionCommand { person, change: self };
-        crate::coaching::CoachingCommand::Question(step).into()
-    }
-}
-
-impl From<crate::practice_privacy::PracticePrivacyCommand> for Command {
-    fn from(step: crate::practice_privacy::PracticePrivacyCommand) -> Command {
-        crate::coaching::CoachingCommand::Privacy(step).into()
-    }
-}
-
-impl From<crate::coaching::CoachingCommand> for Command {
-    fn from(step: crate::coaching::CoachingCommand) -> Command {
-        Command::Coaching(Box::new(step))
-    }
-}
-
-impl From<crate::practice::PracticeCommand> for Command {
-    fn from(step: crate::practice::PracticeCommand) -> Command {
-        Command::Practice(Box::new(step))
-    }
-}
-
-impl From<crate::operations::OperationsCommand> for Command {
-    fn from(step: crate::operations::OperationsCommand) -> Command {
-        Command::Operations(Box::new(step))
+    pub fn by(self, person: PersonId) -> Command {
+        QuestionCommand { person, change: self }.into()
     }
 }

@@ -3,10 +3,12 @@
 
 #![allow(missing_docs, reason = "the current types are documented")]
 
+mod command_shapes;
 mod commands;
 mod events;
 mod frozen;
+mod records;
+mod validation;
 
-pub use commands::{Batch, Command, CommandOutcome, Envelope, RecruitingCommand, RoomCommand};
-pub use events::{Event, EventKind};
-pub use frozen::{NewerVariant, released_only};
+pub use frozen::{Freeze, NewerVariant, released_only};
+pub use {command_shapes::*, commands::*, events::*, records::*};

@@ -110,7 +110,7 @@ pub struct Content {
 
 impl Rubric {
     /// Checks the limits of a rubric that comes with an answer.
-    pub fn check(&self) -> Result<(), FieldError> {
+    pub fn validate(&self) -> Result<(), FieldError> {
         for (field, texts, max) in [
             ("looks_for", &self.looks_for[..], limit::CONTENT_POINTS_MAX),
             ("reference", self.reference.as_slice(), 1),

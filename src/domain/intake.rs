@@ -3,9 +3,11 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::command_policy::Policy;
 use crate::file::NewFile;
 use crate::id::{FileId, PersonId, PositionId};
 use crate::refusal::{Refusal, RefusalCode};
+use crate::schema_version::{BOOKING, PLAN_CHANGES};
 use crate::text_validation::Email;
 use crate::time::Time;
 
@@ -187,17 +189,18 @@ pub enum IntakeCommand {
 }
 
 impl IntakeCommand {
-    /// Whether the command needs the schema version of the careers page.
-    pub(crate) fn is_about_careers_page(&self) -> bool {
-        matches!(
-            self,
-            Self::SetListing { .. } | Self::SetLogo { .. } | Self::RenameOrganisation { .. }
-        )
-    }
-
-    /// Whether the command requires a signed-in person, and is refused to API tokens.
-    pub(crate) fn is_personal(&self) -> bool {
-        false
+    pub(crate) fn policy(&self) -> Policy {
+        match self {
+            Self::SetPage { .. }
+            | Self::BeginUpload { .. }
+            | Self::StorePart { .. }
+            | Self::Apply { .. }
+            | Self::ImportCv { .. }
+            | Self::ContinueIndexing { .. } => Policy::since(BOOKING),
+            Self::SetListing { .. } | Self::SetLogo { .. } | Self::RenameOrganisation { .. } => {
+                Policy::since(PLAN_CHANGES)
+            }
+        }
     }
 }
 

@@ -2,8 +2,10 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::command_policy::Policy;
 use super::id::{InterviewId, JobAdId, PersonId};
 use super::kit::KitQuestion;
+use super::schema_version::JOB_ADS;
 use super::time::Time;
 
 /// Saved ads per person: more than anyone prepares for at one time.
@@ -25,7 +27,7 @@ pub struct JobAd {
     pub updated_at: Time,
 }
 
-/// The commands of schema version [`super::schema_version::JOB_ADS`].
+/// A command on a person's job ads, or one that ties a practice to an ad.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "step", rename_all = "snake_case")]
 pub enum JobAdCommand {
@@ -65,6 +67,17 @@ pub enum JobAdCommand {
         /// The ad and the questions.
         practice: JobPractice,
     },
+}
+
+impl JobAdCommand {
+    pub(crate) fn policy(&self) -> Policy {
+        match self {
+            Self::Add { .. } | Self::Rename { .. } | Self::AttachPractice { .. } => {
+                Policy::since(JOB_ADS)
+            }
+            Self::Delete { .. } => Policy::since(JOB_ADS).vital(),
+        }
+    }
 }
 
 /// The questions of a practice for a job ad.

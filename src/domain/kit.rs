@@ -148,7 +148,7 @@ impl KitQuestion {
 
 impl Kit {
     /// Validates the kit and returns all errors at once.
-    pub fn check(&self) -> Result<(), Vec<FieldError>> {
+    pub fn validate(&self) -> Result<(), Vec<FieldError>> {
         let mut errors = Vec::new();
         let mut note = |result: Result<String, FieldError>| {
             // One more than a refusal lists, so that it says that there are more.

@@ -14,10 +14,12 @@
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
+use super::command_policy::Policy;
 use super::fixed_point::Milli;
 use super::id::{FeedbackId, InterviewId, PersonId};
 use super::person::CandidateContext;
 use super::person::NewPerson;
+use super::schema_version::OPERATIONS;
 use super::time::Time;
 
 /// The suffix of a placeholder email address, in a reserved domain (RFC 2606).
@@ -49,6 +51,17 @@ pub enum Import {
         /// The record's id.
         item: Uuid,
     },
+}
+
+impl Import {
+    /// An import maps external identities to accounts.
+    pub(crate) fn policy(&self) -> Policy {
+        match self {
+            Self::Take { .. } | Self::Assign { .. } | Self::Discard { .. } => {
+                Policy::since(OPERATIONS).interactive()
+            }
+        }
+    }
 }
 
 /// A user of the legacy system.

@@ -70,6 +70,7 @@ pub mod operations;
 pub mod permission;
 
 pub mod command;
+mod command_policy;
 pub mod legacy_import;
 pub mod schema_version;
 

@@ -12,7 +12,9 @@ pub use server::{MailEncryption, MailLogin, MailSettings};
 pub use template::{EmailTemplate, TemplateText, TemplateValues};
 use utoipa::ToSchema;
 
+use crate::command_policy::Policy;
 use crate::id::{InterviewId, PersonId, PositionId};
+use crate::schema_version::BOOKING;
 
 /// The event of an admin's invitation to create an account.
 pub const ACCOUNT_INVITATION: &str = "account.invitation";
@@ -118,14 +120,13 @@ pub enum MailCommand {
 }
 
 impl MailCommand {
-    /// Whether the command requires a signed-in person, and is refused to API tokens.
-    pub(crate) fn is_personal(&self) -> bool {
+    /// Emails contain links that give control of an account.
+    pub(crate) fn policy(&self) -> Policy {
         match self {
-            // Emails contain links that give control of an account.
             Self::SetServer { .. } | Self::SetTemplate { .. } | Self::ApproveInvitation { .. } => {
-                true
+                Policy::since(BOOKING).interactive()
             }
-            Self::ForgotPassword { .. } | Self::ResetPassword { .. } => false,
+            Self::ForgotPassword { .. } | Self::ResetPassword { .. } => Policy::since(BOOKING),
         }
     }
 }

@@ -4,8 +4,10 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::command_policy::Policy;
 use crate::id::{FileId, PersonId};
 use crate::offsite::{OffsiteCopy, OffsiteSettings};
+use crate::schema_version::{DELETIONS, FILE_STORE};
 
 /// The files that one command moves into or out of the database.
 pub const MOVED_FILES_MAX: usize = 32;
@@ -122,17 +124,25 @@ impl EndedLinkKind {
 }
 
 impl OperationsCommand {
-    /// Whether the command requires a signed-in person. The destination receives all data, and a
-    /// new invitation gives access.
-    pub(crate) fn is_personal(&self) -> bool {
-        matches!(self, Self::SetOffsite { .. } | Self::ResendLinks {})
-    }
-
-    /// Whether it is accepted on a nearly full disk, of which the admins have to be told.
-    pub(crate) fn is_vital(&self) -> bool {
-        matches!(
-            self,
-            Self::RaiseAlert { .. } | Self::DropAbandonedFiles {} | Self::RecordOffsiteCopy { .. }
-        )
+    /// The off-site destination receives all data, and a new invitation gives access. Admins have
+    /// to be told of a full disk.
+    pub(crate) fn policy(&self) -> Policy {
+        match self {
+            Self::BeginFile { .. }
+            | Self::MoveFilesOut { .. }
+            | Self::MoveFilesBack { .. }
+            | Self::CheckState { .. }
+            | Self::ClearAlert { .. }
+            | Self::DismissLinks { .. } => Policy::since(FILE_STORE),
+            Self::DropAbandonedFiles { .. }
+            | Self::RecordOffsiteCopy { .. }
+            | Self::RaiseAlert { .. } => Policy::since(FILE_STORE).vital(),
+            Self::SetOffsite { .. } | Self::ResendLinks { .. } => {
+                Policy::since(FILE_STORE).interactive()
+            }
+            Self::RefreshPipeline { .. } | Self::DeleteDamagedFile { .. } => {
+                Policy::since(DELETIONS)
+            }
+        }
     }
 }

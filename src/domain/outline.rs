@@ -4,7 +4,9 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::command_policy::Policy;
 use super::id::{InterviewId, QuestionId};
+use super::schema_version::EVIDENCE;
 
 /// The size of a stored matching. It is one log entry, which other writes wait for.
 pub const EXCHANGES_BYTES_MAX: usize = 1 << 20;
@@ -29,6 +31,14 @@ pub enum OutlineCommand {
         /// It overrides earlier ones where they overlap.
         correction: OutlineCorrection,
     },
+}
+
+impl OutlineCommand {
+    pub(crate) fn policy(&self) -> Policy {
+        match self {
+            Self::Store { .. } | Self::Correct { .. } => Policy::since(EVIDENCE),
+        }
+    }
 }
 
 /// Says that a run of lines is one section. Changing, splitting and joining all take this form.

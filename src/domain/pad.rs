@@ -6,12 +6,14 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use super::command_policy::Policy;
 use super::id::{InterviewId, PersonId, QuestionId};
 use super::kit::code::KitCode;
 use super::limit;
 use super::permission::{AccessRequest, RoomPermission, may};
 use super::refusal::{FieldError, Refusal, RefusalCode};
 use super::room::Room;
+use super::schema_version::CODE_PAD;
 use super::text_validation::{self, wrong};
 use super::time::Time;
 
@@ -33,6 +35,14 @@ pub enum PadCommand {
         /// The code of its questions.
         code: KitCode,
     },
+}
+
+impl PadCommand {
+    pub(crate) fn policy(&self) -> Policy {
+        match self {
+            Self::Edit { .. } | Self::SetKitCode { .. } => Policy::since(CODE_PAD),
+        }
+    }
 }
 
 /// The state of a pad.

@@ -57,12 +57,12 @@ pub struct PinnedKit {
 
 impl Position {
     /// Validates the position and returns all errors at once.
-    pub fn check(&self, competencies: &[Competency]) -> Result<(), Vec<FieldError>> {
-        self.check_by_round(|_| competencies)
+    pub fn validate(&self, competencies: &[Competency]) -> Result<(), Vec<FieldError>> {
+        self.validate_by_round(|_| competencies)
     }
 
     /// Like [`Position::check`], for rounds that may have different kits.
-    pub fn check_by_round<'a>(
+    pub fn validate_by_round<'a>(
         &self,
         competencies: impl Fn(&Round) -> &'a [Competency],
     ) -> Result<(), Vec<FieldError>> {
@@ -178,7 +178,7 @@ mod tests {
     fn all_validation_errors_are_reported_together() {
         let mut bad = position(vec![round("1", &["luck"]), round("1", &[])]);
         bad.rounds[1].minutes = 0;
-        let errors = bad.check(&[competency("a")]).unwrap_err();
+        let errors = bad.validate(&[competency("a")]).unwrap_err();
         let fields: Vec<&str> = errors.iter().map(|error| error.field.as_str()).collect();
         assert_eq!(fields, ["rounds[0].competencies", "rounds[1].id", "rounds[1].minutes"]);
     }

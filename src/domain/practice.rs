@@ -3,8 +3,10 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use super::command_policy::Policy;
 use super::id::{AnswerId, InterviewId, PersonId};
 use super::job_ad::JobPractice;
+use super::schema_version::PRACTICES;
 
 /// The rule of a question that is asked again to replace its answer.
 pub const RETRY: &str = "retry";
@@ -35,7 +37,7 @@ pub enum Purpose {
     Both,
 }
 
-/// The commands of schema version [`super::schema_version::PRACTICES`].
+/// A command on a practice, a practice CV or the organisation's purpose.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "step", rename_all = "snake_case")]
 pub enum PracticeCommand {
@@ -81,6 +83,19 @@ pub enum PracticeCommand {
         /// The practice.
         interview: InterviewId,
     },
+}
+
+impl PracticeCommand {
+    pub(crate) fn policy(&self) -> Policy {
+        match self {
+            Self::SetPurpose { .. }
+            | Self::SetStyle { .. }
+            | Self::CopyJob { .. }
+            | Self::Claim { .. }
+            | Self::RequestCheck { .. } => Policy::since(PRACTICES),
+            Self::DeleteCv { .. } => Policy::since(PRACTICES).interactive().vital(),
+        }
+    }
 }
 
 impl PracticeStyle {

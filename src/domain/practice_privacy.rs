@@ -2,8 +2,10 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::command_policy::Policy;
 use super::id::{AnswerId, InterviewId, PersonId, ShareId};
 use super::interview::{InterviewKind, InterviewPlan};
+use super::schema_version::QUESTIONS;
 
 /// What a share link shows besides the practice.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -35,9 +37,11 @@ pub enum PracticePrivacyCommand {
 }
 
 impl PracticePrivacyCommand {
-    /// Whether it destroys data.
-    pub fn deletes(&self) -> bool {
-        matches!(self, PracticePrivacyCommand::Delete { .. })
+    pub(crate) fn policy(&self) -> Policy {
+        match self {
+            Self::Delete { .. } => Policy::since(QUESTIONS).interactive().vital(),
+            Self::SetShareScope { .. } => Policy::since(QUESTIONS),
+        }
     }
 }
 

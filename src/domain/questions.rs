@@ -6,8 +6,10 @@ pub mod daily_plan;
 use serde::{Deserialize, Serialize};
 
 use super::chosen_rubric::ChosenRubric;
+use super::command_policy::Policy;
 use super::id::{AnswerId, InterviewId, JobAdId, PersonId, QuestionKey};
 use super::job_ad::JobQuestion;
+use super::schema_version::{KEPT_ANSWERS, QUESTIONS};
 use super::time::{Day, Time};
 
 /// Own questions and questions with notes, per person: twice the built-in ones.
@@ -25,7 +27,7 @@ pub const WORDINGS_MAX: usize = 50;
 /// Questions on a job's list: three a day for twenty days.
 pub const JOB_LIST_MAX: usize = 60;
 
-/// The commands of schema version [`super::schema_version::QUESTIONS`].
+/// A command on a person's own questions, cue notes, or a job's date or list.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct QuestionCommand {
     /// Whose data it changes.
@@ -111,6 +113,22 @@ pub enum QuestionChange {
         /// `None` goes back to the best attempt.
         answer: Option<KeptAnswer>,
     },
+}
+
+impl QuestionCommand {
+    pub(crate) fn policy(&self) -> Policy {
+        match self.change {
+            QuestionChange::Save { .. }
+            | QuestionChange::Reword { .. }
+            | QuestionChange::SetNotes { .. }
+            | QuestionChange::SetDate { .. }
+            | QuestionChange::EditList { .. }
+            | QuestionChange::LinkAttempts { .. }
+            | QuestionChange::MarkFromCv { .. } => Policy::since(QUESTIONS),
+            QuestionChange::Delete { .. } => Policy::since(QUESTIONS).vital(),
+            QuestionChange::KeepAnswer { .. } => Policy::since(KEPT_ANSWERS),
+        }
+    }
 }
 
 impl QuestionChange {

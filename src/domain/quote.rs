@@ -5,9 +5,11 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::command_policy::Policy;
 use crate::id::{InterviewId, QuoteId};
 use crate::kit::Competency;
 use crate::refusal::FieldError;
+use crate::schema_version::EVIDENCE;
 use crate::scorecard::Card;
 use crate::time::Time;
 
@@ -68,11 +70,19 @@ pub enum QuoteCommand {
     },
 }
 
+impl QuoteCommand {
+    pub(crate) fn policy(&self) -> Policy {
+        match self {
+            Self::Add { .. } | Self::Remove { .. } => Policy::since(EVIDENCE),
+        }
+    }
+}
+
 /// What must be filled in before a card can be submitted. A quote counts as evidence.
 pub fn missing(card: &Card, quotes: &[Quote], competencies: &[Competency]) -> Vec<FieldError> {
     let quoted: Vec<String> =
         quotes.iter().map(|quote| format!("ratings.{}.evidence", quote.competency)).collect();
-    let mut missing = card.missing(competencies);
+    let mut missing = card.missing_fields(competencies);
     missing.retain(|error| !quoted.contains(&error.field));
     missing
 }

@@ -3,7 +3,9 @@
 use serde::{Deserialize, Serialize};
 
 use crate::application::ProfileScope;
+use crate::command_policy::Policy;
 use crate::id::{InterviewId, PersonId, PositionId};
+use crate::schema_version::BOOKING;
 
 /// A record that is edited as a whole, and has an entity tag.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -36,10 +38,10 @@ pub enum RevisionCommand {
 }
 
 impl RevisionCommand {
-    /// Whether the command requires a signed-in person, and is refused to API tokens.
-    pub(crate) fn is_personal(&self) -> bool {
+    /// In a batch, the change that it guards decides.
+    pub(crate) fn policy(&self) -> Policy {
         match self {
-            Self::Require { .. } | Self::Reopen { .. } => false,
+            Self::Require { .. } | Self::Reopen { .. } => Policy::since(BOOKING).vital(),
         }
     }
 }

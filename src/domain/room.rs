@@ -13,12 +13,14 @@ use uuid::Builder;
 
 use super::analysis::{Analysis, QuestionType, TimedWord};
 use super::code_run::CodeRun;
+use super::command_policy::Policy;
 use super::event::{AudioSpan, Event, EventKind};
 use super::fixed_point::Milli;
 use super::id::{AnswerId, NoteId, PersonId, QuestionId};
 use super::interview::{
     InterviewKind, InterviewPlan, InterviewState, MemberRole, Question, QuestionReason,
 };
+use super::schema_version::{CODE_PAD, DOORS, RUBRICS, SPEECH, TURNS};
 use super::time::Time;
 
 /// A command in a room.
@@ -138,6 +140,34 @@ pub enum RoomCommand {
         /// The run.
         run: CodeRun,
     },
+}
+
+impl RoomCommand {
+    pub(crate) fn policy(&self) -> Policy {
+        match self {
+            Self::Answer { analysis: Some(analysis), .. } if analysis.content.is_some() => {
+                Policy::since(RUBRICS)
+            }
+            Self::Say { spoken: Some(_), .. } => Policy::since(SPEECH),
+            Self::Start { .. }
+            | Self::Ask { .. }
+            | Self::Say { .. }
+            | Self::Answer { .. }
+            | Self::Note { .. }
+            | Self::AddMember { .. }
+            | Self::ReportReady { .. } => Policy::since(1),
+            Self::Finish { .. } | Self::Cancel { .. } | Self::RemoveMember { .. } => {
+                Policy::since(1).vital()
+            }
+            Self::Next { .. } => Policy::since(DOORS),
+            Self::Skip { .. } | Self::Lapse { .. } => Policy::since(TURNS),
+            Self::Correct { .. } => Policy::since(SPEECH),
+            Self::UndoStart { .. }
+            | Self::MarkHeld { .. }
+            | Self::Chat { .. }
+            | Self::RecordRun { .. } => Policy::since(CODE_PAD),
+        }
+    }
 }
 
 /// The id of a question's follow-up. There is only one, so the follow-up can be asked once, and the

@@ -178,7 +178,7 @@ where
 
 impl CardPatch {
     /// Validates the patch and returns all errors at once.
-    pub fn check(&self, competencies: &[Competency]) -> Result<(), Vec<FieldError>> {
+    pub fn validate(&self, competencies: &[Competency]) -> Result<(), Vec<FieldError>> {
         let mut found = Vec::new();
         for (n, entry) in self.ratings.iter().enumerate() {
             let field = |name: &str| format!("ratings[{n}].{name}");
@@ -265,7 +265,7 @@ impl Card {
     }
 
     /// What must be filled in before the card can be submitted.
-    pub fn missing(&self, competencies: &[Competency]) -> Vec<FieldError> {
+    pub fn missing_fields(&self, competencies: &[Competency]) -> Vec<FieldError> {
         let mut found = Vec::new();
         for competency in competencies {
             let field = format!("ratings.{}", competency.id);
@@ -380,7 +380,7 @@ mod tests {
     fn incomplete_card_lists_its_missing_fields() {
         let (all, mut card) = (competencies(), Card::default());
         let fields = |card: &Card| -> Vec<String> {
-            card.missing(&competencies()).into_iter().map(|one| one.field).collect()
+            card.missing_fields(&competencies()).into_iter().map(|one| one.field).collect()
         };
         assert_eq!(fields(&card), ["ratings.craft", "ratings.care", "recommendation"]);
         let json = r#"{"ratings":[{"competency":"craft","rating":3},
@@ -394,7 +394,7 @@ mod tests {
     #[test]
     fn invalid_patch_reports_all_errors() {
         let invalid_fields = |json: &str| -> Vec<String> {
-            let errors = patch(json).check(&competencies()).err().unwrap_or_default();
+            let errors = patch(json).validate(&competencies()).err().unwrap_or_default();
             errors.into_iter().map(|one| one.field).collect()
         };
         let json = r#"{"ratings":[{"competency":"luck","rating":6},{"competency":"care"},

@@ -87,7 +87,7 @@ pub enum MatchRank {
 impl SearchQuery {
     /// Parses what a user typed. Commas and angle brackets separate words, so that "Roux, Émile"
     /// and an address copied from an email both match.
-    pub fn parse(field: &str, text: &str) -> Result<SearchQuery, FieldError> {
+    pub fn new(field: &str, text: &str) -> Result<SearchQuery, FieldError> {
         if text.chars().count() > QUERY_CHARS_MAX {
             return Err(wrong(field, format!("must have at most {QUERY_CHARS_MAX} characters")));
         }

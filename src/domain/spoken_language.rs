@@ -2,7 +2,9 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::command_policy::Policy;
 use super::id::{InterviewId, PositionId};
+use super::schema_version::EVIDENCE;
 
 /// Sets or clears a spoken language. The proposer validates the code, because the languages that a
 /// model knows may differ between nodes.
@@ -23,4 +25,12 @@ pub enum LanguageCommand {
         /// `None` returns to its position's language.
         language: Option<String>,
     },
+}
+
+impl LanguageCommand {
+    pub(crate) fn policy(&self) -> Policy {
+        match self {
+            Self::Position { .. } | Self::Interview { .. } => Policy::since(EVIDENCE),
+        }
+    }
 }

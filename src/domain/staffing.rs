@@ -3,7 +3,9 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::command_policy::Policy;
 use crate::id::{InterviewId, PersonId, PositionId};
+use crate::schema_version::PLAN_CHANGES;
 
 /// The interviews, and the scorecards, that one command hands over. Each costs about as much as
 /// scheduling an interview.
@@ -79,14 +81,17 @@ impl Handover {
 }
 
 impl StaffingCommand {
+    /// An API token cannot change who has access to a position.
+    pub(crate) fn policy(&self) -> Policy {
+        match self {
+            Self::SetOwner { .. } | Self::HandOver(_) => Policy::since(PLAN_CHANGES).interactive(),
+            Self::Decline { .. } | Self::Substitute { .. } => Policy::since(PLAN_CHANGES),
+        }
+    }
+
     /// Whether open rooms must reload their members.
     pub fn changes_panel(&self) -> bool {
         matches!(self, Self::Substitute { .. } | Self::HandOver(_))
-    }
-
-    /// An API token cannot change who has access to a position.
-    pub(crate) fn is_personal(&self) -> bool {
-        matches!(self, Self::SetOwner { .. } | Self::HandOver(_))
     }
 }
 

@@ -3,7 +3,9 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::command_policy::Policy;
 use crate::id::PersonId;
+use crate::schema_version::BOOKING;
 use crate::time::Time;
 
 /// The event name of an alert's email in the outbox.
@@ -76,8 +78,9 @@ pub enum TaskCommand {
 }
 
 impl TaskCommand {
-    /// Whether the command requires a signed-in person, and is refused to API tokens.
-    pub(crate) fn is_personal(&self) -> bool {
-        false
+    pub(crate) fn policy(&self) -> Policy {
+        match self {
+            Self::Mark { .. } | Self::Notify { .. } => Policy::since(BOOKING),
+        }
     }
 }

@@ -17,7 +17,7 @@ pub struct Email(String);
 
 impl Email {
     /// Accepts anything that a mail server might; only sending an email can prove more.
-    pub fn parse(field: &str, text: &str) -> Result<Email, FieldError> {
+    pub fn new(field: &str, text: &str) -> Result<Email, FieldError> {
         let text = Email::normalize(text);
         let good = text.len() <= limit::EMAIL_BYTES_MAX
             && !text.chars().any(|c| c.is_whitespace() || !is_visible(c) && !is_mark(c))
@@ -194,11 +194,11 @@ mod tests {
 
     #[test]
     fn email_is_lowercased_and_needs_a_local_part_and_domain() {
-        assert_eq!(Email::parse("email", " Ada@Example.ORG ").unwrap().as_str(), "ada@example.org");
+        assert_eq!(Email::new("email", " Ada@Example.ORG ").unwrap().as_str(), "ada@example.org");
         for invalid in
             ["", "ada", "@x", "a@", "a b@x.org", "a@b@c", &format!("{}@x.org", "a".repeat(260))]
         {
-            assert!(Email::parse("email", invalid).is_err(), "{invalid}");
+            assert!(Email::new("email", invalid).is_err(), "{invalid}");
         }
     }
 
@@ -229,11 +229,11 @@ mod tests {
         for (what, text) in alone {
             assert!(name("n", text).is_err(), "{what}");
             assert!(slug("n", text).is_err(), "{what}");
-            assert!(Email::parse("n", &format!("{text}@x.org")).is_err() || what.starts_with('M'));
+            assert!(Email::new("n", &format!("{text}@x.org")).is_err() || what.starts_with('M'));
         }
         for c in ['\0', '\t', '\n', '\r', '\u{1B}', '\u{7F}', '\u{85}', '\u{9F}'] {
             assert!(name("n", &format!("Ada{c}Bo")).is_err(), "{c:?}");
-            assert!(Email::parse("n", &format!("Ada{c}Bo@x.org")).is_err(), "{c:?}");
+            assert!(Email::new("n", &format!("Ada{c}Bo@x.org")).is_err(), "{c:?}");
         }
         assert_eq!(name("n", "Ada\u{2028}Bo\u{2029}").as_deref(), Ok("Ada Bo"));
         let anywhere = [
@@ -246,7 +246,7 @@ mod tests {
                 let text = format!("Ada{c}Bo");
                 assert_eq!(name("n", &text).as_deref(), Ok("AdaBo"), "{what} {c:?}");
                 assert!(name("n", &c.to_string()).is_err(), "{what} {c:?}");
-                let email = Email::parse("n", &format!("{text}@x.org")).unwrap();
+                let email = Email::new("n", &format!("{text}@x.org")).unwrap();
                 assert_eq!(email.as_str(), "adabo@x.org", "{what} {c:?}");
             }
         }

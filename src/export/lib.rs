@@ -6,6 +6,7 @@
 //! script.
 
 pub mod candidate_record;
+mod compat;
 pub mod conversation;
 mod csv;
 mod feedback;
@@ -46,7 +47,7 @@ impl ReportFormat {
         [ReportFormat::Json, ReportFormat::Csv, ReportFormat::Md, ReportFormat::Html];
 
     /// Reads the `format` of a request.
-    pub fn parse(text: &str) -> Result<ReportFormat, Refusal> {
+    pub fn from_name(text: &str) -> Result<ReportFormat, Refusal> {
         let named = ReportFormat::ALL.into_iter().find(|format| format.extension() == text);
         named.ok_or_else(|| {
             let detail = "not a report format: use json, csv, md or html";

@@ -101,10 +101,10 @@ fn report_exports_match_the_golden_files() {
 #[test]
 fn only_the_four_formats_are_accepted() {
     for format in ReportFormat::ALL {
-        assert_eq!(ReportFormat::parse(format.extension()), Ok(format));
+        assert_eq!(ReportFormat::from_name(format.extension()), Ok(format));
     }
     for wrong in ["", "JSON", "pdf", "html "] {
-        let refusal = ReportFormat::parse(wrong).unwrap_err();
+        let refusal = ReportFormat::from_name(wrong).unwrap_err();
         assert_eq!(refusal.fields[0].field, "format", "{wrong}");
     }
 }

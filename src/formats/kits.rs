@@ -1,7 +1,7 @@
 //! The built-in question kits.
 //!
-//! **Invariant:** every file in `assets/kits/` is listed here and passes `Kit::check`, which a test
-//! verifies.
+//! **Invariant:** every file in `assets/kits/` is listed here and passes `Kit::validate`, which a
+//! test verifies.
 
 pub mod file;
 pub mod question_bank;
@@ -155,7 +155,7 @@ mod tests {
         assert!(kits.len() >= 8);
         for (kit, (name, ..)) in kits.iter().zip(FILES) {
             assert_eq!(kit.id, *name);
-            assert_eq!(kit.problems(), [], "{name}");
+            assert_eq!(kit.find_problems(), [], "{name}");
             assert!(kit.questions.len() >= 6, "{name}");
             for question in &kit.questions {
                 let is_whole = question.follow_up(0).is_some() && question.example.is_some();
@@ -170,7 +170,7 @@ mod tests {
         assert_eq!(std::fs::read_dir(folder).unwrap().count(), FILES.len());
         let mut texts = std::collections::BTreeSet::new();
         for kit in for_practice() {
-            assert_eq!(kit.check(), Ok(()), "{}", kit.id);
+            assert_eq!(kit.validate(), Ok(()), "{}", kit.id);
             let needed = if kit.id == "common-questions" { 40 } else { 15 };
             assert!(kit.questions.len() >= needed, "{}", kit.id);
             for (at, question) in kit.questions.iter().enumerate() {
@@ -178,7 +178,7 @@ mod tests {
                 assert!(kit.questions[..at].iter().all(|old| old.id != question.id), "{name}");
                 assert!(texts.insert(&question.text), "{name}");
                 assert!(question.follow_up(0).is_some() && question.example.is_some(), "{name}");
-                assert_eq!(question.rubric().check(), Ok(()), "{name}");
+                assert_eq!(question.rubric().validate(), Ok(()), "{name}");
             }
         }
     }

@@ -5,7 +5,7 @@ use std::time::Instant;
 use axum::http::Extensions;
 use greenroom_auth::rate_limiter::ClientNetwork;
 use greenroom_domain::command::{
-    AuditedAction, Command, CommandOutcome, ENVELOPE_VERSION, Envelope,
+    AuditedAction, CommandOutcome, ENVELOPE_VERSION, Envelope, PrivacyCommand,
 };
 use greenroom_services::app::SharedApp;
 use greenroom_store::query;
@@ -45,7 +45,7 @@ pub async fn record_audit(
         request_id,
         from,
         once: None,
-        command: Command::Witness { what, subject },
+        command: PrivacyCommand::Audit { action: what, subject }.into(),
     };
     match app.replica.propose_command(envelope).await? {
         // Older schema versions cannot store this entry. The request still succeeds.

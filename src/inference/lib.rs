@@ -1,6 +1,6 @@
 //! The local neural models: speech recognition, the content model, and their installation.
 
-mod compat;
+pub mod compat;
 pub mod embedding;
 pub mod entailment;
 pub mod models;

@@ -125,7 +125,7 @@ pub(super) fn read<Id: DeserializeOwned>(
         reference: line.reference.or(of_kit.reference),
         red_flags: line.red_flags.unwrap_or(of_kit.red_flags),
     };
-    rubric.check().map_err(|error| format!("{}: {}", error.field, error.detail))?;
+    rubric.validate().map_err(|error| format!("{}: {}", error.field, error.detail))?;
     let input = AnswerInput {
         question: line.question.or_else(|| planned.map(|question| question.text.clone())),
         asks: line.asks.or(planned.and_then(|question| question.asks)),

@@ -49,7 +49,7 @@ pub enum PrepareError {
 }
 
 /// Turns a client's request into a room command with new ids. An answer still has to go through
-/// [`AnswerAnalyser::add_analysis`].
+/// [`AnswerAnalyser::with_analysis`].
 pub fn room_command(request: ClientRequest) -> RoomCommand {
     match request {
         ClientRequest::Start => RoomCommand::Start {},
@@ -85,7 +85,7 @@ type AnalysedAnswer = (String, Option<Vec<TimedWord>>, Option<Milli>, Analysis);
 impl AnswerAnalyser {
     /// Adds the analysis to an answer, and returns any other command unchanged. An answer without
     /// text gets the transcript since the question.
-    pub async fn add_analysis(
+    pub async fn with_analysis(
         &self,
         room: &Room,
         by: PersonId,

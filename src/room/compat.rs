@@ -6,16 +6,19 @@
 mod frames;
 mod requests;
 
-pub use frames::{ClientFrame, ClientRequest, FrameDecision, FrameTopic, read};
-pub use requests::{Draft, room_command, simple};
+pub use frames::{BadFrame, ClientFrame, ClientRequest, FrameDecision, FrameTopic, read};
+pub use requests::{Draft, PrepareError, room_command, simple};
 
 use std::sync::Arc;
 use std::time::Instant;
 
+use greenroom_domain::compat::{Freeze, Refusal};
+use greenroom_domain::id::QuestionId;
+
 use crate::frame_rate_limit::FrameLimiter;
 use crate::hub::RoomConnection;
 use crate::send_queue::{EnqueueError, SendQueue};
-use crate::speech_channel::{InterimText, SpeechHandle};
+use crate::speech_channel::{InterimText, SpeakingPermit, SpeechHandle};
 
 #[doc(hidden)]
 impl RoomConnection {
@@ -60,6 +63,11 @@ impl SendQueue {
 
 #[doc(hidden)]
 impl SpeechHandle {
+    /// Now [`Self::begin_speaking`].
+    pub async fn begin(&self, on: Option<QuestionId>) -> Option<Result<SpeakingPermit, Refusal>> {
+        self.begin_speaking(on).await.freeze()
+    }
+
     /// Now [`Self::send_frame`].
     pub async fn send(&self, frame: ClientFrame) {
         self.send_frame(frame.into()).await

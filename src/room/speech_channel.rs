@@ -36,7 +36,10 @@ impl SpeechHandle {
     }
 
     /// Asks whether the person may speak now; `None` if the room has dropped the connection.
-    pub async fn begin(&self, on: Option<QuestionId>) -> Option<Result<SpeakingPermit, Refusal>> {
+    pub async fn begin_speaking(
+        &self,
+        on: Option<QuestionId>,
+    ) -> Option<Result<SpeakingPermit, Refusal>> {
         let (sender, receiver) = oneshot::channel();
         self.send_input(SpeechInput::Begin(on, sender)).await;
         receiver.await.ok()

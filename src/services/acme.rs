@@ -85,7 +85,7 @@ impl Acme {
     async fn propose(&self, step: AcmeCommand) -> Result<(), AcmeError> {
         const TRIES_MAX: usize = 30;
         for _ in 0..TRIES_MAX {
-            let command = Command::Acme(Box::new(step.clone()));
+            let command = Command::Acme(step.clone());
             match self.replica.propose_command(Envelope::own(self.replica.now(), command)).await {
                 Ok(CommandOutcome::Refused { refusal }) => return Err(AcmeError::other(refusal)),
                 Ok(_) => return Ok(()),

@@ -6,12 +6,13 @@
 use std::path::PathBuf;
 
 use greenroom_domain::command;
-use greenroom_domain::compat::{CommandOutcome, Envelope, Event, released_only};
+use greenroom_domain::compat::{CommandOutcome, Envelope, Event, Person, released_only};
 use greenroom_domain::id::InterviewId;
 
 use crate::Fault;
 use crate::data_dir::DataDir;
 use crate::query::event::StoredEvent;
+use crate::query::{Connection, candidate_access::Viewer};
 use crate::state::{self, StateDb};
 use crate::state_files::FileSweeper;
 
@@ -103,5 +104,13 @@ impl From<&Applied> for state::Applied {
             outcome: applied.outcome.clone().map(Into::into),
             events: applied.events.clone().map(|(room, events)| (room, all(events))),
         }
+    }
+}
+
+#[doc(hidden)]
+impl Viewer {
+    /// Now [`Self::load`].
+    pub fn of(db: &Connection, person: &Person) -> Result<Viewer, Fault> {
+        Self::load(db, &person.clone().into())
     }
 }

@@ -19,7 +19,7 @@ use std::time::{Duration, Instant};
 
 pub(crate) use account_cache::AccountCache;
 pub(crate) use frozen_view::open_view;
-use greenroom_domain::command::{Command, CommandOutcome, Envelope};
+use greenroom_domain::command::{ClusterCommand, Command, CommandOutcome, Envelope, KeyCommand};
 use greenroom_domain::limit::pools;
 use greenroom_domain::time::Time;
 pub use install::open_or_recover;
@@ -152,7 +152,11 @@ impl StateDb {
             self.accounts.clear();
         }
         for command in commands {
-            if matches!(command, Command::RotateKey(_) | Command::NextKey { .. }) {
+            if matches!(
+                command,
+                Command::Key(KeyCommand::RotateNow(_))
+                    | Command::Key(KeyCommand::RotateInSteps { .. })
+            ) {
                 self.key_changes.fetch_add(1, Ordering::SeqCst);
             }
         }
@@ -255,7 +259,8 @@ impl StateDb {
                 StatePayload::Command(envelope) => {
                     let envelope = not_before(newest_at, envelope);
                     // A migration may read the clock, which must not depend on the batching.
-                    if matches!(envelope.command, Command::RaiseLevel { .. }) {
+                    if matches!(envelope.command, Command::Cluster(ClusterCommand::Upgrade { .. }))
+                    {
                         store_clock(&tx, stored_at, newest_at)?;
                         stored_at = newest_at;
                     }
@@ -327,9 +332,11 @@ impl StateDb {
 /// The state's time after a command. It never decreases, except by a clock rewind.
 pub fn time_after(newest: Time, envelope: &Envelope, applied: &Applied) -> Time {
     match (&envelope.command, &applied.outcome) {
-        (Command::TurnBack(back), Some(CommandOutcome::Done)) => back.to,
+        (Command::Cluster(ClusterCommand::RewindClock(back)), Some(CommandOutcome::Done)) => {
+            back.to
+        }
         // Metrics do not advance the time, so a clock that is wrong overnight is not adopted.
-        (Command::KeepMinute(_), _) => newest,
+        (Command::Cluster(ClusterCommand::RecordMetrics(_)), _) => newest,
         _ => newest.max(envelope.at),
     }
 }
@@ -399,7 +406,7 @@ fn guard<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 
 #[cfg(test)]
 mod tests {
-    use greenroom_domain::command::{Command, NewPerson};
+    use greenroom_domain::command::{AccountCommand, NewPerson};
     use greenroom_domain::id::PersonId;
     use greenroom_domain::person::Role;
     use greenroom_domain::text_validation::Email;
@@ -413,13 +420,13 @@ mod tests {
         let add = |n: u128, at: i64| {
             let person = Box::new(NewPerson {
                 id: PersonId(uuid::Uuid::from_u128(n)),
-                email: Email::parse("email", &format!("p{n}@example.org")).unwrap(),
+                email: Email::new("email", &format!("p{n}@example.org")).unwrap(),
                 display_name: "P".to_owned(),
                 role: Role::Candidate,
                 password_hash: None,
                 invite_expires_at: None,
             });
-            Envelope::own(Time(at), Command::AddPerson { person })
+            Envelope::own(Time(at), AccountCommand::Create { person }.into())
         };
         let envelopes = [add(1, 5_000), add(2, 3_000), add(3, 6_000), add(4, 2_000)];
         let entry =

@@ -20,7 +20,7 @@ use greenroom_auth::rate_limiter::{Limiter, RequesterId};
 use greenroom_cli::serve;
 use greenroom_cluster::Replica;
 use greenroom_config::settings::{SettingFlags, Settings};
-use greenroom_domain::command::{Command, ENVELOPE_VERSION, Envelope};
+use greenroom_domain::command::{CvCommand, ENVELOPE_VERSION, Envelope};
 use greenroom_domain::id::PersonId;
 use greenroom_domain::person::CandidateContext;
 use greenroom_domain::rate_policy::{RateClass, RatePolicy, RateTier};
@@ -143,7 +143,7 @@ async fn bare(replica: Replica, person: PersonId) -> SocketAddr {
             request_id: None,
             from: None,
             once: None,
-            command: Command::SetContext { person, context: Box::new(context) },
+            command: CvCommand::SetContext { person, context: Box::new(context) }.into(),
         };
         replica.propose_command(envelope).await.unwrap();
         read(&replica, person).await

@@ -13,7 +13,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc::channel;
 use std::time::{Duration, Instant};
 
-use greenroom_domain::command::{Command, Envelope, NewPerson};
+use greenroom_domain::command::{AccountCommand, Command, CvCommand, Envelope, NewPerson};
 use greenroom_domain::id::PersonId;
 use greenroom_domain::person::{CandidateContext, Role};
 use greenroom_domain::text_validation::Email;
@@ -92,13 +92,13 @@ fn fill(state: &StateDb, megabytes: usize) -> PersonId {
         person = PersonId(Uuid::now_v7());
         let new = NewPerson {
             id: person,
-            email: Email::parse("email", &format!("p{n}@example.org")).unwrap(),
+            email: Email::new("email", &format!("p{n}@example.org")).unwrap(),
             display_name: format!("Person {n}"),
             role: Role::Candidate,
             password_hash: None,
             invite_expires_at: None,
         };
-        let add = Envelope::own(Time(1), Command::AddPerson { person: Box::new(new) });
+        let add = Envelope::own(Time(1), AccountCommand::Create { person: Box::new(new) }.into());
         let set = Envelope::own(Time(1), context(person, CV_BYTES, n as u64));
         let entry =
             |envelope| StateEntry { log_id: vec![0], what: StatePayload::Command(envelope) };
@@ -114,10 +114,11 @@ fn fill(state: &StateDb, megabytes: usize) -> PersonId {
 fn context(person: PersonId, bytes: usize, n: u64) -> Command {
     let words = format!("year {n} of moving parcels through a warehouse without losing any; ");
     let cv_text = words.repeat(bytes / words.len() + 1);
-    Command::SetContext {
+    CvCommand::SetContext {
         person,
         context: Box::new(CandidateContext { cv_text, ..CandidateContext::default() }),
     }
+    .into()
 }
 
 impl Writer<'_> {

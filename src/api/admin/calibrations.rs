@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use axum::Json;
 use axum::extract::{Path, Query, State};
-use greenroom_domain::command::Command;
+use greenroom_domain::command::ScoringCommand;
 use greenroom_domain::id::PersonId;
 use greenroom_domain::limit;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
@@ -170,7 +170,7 @@ pub(crate) async fn create(
         let golden = serde_json::to_string(&golden)
             .map_err(|e| Fault::new("cannot serialise the calibration's golden results", e))?;
         let (version, toml) = (version.clone(), toml.clone());
-        Ok(Command::PutCalibration { version, sha256: id.sha256, toml, golden })
+        Ok(ScoringCommand::StoreCalibration { version, sha256: id.sha256, toml, golden }.into())
     };
     let done = write.run(&app, command).await?;
     // A replay must return the original response, even if the version was activated since.
@@ -186,7 +186,7 @@ pub(crate) async fn activate(
 ) -> Result<Reply<CalibrationResponse>, ApiError> {
     let command = async || {
         engine(&app, &version).await?;
-        Ok(Command::ActivateCalibration { version: version.clone() })
+        Ok(ScoringCommand::ActivateCalibration { version: version.clone() }.into())
     };
     let done = write.run(&app, command).await?;
     let mut view = view(&app, &version).await?;

@@ -3,7 +3,7 @@
 use axum::Json;
 use axum::extract::State;
 use greenroom_domain::acme::AcmeCommand;
-use greenroom_domain::command::{Command, Envelope};
+use greenroom_domain::command::Envelope;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Time;
 use greenroom_http::error::ApiError;
@@ -61,7 +61,7 @@ pub(crate) async fn retry(
     let acme = app.acme.get().ok_or_else(|| Refusal::conflict("tls.acme.domain is not set"))?;
     let before = acme.status().await?;
     if before.may_retry {
-        let command = Command::Acme(Box::new(AcmeCommand::Retry));
+        let command = AcmeCommand::Retry.into();
         app.replica.propose_command(Envelope::own(app.replica.now(), command)).await?;
     } else if let Some(problem) = before.problem {
         return Err(Refusal::conflict(format!("{} {}", problem.what, problem.fix)).into());

@@ -11,7 +11,7 @@ use greenroom_cluster::{
     ClusterOverview, FenceReason, NodeHealth, NodeRole as Role, NodeState, NodeView, Unavailable,
     certificate_authority, fresh,
 };
-use greenroom_domain::command::{Command, CommandOutcome, Envelope};
+use greenroom_domain::command::{ClusterCommand, CommandOutcome, Envelope};
 use greenroom_domain::limit;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_domain::time::Time;
@@ -211,7 +211,7 @@ pub(crate) async fn token(
     let command = async || {
         super::offsite::check_not_drill(&app)?;
         let expires_at = app.replica.now().plus_ms(limit::JOIN_TOKEN_SECONDS * 1_000);
-        Ok(Command::InviteNode { token: fresh(), expires_at })
+        Ok(ClusterCommand::InviteNode { token: fresh(), expires_at }.into())
     };
     let done = write.run(&app, command).await?;
     let CommandOutcome::Invited { token, expires_at } = done.outcome else {
@@ -254,12 +254,13 @@ async fn admit(app: &SharedApp, body: &JoinBody) -> Result<Created<JoinResponse>
     let Some(public_key) = certificate_authority::fingerprint(&body.public_key) else {
         return Err(Refusal::field("public_key", "not 32 bytes in base64").into());
     };
-    let command = Command::AdmitNode {
+    let command = ClusterCommand::AdmitNode {
         token: body.token_id,
         public_key,
         cluster: String::new(),
         http: String::new(),
-    };
+    }
+    .into();
     let envelope = Envelope::own(app.replica.now(), command);
     let node = match app.replica.propose_command(envelope).await? {
         CommandOutcome::Admitted { node } => node,
@@ -328,7 +329,7 @@ pub(crate) async fn remove(
         return Err(Unavailable::NoLeader.into());
     }
     if !replica.is_retired(id).await? {
-        write.run(&app, async || Ok(Command::RetireNode { node: id })).await?;
+        write.run(&app, async || Ok(ClusterCommand::RemoveNode { node: id }.into())).await?;
     }
     let removed = async {
         while !replica.has_left(id).await {

@@ -127,7 +127,7 @@ pub(crate) async fn take(
     let has_changes = !people.is_empty() || !items.is_empty();
     if has_changes && !dry_run {
         let import = Import::Take { people, items };
-        write.run(&app, async || Ok(Command::Import(Box::new(import)))).await?;
+        write.run(&app, async || Ok(Command::LegacyImport(import))).await?;
     }
     Ok(Json(ImportResponse { rows: results, dry_run, addresses_ignored: addresses }))
 }
@@ -327,7 +327,7 @@ pub(crate) async fn assign(
         let (engine, now) = (app.active_engine().await?, app.replica.now());
         let ready = LegacyParser { calibration: engine.calibration(), now }.ready(&found);
         let item = Box::new(ready.map_err(Refusal::conflict)?);
-        Ok(Command::Import(Box::new(Import::Assign { person, item })))
+        Ok(Import::Assign { person, item }.into())
     };
     let done = write.run(&app, command).await?;
     Ok(done.reply(Json(AssignOwnerResponse { id, person_id: person })))
@@ -340,7 +340,7 @@ pub(crate) async fn discard(
     write: WriteRequest<EmptyBody>,
 ) -> Result<NoContent, ApiError> {
     let item = item_id(&id)?;
-    let command = async || Ok(Command::Import(Box::new(Import::Discard { item })));
+    let command = async || Ok(Import::Discard { item }.into());
     let done = write.run(&app, command).await?;
     Ok(done.no_content())
 }

@@ -3,7 +3,7 @@
 use axum::Json;
 use axum::extract::State;
 use greenroom_auth::rate_limiter::PolicyOrigin;
-use greenroom_domain::command::Command;
+use greenroom_domain::command::ClusterCommand;
 use greenroom_domain::limit::http as limit;
 use greenroom_domain::rate_policy::{self, RateClass, RateRule, RateTier};
 use greenroom_http::error::ApiError;
@@ -75,7 +75,7 @@ pub(crate) async fn replace(
 ) -> Result<Reply<RateLimitsResponse>, ApiError> {
     rate_policy::check(&write.body.policies)?;
     let rules = write.body.policies.clone();
-    let done = write.run(&app, async || Ok(Command::SetRateLimits { rules })).await?;
+    let done = write.run(&app, async || Ok(ClusterCommand::SetRateLimits { rules }.into())).await?;
     refresh(&app).await?;
     Ok(done.reply(Json(view(&app))))
 }

@@ -6,7 +6,7 @@ use axum::Json;
 use axum::extract::{Path, Query, State};
 use greenroom_cluster::fresh;
 use greenroom_domain::backup_retention::grace_ends;
-use greenroom_domain::command::{Command, CommandOutcome};
+use greenroom_domain::command::{CommandOutcome, PrivacyCommand};
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::limit;
 use greenroom_domain::privacy::{HoldSubject, RetentionRule};
@@ -124,7 +124,7 @@ pub(crate) async fn replace(
     write: WriteRequest<RetentionBody>,
 ) -> Result<Reply<RetentionResponse>, ApiError> {
     let rules = write.body.rules.clone();
-    let done = write.run(&app, async || Ok(Command::SetRetention { rules })).await?;
+    let done = write.run(&app, async || Ok(PrivacyCommand::SetRetention { rules }.into())).await?;
     greenroom_services::jobs::retention::expire(&app.replica).await?;
     Ok(done.reply(show(State(app.clone())).await?))
 }
@@ -166,8 +166,9 @@ pub(crate) async fn hold(
             return Err(Refusal::field("person_id", detail).into());
         }
     };
-    let done =
-        write.run(&app, async || Ok(Command::Hold { hold: fresh(), subject, reason })).await?;
+    let done = write
+        .run(&app, async || Ok(PrivacyCommand::PlaceHold { hold: fresh(), subject, reason }.into()))
+        .await?;
     let CommandOutcome::Held { hold } = &done.outcome else {
         return Err(Refusal::not_found("legal hold").into());
     };
@@ -181,7 +182,7 @@ pub(crate) async fn release(
     write: WriteRequest<EmptyBody>,
 ) -> Result<NoContent, ApiError> {
     let hold = Uuid::try_parse(&id).map_err(|_| Refusal::not_found("legal hold"))?;
-    let done = write.run(&app, async || Ok(Command::Release { hold })).await?;
+    let done = write.run(&app, async || Ok(PrivacyCommand::ReleaseHold { hold }.into())).await?;
     Ok(done.no_content())
 }
 

@@ -4,7 +4,7 @@
 use axum::Json;
 use axum::extract::State;
 use greenroom_cluster::{UndoPreview, UpgradeStatus};
-use greenroom_domain::command::Command;
+use greenroom_domain::command::ClusterCommand;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::FILE_STORE;
 use greenroom_http::error::ApiError;
@@ -111,7 +111,7 @@ pub(crate) async fn finalize(
             if status.waits() && status.nodes.len() == 1 {
                 app.backups.make_before_upgrade(to).await?;
             }
-            Ok(Command::RaiseLevel { to })
+            Ok(ClusterCommand::Upgrade { to }.into())
         });
         let done = done.await?;
         // An undo may have run since, and a replayed request must not reverse it.
@@ -142,7 +142,7 @@ pub(crate) async fn undo(
             if to < FILE_STORE {
                 move_files_back(&app).await?;
             }
-            Ok(Command::LowerLevel { to })
+            Ok(ClusterCommand::Downgrade { to }.into())
         };
         let done = match write.run(&app, command).await {
             Err(ApiError::Refused(refusal)) if held => {

@@ -7,7 +7,7 @@ use greenroom_auth::cluster_secrets::hash_token;
 use greenroom_auth::password::check_strength;
 use greenroom_auth::rate_limiter::{AuthAttempt, ClientNetwork};
 use greenroom_auth::totp;
-use greenroom_domain::command::{Command, SecondFactor};
+use greenroom_domain::command::{AccountCommand, Command, SecondFactor, SessionCommand};
 use greenroom_domain::id::SessionId;
 use greenroom_domain::limit;
 use greenroom_domain::person::{Person, Session};
@@ -110,7 +110,7 @@ pub(crate) async fn end_session(
     if !own {
         return Err(Refusal::not_found("login").into());
     }
-    let done = write.run(&app, async || Ok(Command::CloseSession { session })).await?;
+    let done = write.run(&app, async || Ok(SessionCommand::Revoke { session }.into())).await?;
     Ok(done.no_content())
 }
 
@@ -131,7 +131,7 @@ pub(crate) async fn end_others(
             return Ok(NoContent::default());
         }
         for other in others {
-            write.prepare(&app, Command::CloseSession { session: other.id }).await?;
+            write.prepare(&app, SessionCommand::Revoke { session: other.id }.into()).await?;
         }
     }
 }
@@ -153,7 +153,7 @@ pub(crate) async fn change_password(
         strength.map_err(|error| Refusal::field("new_password", error.detail))?;
         let password_hash = app.passwords.hash(new.clone()).await?;
         let keep = write.caller.session();
-        Ok(Command::ChangePassword { person: person.id, password_hash, keep })
+        Ok(AccountCommand::ChangePassword { person: person.id, password_hash, keep }.into())
     };
     let done = write.run(&app, command).await?;
     app.limiter.succeeded(attempt);
@@ -175,7 +175,7 @@ pub(crate) async fn begin_totp(
     let organisation = organisation.and_then(|identity| identity.organisation);
     let organisation = organisation.unwrap_or_else(|| "Greenroom".to_owned());
     let uri = totp::uri(&secret, &organisation, person.email.as_str());
-    let begin = Command::BeginTotp { person: person.id, secret: secret.clone() };
+    let begin = AccountCommand::BeginTotp { person: person.id, secret: secret.clone() }.into();
     let done = write.run(&app, async || Ok(begin)).await?;
     Ok(done.reply(Json(TotpSetupResponse { secret, uri })))
 }
@@ -199,7 +199,7 @@ pub(crate) async fn confirm_totp(
     let codes =
         totp::recovery_codes().map_err(|e| Fault::new("cannot generate recovery codes", e))?;
     let recovery = codes.iter().map(|code| hash_token(&totp::plain(code))).collect();
-    let confirm = Command::ConfirmTotp { person: id, step, recovery };
+    let confirm = AccountCommand::ConfirmTotp { person: id, step, recovery }.into();
     let done = write.run(&app, async || Ok(confirm)).await?;
     app.limiter.succeeded(attempt);
     Ok(done.reply(Json(RecoveryCodesResponse { recovery_codes: codes })))
@@ -213,7 +213,9 @@ pub(crate) async fn remove_totp(
 ) -> Result<NoContent, ApiError> {
     let person = write.caller.person()?.clone();
     verify_password_limited(&app, &extensions, &person, &write.body.password, "password").await?;
-    let done = write.run(&app, async || Ok(Command::DropTotp { person: person.id })).await?;
+    let done = write
+        .run(&app, async || Ok(AccountCommand::RemoveTotp { person: person.id }.into()))
+        .await?;
     Ok(done.no_content())
 }
 
@@ -224,7 +226,7 @@ pub(crate) async fn reset_totp(
     write: WriteRequest<EmptyBody>,
 ) -> Result<NoContent, ApiError> {
     let person = id.parse().map_err(|_| Refusal::not_found("person"))?;
-    let done = write.run(&app, async || Ok(Command::DropTotp { person })).await?;
+    let done = write.run(&app, async || Ok(AccountCommand::RemoveTotp { person }.into())).await?;
     Ok(done.no_content())
 }
 
@@ -237,7 +239,7 @@ pub(crate) async fn open_session_command(
     let person = session.person;
     let found = app.replica.read(move |db| query::totp::of(db, person)).await?;
     let Some(known) = found.filter(|found| found.confirmed) else {
-        return Ok(Command::OpenSession { session });
+        return Ok(SessionCommand::SignIn { session }.into());
     };
     let Some(code) = code.map(str::trim).filter(|code| !code.is_empty()) else {
         let detail = "this account has a second factor; send its code too";
@@ -249,7 +251,7 @@ pub(crate) async fn open_session_command(
         Some(step) => SecondFactor::Step(step),
         None => SecondFactor::Recovery(hash_token(&totp::plain(code))),
     };
-    Ok(Command::OpenSessionWith { session, factor })
+    Ok(SessionCommand::SignInWithFactor { session, factor }.into())
 }
 
 /// Verifies the person's password. Failures count against the same limit as failed sign-ins.

@@ -8,7 +8,9 @@ use axum::extract::State;
 use greenroom_auth::cluster_secrets::{LinkClaims, TokenPurpose};
 use greenroom_auth::password::check_strength;
 use greenroom_domain::booking::standing::LinkEndReason;
-use greenroom_domain::command::{ApplicationCommand, Command, CommandOutcome};
+use greenroom_domain::command::{
+    AccountCommand, ApplicationCommand, Command, CommandOutcome, SessionCommand,
+};
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::interview::InterviewState;
 use greenroom_domain::limit;
@@ -224,7 +226,8 @@ async fn accept_command(
         if display_name.as_ref().is_some_and(|name| *name != person.display_name) {
             crate::rename_limit::count(app, person.id).await?;
             let (person, email, role, disabled) = (person.id, None, None, None);
-            let change = Command::ChangePerson { person, display_name, email, role, disabled };
+            let change =
+                AccountCommand::Update { person, display_name, email, role, disabled }.into();
             write.staged.before(change);
         }
         if let Some((interview, _)) = guest_interview
@@ -233,7 +236,7 @@ async fn accept_command(
             let label = ApplicationCommand::LabelSession { session: session.id, interview };
             write.staged.after([label.into()]);
         }
-        return Ok(Command::OpenSession { session });
+        return Ok(SessionCommand::SignIn { session }.into());
     };
     let name = display_name.as_deref().unwrap_or(&person.display_name);
     check_strength(password, person.email.as_str(), &[name])?;
@@ -243,10 +246,11 @@ async fn accept_command(
     let person = person.id;
     if has_expired {
         let expires_at = now.plus_ms(limit::INVITE_SECONDS * 1_000);
-        write.staged.before(Command::RenewInvite { person, expires_at });
+        write.staged.before(AccountCommand::RenewInvite { person, expires_at }.into());
     }
     let generation = generation + u32::from(has_expired);
-    Ok(Command::AcceptInvite { person, generation, display_name, password_hash, session })
+    Ok(AccountCommand::AcceptInvite { person, generation, display_name, password_hash, session }
+        .into())
 }
 
 /// Validates a link and returns what it allows.

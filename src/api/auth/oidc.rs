@@ -22,7 +22,7 @@ use greenroom_clients::oidc::back_channel::{CodeGrant, Tokens, form, user_info};
 use greenroom_clients::oidc::{OidcClient, OidcMetadata};
 use greenroom_cluster::fresh;
 use greenroom_config::identity_providers::{ClaimRules, OidcSettings};
-use greenroom_domain::command::{Command, CommandOutcome, Envelope, IdempotencyKey};
+use greenroom_domain::command::{CommandOutcome, Envelope, IdempotencyKey, SessionCommand};
 use greenroom_domain::error_excerpt;
 use greenroom_domain::limit::http as limit;
 use greenroom_domain::person::Session;
@@ -114,7 +114,10 @@ impl OidcFlow {
     fn open_session(&self, app: &App, session: Session) -> Envelope {
         let (key, fingerprint) = (self.id.to_string(), session.id.to_string());
         let once = Some(IdempotencyKey { scope: USED_SCOPE.to_owned(), key, fingerprint });
-        Envelope { once, ..Envelope::own(app.replica.now(), Command::OpenSession { session }) }
+        Envelope {
+            once,
+            ..Envelope::own(app.replica.now(), SessionCommand::SignIn { session }.into())
+        }
     }
 }
 

@@ -9,7 +9,9 @@ use greenroom_auth::cluster_secrets::hash_token;
 use greenroom_auth::password::check_strength;
 use greenroom_cluster::fresh;
 use greenroom_config::models::{Deployment, ModelKind, PinnedModel};
-use greenroom_domain::command::{Command, CommandOutcome, Envelope, NewPerson};
+use greenroom_domain::command::{
+    AccountCommand, Command, CommandOutcome, Envelope, NewPerson, ScoringCommand,
+};
 use greenroom_domain::id::PersonId;
 use greenroom_domain::person::Role;
 use greenroom_domain::practice::{PracticeCommand, Purpose};
@@ -142,7 +144,7 @@ async fn choose_calibration(app: &SharedApp) -> Result<(), ApiError> {
         return Ok(());
     }
     let version = Engine::built_in().calibration().id().version.clone();
-    let command = Command::ActivateCalibration { version };
+    let command = ScoringCommand::ActivateCalibration { version }.into();
     app.replica.propose_command(Envelope::own(app.replica.now(), command)).await?;
     Ok(())
 }
@@ -161,7 +163,7 @@ async fn command(app: &SharedApp, body: &SetupBody) -> Result<Command, ApiError>
         )
         .into());
     }
-    let email = Email::parse("email", &body.email);
+    let email = Email::new("email", &body.email);
     let name = text_validation::name("display_name", &body.display_name);
     let organisation = text_validation::name("organisation", &body.organisation);
     let strength =
@@ -182,5 +184,5 @@ async fn command(app: &SharedApp, body: &SetupBody) -> Result<Command, ApiError>
     let role = Role::Admin;
     let admin = NewPerson { id, email, display_name, role, password_hash, invite_expires_at: None };
     let session = sign_in::new_session(app, id);
-    Ok(Command::SetUp { organisation, admin: Box::new(admin), session })
+    Ok(AccountCommand::SetUp { organisation, admin: Box::new(admin), session }.into())
 }

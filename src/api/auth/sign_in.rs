@@ -6,7 +6,7 @@ use axum::http::{Extensions, HeaderMap, HeaderValue, header};
 use greenroom_auth::cluster_secrets::TokenPurpose;
 use greenroom_auth::rate_limiter::{AuthAttempt, ClientNetwork};
 use greenroom_cluster::fresh;
-use greenroom_domain::command::{Command, CommandOutcome};
+use greenroom_domain::command::{Command, CommandOutcome, SessionCommand};
 use greenroom_domain::id::{InterviewId, PersonId, SessionId};
 use greenroom_domain::limit;
 use greenroom_domain::person::{Person, Role, Session};
@@ -132,7 +132,7 @@ pub(crate) async fn refresh(
     let write = scoped_to_session(&app, write, SessionId(id)).await?;
     let command = async || {
         let expires_at = app.replica.now().plus_ms(app.login_seconds * 1_000);
-        Ok(Command::RefreshSession { session: SessionId(id), generation, expires_at })
+        Ok(SessionCommand::Refresh { session: SessionId(id), generation, expires_at }.into())
     };
     sign_in_reply(&app, write.run(&app, command).await?, guest_interview)
 }
@@ -160,7 +160,7 @@ pub(crate) async fn logout(
         })?,
     };
     let write = scoped_to_session(&app, write, session).await?;
-    let done = write.run(&app, async || Ok(Command::CloseSession { session })).await?;
+    let done = write.run(&app, async || Ok(SessionCommand::Revoke { session }.into())).await?;
     let mut response = done.reply(Json(SignOutResponse {}));
     forget_cookies(response.headers_mut());
     Ok(response)

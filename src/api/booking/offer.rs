@@ -133,7 +133,7 @@ impl BookingLinksBody {
             position: None,
             round: None,
         };
-        let errors = sample.check();
+        let errors = sample.errors();
         if errors.is_empty() { Ok(sample.place) } else { Err(Refusal::fields(errors)) }
     }
 }

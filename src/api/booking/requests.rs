@@ -67,7 +67,7 @@ pub(crate) async fn adjust(
 ) -> Result<NoContent, ApiError> {
     let (link, access) = open(&app, &write.body.token).await?;
     let adjustments = write.body.adjustments.clone();
-    adjustments.check().map_err(Refusal::fields)?;
+    adjustments.validate().map_err(Refusal::fields)?;
     let step = BookingCommand::Adjust { link: link.id, adjustments };
     let write = write.of(&app, link.person)?;
     let command = async || {

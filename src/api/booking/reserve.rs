@@ -6,7 +6,7 @@ use axum::extract::State;
 use greenroom_cluster::fresh;
 use greenroom_domain::appointment::Appointment;
 use greenroom_domain::booking::{BookingCommand, ChosenSlot, InterviewDraft, not_free};
-use greenroom_domain::command::{Command, CommandOutcome};
+use greenroom_domain::command::{Command, CommandOutcome, InterviewCommand};
 use greenroom_domain::id::InterviewId;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Time;
@@ -144,7 +144,7 @@ async fn draft(
     let kit = stored.kit_for_interview(&round.id);
     let title = &stored.position.title;
     let (_, create) = new_interview(app, stored.owner, title, round, kit, &appointment);
-    let Command::CreateInterview { plan, questions, kit, .. } = create else {
+    let Command::Interview(InterviewCommand::Create { plan, questions, kit, .. }) = create else {
         return Err(unexpected_outcome());
     };
     Ok(InterviewDraft { plan: *plan, questions, kit: kit.map(|kit| *kit) })

@@ -8,7 +8,7 @@ use axum::http::{Extensions, HeaderMap, header};
 use axum::response::{IntoResponse, Response};
 use greenroom_cluster::fresh;
 use greenroom_domain::appointment::Appointment;
-use greenroom_domain::command::{Command, CommandOutcome, HiringCommand};
+use greenroom_domain::command::{CommandOutcome, InterviewCommand};
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::permission::RoomPermission;
 use greenroom_domain::pipeline::CandidateStatus;
@@ -166,7 +166,7 @@ pub(crate) async fn replace(
         let event = if existing.is_some() { "moved" } else { "appointment" };
         let people = room.members.keys().copied().filter(|_| !is_same).collect();
         let deliveries = invitations.to(people, interview, event);
-        Ok(Command::Hire(Box::new(HiringCommand::Appoint { appointment, tell: deliveries })))
+        Ok(InterviewCommand::Schedule { appointment, deliveries }.into())
     };
     let done = write.run(&app, command).await?;
     let shown = EmailDisplay::after(&write, &done);

@@ -8,7 +8,7 @@ use axum::response::{IntoResponse, Response};
 use greenroom_auth::cluster_secrets::TokenPurpose;
 use greenroom_auth::rate_limiter::{AuthAttempt, ClientNetwork};
 use greenroom_cluster::fresh;
-use greenroom_domain::command::{Command, HiringCommand};
+use greenroom_domain::command::AccountCommand;
 use greenroom_domain::id::SessionId;
 use greenroom_domain::interview::InterviewState;
 use greenroom_domain::limit;
@@ -64,7 +64,7 @@ pub(crate) async fn open(
 ) -> Result<Created<NewCalendarFeedResponse>, ApiError> {
     let person = write.caller.person()?.id;
     let calendar = fresh();
-    let open = async || Ok(Command::Hire(Box::new(HiringCommand::OpenCalendar { calendar })));
+    let open = async || Ok(AccountCommand::CreateCalendarFeed { calendar }.into());
     let done = write.run(&app, open).await?;
     let id = app.replica.read(move |db| query::appointment::calendar(db, person)).await?;
     let id = id.ok_or_else(|| Refusal::not_found("calendar"))?;
@@ -75,7 +75,7 @@ pub(crate) async fn close(
     State(app): State<SharedApp>,
     write: WriteRequest<EmptyBody>,
 ) -> Result<NoContent, ApiError> {
-    let close = async || Ok(Command::Hire(Box::new(HiringCommand::CloseCalendar {})));
+    let close = async || Ok(AccountCommand::RevokeCalendarFeed {}.into());
     let done = write.run(&app, close).await?;
     Ok(done.no_content())
 }

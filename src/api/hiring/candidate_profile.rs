@@ -142,7 +142,7 @@ impl Visible {
         person: PersonId,
         params: ApplicationQuery,
     ) -> Result<Option<Visible>, Fault> {
-        let viewer = Viewer::of(db, caller)?;
+        let viewer = Viewer::load(db, caller)?;
         let Some(access) = candidate_access::of(db, &viewer, person)? else { return Ok(None) };
         let mut scopes = access.scopes(db, &viewer)?;
         if let Some(position) = params.position_id {

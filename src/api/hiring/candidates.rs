@@ -7,9 +7,7 @@ use axum::Json;
 use axum::extract::{Path, State};
 use greenroom_cluster::fresh;
 use greenroom_domain::application::ProfileScope;
-use greenroom_domain::command::{
-    Command, CommandOutcome, HiringCommand, NewPerson, ProfileCommand,
-};
+use greenroom_domain::command::{CommandOutcome, NewPerson, PositionCommand, ProfileCommand};
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::limit::{self, pools};
 use greenroom_domain::person::{BY_INTERVIEW, Role};
@@ -109,7 +107,7 @@ pub(crate) async fn add(
         parse_list(&write.body).await?;
     let mut people = Vec::with_capacity(rows.len());
     for row in &rows {
-        people.push((row.name.clone(), Email::parse("email", &row.email)?));
+        people.push((row.name.clone(), Email::new("email", &row.email)?));
     }
     let mut parts = parts_with_details(&rows);
     if !parts.is_empty() && !app.has_schema(RECRUITING).await? {
@@ -128,7 +126,7 @@ pub(crate) async fn add(
                     .staged
                     .after([scoped(&app, &[ProfileScope::Position(position)], import).await?]);
             }
-            Ok(Command::Hire(Box::new(HiringCommand::Enter { position, people })))
+            Ok(PositionCommand::AddCandidates { position, people }.into())
         };
         match write.run(&app, command).await {
             // A concurrent request created one of the accounts; the next attempt finds it.
@@ -284,8 +282,7 @@ pub(crate) async fn remove(
     let viewer = write.caller.person()?;
     let position = existing(&app, viewer, position_id(&id)?).await?.position.id;
     let person: PersonId = person.parse().map_err(|_| wrong("person", "is not a valid id"))?;
-    let command =
-        async || Ok(Command::Hire(Box::new(HiringCommand::Withdraw { position, person })));
+    let command = async || Ok(PositionCommand::RemoveCandidate { position, person }.into());
     let done = write.run(&app, command).await?;
     Ok(done.no_content())
 }

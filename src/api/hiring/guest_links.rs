@@ -2,7 +2,7 @@
 
 use axum::Json;
 use axum::extract::{Path, State};
-use greenroom_domain::command::{AccessCommand, Command};
+use greenroom_domain::command::InterviewCommand;
 use greenroom_domain::id::PersonId;
 use greenroom_domain::permission::RoomPermission;
 use greenroom_domain::refusal::Refusal;
@@ -41,8 +41,8 @@ pub(crate) async fn reissue(
     let part = room.part(person).ok_or_else(not_found)?;
     let scheduled = room.plan.scheduled_at.map(|_| person);
     let deliveries = notification_log::email_deliveries(&app, interview, "appointment", scheduled);
-    let step = Box::new(AccessCommand::ReissueLink { interview, person, tell: deliveries });
-    let done = write.run(&app, async || Ok(Command::Access(step))).await?;
+    let step = InterviewCommand::ReissueLink { interview, person, deliveries };
+    let done = write.run(&app, async || Ok(step.into())).await?;
     let member = app.replica.read(move |db| query::person::by_id(db, person)).await?;
     let member = (&member.ok_or_else(not_found)?, part);
     let link = link(&app, &write, (interview, done.is_replayed()), member).await?;

@@ -9,7 +9,7 @@ use axum::Json;
 use axum::extract::{Path, Query, State};
 use greenroom_cluster::fresh;
 use greenroom_domain::candidate_requests::{Adjustments, Demographics, Ethnicity, Sex};
-use greenroom_domain::command::{AccessCommand, CandidateCommand, Command, HiringCommand};
+use greenroom_domain::command::{CandidateCommand, InterviewCommand};
 use greenroom_domain::id::{ContestId, InterviewId, PersonId};
 use greenroom_domain::interview::MemberRole;
 use greenroom_domain::limit;
@@ -148,7 +148,7 @@ pub(crate) async fn adjust(
     write: WriteRequest<Adjustments>,
 ) -> Result<Reply<CandidateGuideResponse>, ApiError> {
     let adjustments = write.body.clone();
-    adjustments.check().map_err(Refusal::fields)?;
+    adjustments.validate().map_err(Refusal::fields)?;
     let (interview, done) =
         run_candidate_command(&app, &id, &write, CandidateCommand::Adjust { adjustments }).await?;
     let person = write.caller.person()?.id;
@@ -268,9 +268,8 @@ pub(crate) async fn submit_demographics(
     let demographics = write.body;
     let done = match write.caller.guest_session() {
         Some(session) if app.has_schema(ACCESS).await? => {
-            let step =
-                Box::new(AccessCommand::GuestDemographics { interview, demographics, session });
-            write.run(&app, async || Ok(Command::Access(step))).await?
+            let step = InterviewCommand::GuestDemographics { interview, demographics, session };
+            write.run(&app, async || Ok(step.into())).await?
         }
         _ => {
             run_candidate_command(&app, &id, &write, CandidateCommand::Describe { demographics })
@@ -332,7 +331,7 @@ async fn run_candidate_command<T>(
     room_for(app, interview, person, RoomPermission::SpeakForSelf).await?;
     let candidate_command = Box::new(step);
     let command = async || {
-        Ok(Command::Hire(Box::new(HiringCommand::Visit { interview, word: candidate_command })))
+        Ok(InterviewCommand::CandidateRequest { interview, request: candidate_command }.into())
     };
     let done = write.run(app, command).await?;
     Ok((interview, done))

@@ -15,7 +15,7 @@ use axum::extract::{Path, Query, State};
 use axum::http::HeaderMap;
 use greenroom_auth::cluster_secrets::hash_token;
 use greenroom_cluster::fresh;
-use greenroom_domain::command::{Command, HiringCommand};
+use greenroom_domain::command::PositionCommand;
 use greenroom_domain::id::PositionId;
 use greenroom_domain::person::Person;
 use greenroom_domain::refusal::Refusal;
@@ -131,7 +131,7 @@ pub(crate) async fn close(
     let position = existing(&app, viewer, position_id(&id)?).await?.position.id;
     let close = async || {
         super::scheduling::cancel_upcoming(&app, &write, position).await?;
-        Ok(Command::Hire(Box::new(HiringCommand::Close { position })))
+        Ok(PositionCommand::Close { position }.into())
     };
     let done = write.run(&app, close).await?;
     Ok(done.reply(whole(&app, viewer, position, &params).await?))

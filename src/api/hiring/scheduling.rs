@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use greenroom_cluster::fresh;
 use greenroom_domain::appointment::Appointment;
-use greenroom_domain::command::{Command, Delivery, HiringCommand};
+use greenroom_domain::command::{Command, Delivery, InterviewCommand, OutboxCommand};
 use greenroom_domain::id::{InterviewId, PersonId, PositionId, QuestionId};
 use greenroom_domain::interview::{InterviewKind, InterviewPlan, Member, MemberRole, Question};
 use greenroom_domain::kit::Kit;
@@ -73,7 +73,7 @@ pub(super) async fn cancel_upcoming<T>(
         }
         let deliveries = templates::cancellation_deliveries(app, interview).await?;
         if !deliveries.is_empty() {
-            write.prepare(app, Command::Hire(Box::new(HiringCommand::Send { deliveries }))).await?;
+            write.prepare(app, OutboxCommand::Queue { deliveries }.into()).await?;
         }
     }
     Ok(())
@@ -93,8 +93,7 @@ pub(super) fn completion(
         members.map(|(person, part)| command(interview, RoomCommand::AddMember { person, part }));
     let people = panel.iter().copied().chain([candidate]);
     let deliveries = invitations.to(people.collect(), interview, "appointment");
-    add.chain([Command::Hire(Box::new(HiringCommand::Appoint { appointment, tell: deliveries }))])
-        .collect()
+    add.chain([InterviewCommand::Schedule { appointment, deliveries }.into()]).collect()
 }
 
 /// Completes a repeated request that a crash interrupted at a schema version without batches.
@@ -108,7 +107,7 @@ pub(super) async fn resume<T>(
         return Ok(());
     }
     for command in completion {
-        let adds_member = matches!(command, Command::Act { .. });
+        let adds_member = matches!(command, Command::Room { .. });
         match write.prepare(app, command).await {
             // The first attempt added this member.
             Err(ApiError::Refused(refusal))
@@ -161,7 +160,7 @@ pub(crate) fn new_interview(
     };
     let members = vec![Member { person: lead, part: MemberRole::Interviewer }];
     let kit = kit.map(|kit| Box::new(pinned(kit_for_round(kit, round))));
-    (plan.id, Command::CreateInterview { plan: Box::new(plan), members, questions, kit })
+    (plan.id, InterviewCommand::Create { plan: Box::new(plan), members, questions, kit }.into())
 }
 
 /// Narrows a kit to the round's competencies, which its scorecards then ask for.

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use axum::Json;
 use axum::extract::{Path, State};
-use greenroom_domain::command::{Command, HiringCommand, ScorecardCommand};
+use greenroom_domain::command::{InterviewCommand, ScorecardCommand};
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::interview::MemberRole;
 use greenroom_domain::permission::CardPermission;
@@ -119,7 +119,7 @@ pub(crate) async fn draft(
     let interview = interview_id(&id)?;
     let person = write.caller.person()?;
     let access = card_access(&app, interview, person, CardPermission::Rate).await?;
-    write.body.check(access.competencies()).map_err(Refusal::fields)?;
+    write.body.validate(access.competencies()).map_err(Refusal::fields)?;
     let patch = write.body.clone();
     let done = rate(&app, &write, interview, ScorecardCommand::Draft { patch }).await?;
     Ok(done.reply(own_view(&app, interview, person.id).await?))
@@ -153,7 +153,7 @@ pub(crate) async fn submit(
         write.staged.after(held::if_past(&app, &access.room).await?);
         let deliveries = notification_log::hooks(&app, interview, "scorecard.submitted");
         let card = Box::new(ScorecardCommand::Submit {});
-        Ok(Command::Hire(Box::new(HiringCommand::Rate { interview, card, tell: deliveries })))
+        Ok(InterviewCommand::Scorecard { interview, card, deliveries }.into())
     };
     let done = write.run(&app, complete).await?;
     Ok(done.reply(own_view(&app, interview, person.id).await?))
@@ -187,7 +187,7 @@ pub(crate) async fn amend(
         summary: summary.clone(),
         private_note: None,
     };
-    patch.check(access.competencies()).map_err(Refusal::fields)?;
+    patch.validate(access.competencies()).map_err(Refusal::fields)?;
     let reason = reason(why)?;
     let done = rate(&app, &write, interview, ScorecardCommand::Amend { reason, patch }).await?;
     Ok(done.reply(own_view(&app, interview, person.id).await?))
@@ -305,9 +305,7 @@ pub(super) async fn rate<T>(
         _ => Vec::new(),
     };
     let card = Box::new(step);
-    let rate = async || {
-        Ok(Command::Hire(Box::new(HiringCommand::Rate { interview, card, tell: deliveries })))
-    };
+    let rate = async || Ok(InterviewCommand::Scorecard { interview, card, deliveries }.into());
     write.run(app, rate).await
 }
 

@@ -92,7 +92,7 @@ pub(crate) async fn start(
         position: opening.id,
         issued_at: app.replica.now(),
         name: text_validation::name("name", &body.name)?,
-        email: with_plain_domain(Email::parse("email", &body.email)?),
+        email: with_plain_domain(Email::new("email", &body.email)?),
         source: limited("source", &source, SOURCE_CHARS_MAX)?,
     };
     if !app.post.sends_mail() {

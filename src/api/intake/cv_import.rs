@@ -78,7 +78,7 @@ pub(crate) async fn add(
         let detail = format!("the file is larger than {CV_FILE_BYTES_MAX} bytes");
         return Err(Refusal::new(RefusalCode::InputTooLarge, detail).into());
     }
-    let email = Email::parse("email", &fields.email)?;
+    let email = Email::new("email", &fields.email)?;
     let name = text_validation::name("name", &fields.name)?;
     let phone = optional_name("phone", fields.phone.as_deref())?;
     let source = optional_name("source", fields.source.as_deref())?;

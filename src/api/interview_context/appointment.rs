@@ -39,7 +39,7 @@ pub(crate) fn checked(input: AppointmentInput<'_>) -> Result<Appointment, Refusa
         position: input.position,
         round: input.round,
     };
-    let mut errors = appointment.check();
+    let mut errors = appointment.errors();
     errors.extend(starts_at.err());
     if !is_zone(input.time_zone) {
         let detail = "is not a time zone; send an IANA name such as Europe/Berlin or Etc/UTC";

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use axum::Json;
 use axum::extract::{Path, State};
 use greenroom_auth::cluster_secrets::hash_token;
-use greenroom_domain::command::{AccessCommand, Command};
+use greenroom_domain::command::PrivacyCommand;
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
 use greenroom_domain::refusal::Refusal;
@@ -98,10 +98,10 @@ pub(crate) async fn answer(
     let command = match write.caller.guest_session() {
         Some(session) if app.has_schema(ACCESS).await? => {
             let step =
-                AccessCommand::GuestConsent { interview, person, given, text, sha256, session };
-            Command::Access(Box::new(step))
+                PrivacyCommand::GuestConsent { interview, person, given, text, sha256, session };
+            step.into()
         }
-        _ => Command::Consent { interview, person, given, text, sha256 },
+        _ => PrivacyCommand::Consent { interview, person, given, text, sha256 }.into(),
     };
     let done = write.run(&app, async || Ok(command)).await?;
     Ok(done.reply(Json(consent_view(&app, true, interview, Some(person)).await?)))

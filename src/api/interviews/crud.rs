@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use axum::Json;
 use axum::extract::{Path, Query, State};
 use greenroom_cluster::fresh;
-use greenroom_domain::command::{Command, CommandOutcome, HiringCommand};
+use greenroom_domain::command::{Command, CommandOutcome, InterviewCommand};
 use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::id::{InterviewId, QuestionId};
 use greenroom_domain::interview::{
@@ -171,10 +171,7 @@ async fn appointment_command(
     };
     if app.replica.read(read).await? {
         let (appointment, deliveries) = (checked(input)?, Vec::new());
-        return Ok(Some(Command::Hire(Box::new(HiringCommand::Appoint {
-            appointment,
-            tell: deliveries,
-        }))));
+        return Ok(Some(InterviewCommand::Schedule { appointment, deliveries }.into()));
     }
     Ok(None)
 }
@@ -267,7 +264,7 @@ async fn plan(
     // Pin the kit, so that later edits do not affect the scorecards.
     let pins_kit = kind == InterviewKind::Live && app.replica.read(query::scorecard::known).await?;
     let kit = kit.filter(|_| pins_kit).map(|kit| Box::new(pinned(kit)));
-    Ok((plan.id, Command::CreateInterview { plan: Box::new(plan), members, questions, kit }))
+    Ok((plan.id, InterviewCommand::Create { plan: Box::new(plan), members, questions, kit }.into()))
 }
 
 fn unknown_kit() -> FieldError {

@@ -8,7 +8,7 @@ use axum::extract::{Path, State};
 use greenroom_auth::cluster_secrets::TokenPurpose;
 use greenroom_cluster::fresh;
 use greenroom_domain::application::PositionRole;
-use greenroom_domain::command::{AuditedAction, Command, CommandOutcome, NewPerson};
+use greenroom_domain::command::{AccountCommand, AuditedAction, CommandOutcome, NewPerson};
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::interview::{InterviewKind, MemberRole};
 use greenroom_domain::limit;
@@ -239,7 +239,7 @@ fn parse_member_ref(body: &MemberBody) -> Result<MemberRef, ApiError> {
         (Some(id), None) => {
             Ok(MemberRef::Person(id.parse().map_err(|_| Refusal::not_found("person"))?))
         }
-        (None, Some(email)) => Ok(MemberRef::Address(Email::parse("email", email)?)),
+        (None, Some(email)) => Ok(MemberRef::Address(Email::new("email", email)?)),
         _ => Err(text_validation::wrong("email", "send either email or person_id").into()),
     }
 }
@@ -285,7 +285,7 @@ async fn find_or_create(
     let invite_expires_at = Some(invite_expires_at);
     let person =
         NewPerson { id, email, display_name, role, password_hash: None, invite_expires_at };
-    match write.prepare(app, Command::AddPerson { person: Box::new(person) }).await? {
+    match write.prepare(app, AccountCommand::Create { person: Box::new(person) }.into()).await? {
         CommandOutcome::Person { person } => Ok(person.id),
         _ => Err(unexpected_outcome()),
     }

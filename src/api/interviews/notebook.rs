@@ -2,7 +2,7 @@
 
 use axum::Json;
 use axum::extract::{Path, State};
-use greenroom_domain::command::Command;
+use greenroom_domain::command::InterviewCommand;
 use greenroom_domain::notebook::NotebookSave;
 use greenroom_domain::permission::{AccessRequest, CardPermission, RoomPermission, may};
 use greenroom_domain::refusal::Refusal;
@@ -96,7 +96,8 @@ pub(crate) async fn save(
         saved_at: app.replica.now(),
     };
     let save = NotebookSave { interview, question_id, text, ticks, shared, base_revision };
-    let done = write.run(&app, async || Ok(Command::SaveNotebook(Box::new(save)))).await?;
+    let done =
+        write.run(&app, async || Ok(InterviewCommand::SaveNotebook(Box::new(save)).into())).await?;
     // Another tab may have saved since. The response is of this write.
     let stored = app.replica.read(move |db| query::notebook::entries(db, interview)).await?;
     let key = |one: &NotebookEntry| (one.by, one.question_id, one.revision);

@@ -7,7 +7,7 @@ use axum::extract::{Path, Query, State};
 use axum::http::{HeaderValue, header};
 use axum::response::IntoResponse;
 use greenroom_cluster::fresh;
-use greenroom_domain::command::{Command, CommandOutcome};
+use greenroom_domain::command::{CommandOutcome, ScoringCommand};
 use greenroom_domain::id::{FeedbackId, InterviewId};
 use greenroom_domain::interview::{InterviewKind, InterviewState};
 use greenroom_domain::limit;
@@ -123,7 +123,7 @@ pub(crate) async fn download(
 ) -> Result<Reply<ReportExport>, ApiError> {
     let interview = interview_id(&id)?;
     let format = params.format.as_deref().unwrap_or("json");
-    let format = ReportFormat::parse(format)?;
+    let format = ReportFormat::from_name(format)?;
     let room = room_for(&app, interview, caller.person()?, RoomPermission::ReadReport).await?;
     let (body, outline) = open(&app, caller.person()?, &room).await?;
     let person = caller.person()?.id;
@@ -177,7 +177,8 @@ pub(crate) async fn feedback(
         Some(note) => Some(text_validation::prose("note", note, limit::FEEDBACK_BYTES_MAX)?),
     };
     let (feedback, accurate) = (FeedbackId(fresh()), write.body.accurate);
-    let command = async || Ok(Command::GiveFeedback { feedback, interview, accurate, note });
+    let command =
+        async || Ok(ScoringCommand::RateReport { feedback, interview, accurate, note }.into());
     let done = write.run(&app, command).await?;
     let id = match &done.outcome {
         CommandOutcome::Thanked { feedback } => Some(*feedback),

@@ -9,7 +9,7 @@ use axum::response::IntoResponse;
 use greenroom_auth::socket_ticket::TicketHolder;
 use greenroom_cluster::fresh;
 use greenroom_domain::analysis::{Analysis, TimedWord};
-use greenroom_domain::command::{Command, CommandOutcome, HiringCommand};
+use greenroom_domain::command::{Command, CommandOutcome, OutboxCommand};
 use greenroom_domain::event::Event;
 use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::id::{AnswerId, InterviewId, NoteId, PersonId, QuestionId};
@@ -160,7 +160,7 @@ pub(crate) async fn cancel(
     let response = lifecycle(&app, &id, &write, RoomCommand::Cancel {}).await?;
     let deliveries = templates::cancellation_deliveries(&app, interview_id(&id)?).await?;
     if !deliveries.is_empty() {
-        write.prepare(&app, Command::Hire(Box::new(HiringCommand::Send { deliveries }))).await?;
+        write.prepare(&app, OutboxCommand::Queue { deliveries }.into()).await?;
     }
     Ok(response)
 }
@@ -226,7 +226,7 @@ pub(crate) async fn answer(
     let done = write
         .run(&app, async || {
             let room = room_of(&app, interview, person).await?;
-            Ok(command(interview, app.analyst.add_analysis(&room, person, answer).await?))
+            Ok(command(interview, app.analyst.with_analysis(&room, person, answer).await?))
         })
         .await?;
     let CommandOutcome::Acted { seq, answer_id: Some(answer), .. } = done.outcome else {
@@ -330,7 +330,7 @@ async fn lifecycle(
 }
 
 pub(crate) fn command(interview: InterviewId, act: RoomCommand) -> Command {
-    Command::Act { interview, act: Box::new(act) }
+    Command::Room { interview, act: Box::new(act) }
 }
 
 /// The answer's analysis if the viewer may see it (the owner of a practice), or else null.

@@ -8,7 +8,7 @@ use axum::http::Extensions;
 use greenroom_auth::cluster_secrets::{TokenPurpose, hash_token};
 use greenroom_auth::rate_limiter::{AuthAttempt, ClientNetwork};
 use greenroom_cluster::fresh;
-use greenroom_domain::command::{AccessCommand, Command, CommandOutcome};
+use greenroom_domain::command::{Command, CommandOutcome, ShareLinkCommand};
 use greenroom_domain::id::ShareId;
 use greenroom_domain::interview::InterviewKind;
 use greenroom_domain::limit;
@@ -161,11 +161,16 @@ pub(crate) async fn create(
     let expires_at = app.replica.now().plus_ms(seconds * 1_000);
     let command = match write.caller.api_token() {
         Some(token) if app.has_schema(ACCESS).await? => {
-            let step =
-                AccessCommand::TokenShare { share, interview, token_hash, expires_at, token };
-            Command::Access(Box::new(step))
+            let step = ShareLinkCommand::CreateWithToken {
+                share,
+                interview,
+                token_hash,
+                expires_at,
+                token,
+            };
+            step.into()
         }
-        _ => Command::Share { share, interview, token_hash, expires_at },
+        _ => ShareLinkCommand::Create { share, interview, token_hash, expires_at }.into(),
     };
     let done = write.run(&app, async || Ok(command)).await?;
     let CommandOutcome::Shared { share, expires_at } = &done.outcome else {
@@ -198,7 +203,8 @@ pub(crate) async fn revoke(
     let interview = interview_id(&id)?;
     room_for(&app, interview, write.caller.person()?.id, RoomPermission::Share).await?;
     let share: ShareId = share.parse().map_err(|_| Refusal::not_found("share link"))?;
-    let done = write.run(&app, async || Ok(Command::Unshare { share, interview })).await?;
+    let done =
+        write.run(&app, async || Ok(ShareLinkCommand::Revoke { share, interview }.into())).await?;
     Ok(done.no_content())
 }
 

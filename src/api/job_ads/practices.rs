@@ -137,7 +137,7 @@ pub(crate) async fn create(
         let planned = planned.collect();
         let practice = JobPractice { job_ad, questions, llm: llm.map(|llm| llm.model.clone()) };
         let attach = JobAdCommand::AttachPractice { interview: plan.id, person, practice };
-        write.staged.after([Command::JobAd(Box::new(attach))]);
+        write.staged.after([Command::JobAd(attach)]);
         if let Some(style) = write.body.style {
             write.staged.after(start::set_style(&app, plan.id, style).await?);
         }

@@ -6,8 +6,7 @@ use axum::Json;
 use axum::extract::{Path, Query, State};
 use axum::http::HeaderMap;
 use greenroom_cluster::fresh;
-use greenroom_domain::coaching::CoachingCommand;
-use greenroom_domain::command::{AccessCommand, Command, CommandOutcome};
+use greenroom_domain::command::{Command, CommandOutcome, KitCommand};
 use greenroom_domain::kit::{Kit, KitExtras, KitQuestion};
 use greenroom_domain::pad::PadCommand;
 use greenroom_domain::permission::{AccessRequest, Permission, may};
@@ -219,7 +218,7 @@ pub(crate) async fn remove(
             return Err(Refusal::conflict("a built-in kit cannot be deleted").into());
         }
         require(&app, &write, &headers, (Target::Kit, &id)).await?;
-        Ok(Command::Access(Box::new(AccessCommand::DeleteKit { id: id.clone() })))
+        Ok(KitCommand::Delete { id: id.clone() }.into())
     };
     Ok(write.run(&app, delete).await?.no_content())
 }
@@ -264,7 +263,7 @@ async fn put(
 ) -> Result<Command, ApiError> {
     let author = write.caller.person()?.id;
     let errors = [
-        kit.check().err().unwrap_or_default(),
+        kit.validate().err().unwrap_or_default(),
         write.body.code_errors(),
         write.body.essential_errors(),
     ]
@@ -284,7 +283,7 @@ async fn put(
         }
         bytes += json!(code).to_string().len();
         let step = PadCommand::SetKitCode { kit: id.clone(), code };
-        write.staged.after([Command::Pad(Box::new(step))]);
+        write.staged.after([Command::Pad(step)]);
     }
     if bytes > limit::KIT_BYTES_MAX {
         let detail = format!("a kit has at most {} bytes", limit::KIT_BYTES_MAX);
@@ -307,10 +306,10 @@ async fn put(
     let (essential, _) = write.body.essential(&kit, &earlier);
     // Copying a built-in kit must work before an upgrade is finalized, so `stored` only warns.
     if !essential.is_empty() && app.has_schema(schema_version::COACHING).await? {
-        let step = CoachingCommand::SetEssentialPoints { kit: kit.id.clone(), essential };
-        write.staged.after([Command::Coaching(Box::new(step))]);
+        let step = KitCommand::SetEssentialPoints { kit: kit.id.clone(), essential };
+        write.staged.after([step.into()]);
     }
-    Ok(Command::PutKit { kit: Box::new(kit) })
+    Ok(KitCommand::Publish { kit: Box::new(kit) }.into())
 }
 
 /// The stored kit, with warnings about the kit that was sent.
@@ -327,7 +326,7 @@ async fn stored(
     let kit = kit.ok_or_else(not_found)?;
     let earlier = extras::essential_before(app, &kit.id, Some(version)).await?;
     let (essential, unmatched) = sent.essential(&kit, &earlier);
-    let mut warnings = [sent.kit(kit.id.clone()).warnings(), unmatched].concat();
+    let mut warnings = [sent.kit(kit.id.clone()).find_warnings(), unmatched].concat();
     let extras = extras::load(app, &kit).await?;
     if !essential.is_empty() && extras.essential.is_empty() {
         warnings.push(extras::upgrade_unfinished());

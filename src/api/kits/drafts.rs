@@ -4,7 +4,7 @@ use axum::Json;
 use axum::extract::{Path, Query, State};
 use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
-use greenroom_domain::command::{Command, HiringCommand};
+use greenroom_domain::command::KitCommand;
 use greenroom_domain::kit::diff::KitChange;
 use greenroom_domain::limit;
 use greenroom_domain::refusal::{FieldError, Refusal};
@@ -80,7 +80,7 @@ pub(crate) async fn file(
     Path(id): Path<String>,
     Query(params): Query<FileQuery>,
 ) -> Result<Response, ApiError> {
-    let format = KitFormat::parse(params.format.as_deref().unwrap_or("toml"))?;
+    let format = KitFormat::from_name(params.format.as_deref().unwrap_or("toml"))?;
     let (kit, _) = version(&app, &id, params.version, caller.person()?.role).await?;
     let name = format!("attachment; filename=\"{}.{}\"", file_name(&kit.id), format.extension());
     let headers = [
@@ -159,7 +159,7 @@ pub(crate) async fn save(
     let tag = query::kit_tag::of_content(&body);
     let save = async || {
         require(&app, &write, &headers, (Target::Draft, &id)).await?;
-        Ok(Command::Hire(Box::new(HiringCommand::DraftKit { id: id.clone(), body })))
+        Ok(KitCommand::SaveDraft { id: id.clone(), body }.into())
     };
     let done = write.run(&app, save).await?;
     // A colleague may have saved or published since. The response and its tag are of this write.
@@ -178,7 +178,7 @@ pub(crate) async fn remove(
 ) -> Result<NoContent, ApiError> {
     let discard = async || {
         require(&app, &write, &headers, (Target::Draft, &id)).await?;
-        Ok(Command::Hire(Box::new(HiringCommand::DropKit { id: id.clone() })))
+        Ok(KitCommand::DiscardDraft { id: id.clone() }.into())
     };
     Ok(write.run(&app, discard).await?.no_content())
 }
@@ -202,10 +202,12 @@ fn missing(draft: &StoredDraft) -> Vec<FieldError> {
         }
     }
     match serde_json::from_value::<KitBody>(kit) {
-        Ok(body) => {
-            [body.kit(draft.id.clone()).problems(), body.code_errors(), body.essential_errors()]
-                .concat()
-        }
+        Ok(body) => [
+            body.kit(draft.id.clone()).find_problems(),
+            body.code_errors(),
+            body.essential_errors(),
+        ]
+        .concat(),
         Err(error) => vec![wrong("kit", error.to_string())],
     }
 }

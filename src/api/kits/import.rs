@@ -56,7 +56,7 @@ pub(crate) async fn read(
     write: WriteRequest<JsonOrFile<KitFileBody>>,
 ) -> Result<Json<KitPreviewResponse>, ApiError> {
     let JsonOrFile { fields, file: upload } = &write.body;
-    let format = fields.format.as_deref().map(KitFormat::parse).transpose()?;
+    let format = fields.format.as_deref().map(KitFormat::from_name).transpose()?;
     let (name, bytes) = match (upload, &fields.text) {
         (Some(upload), None) => (Some(upload.name.clone()), &upload.bytes[..]),
         (None, Some(text)) => (None, text.as_bytes()),

@@ -1,7 +1,7 @@
 //! Conditional requests on kits and drafts (RFC 9110): `ETag`, `If-Match` and `If-None-Match`.
 
 use axum::http::{HeaderMap, header};
-use greenroom_domain::command::{Command, KitPrecondition, RecruitingCommand};
+use greenroom_domain::command::{KitCommand, KitPrecondition};
 use greenroom_domain::schema_version::RECRUITING;
 use greenroom_http::error::ApiError;
 use greenroom_http::write::WriteRequest;
@@ -41,7 +41,7 @@ pub(super) async fn require<T>(
     refusal.map_or(Ok(()), Err)?;
     // Earlier schema versions have only the check above, which a simultaneous write can pass too.
     if version >= RECRUITING {
-        write.staged.before(Command::Recruit(Box::new(RecruitingCommand::Kit(condition))));
+        write.staged.before(KitCommand::Require(condition).into());
     }
     Ok(())
 }

@@ -77,7 +77,7 @@ pub(crate) async fn forgot(
     State(app): State<SharedApp>,
     write: WriteRequest<ForgotPasswordBody>,
 ) -> Result<Reply<ForgotPasswordResponse, 202>, ApiError> {
-    let email = Email::parse("email", &write.body.email)?;
+    let email = Email::new("email", &write.body.email)?;
     let sends_mail = app.post.sends_mail() && app.has_schema(BOOKING).await?;
     if sends_mail {
         let permit = PENDING.try_acquire().map_err(|_| {

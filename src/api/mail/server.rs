@@ -154,7 +154,7 @@ fn validate_server(body: &MailServerBody, base_url: String) -> Result<MailSettin
         let detail = "can be none only for a server on this machine; choose starttls or tls";
         return Err(wrong("security", detail));
     }
-    let from = with_ascii_domain(Email::parse("from", &body.from)?.as_str());
+    let from = with_ascii_domain(Email::new("from", &body.from)?.as_str());
     let from = from.filter(|from| from.is_ascii()).ok_or_else(|| {
         wrong("from", "must have a valid domain, and only ASCII characters before the @")
     })?;

@@ -2,7 +2,7 @@
 
 use axum::Json;
 use axum::extract::State;
-use greenroom_domain::command::{Command, CommandOutcome};
+use greenroom_domain::command::{AccountCommand, CommandOutcome, CvCommand};
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::limit;
 use greenroom_domain::person::CandidateContext;
@@ -119,7 +119,8 @@ pub(crate) async fn change(
     let (email, role, disabled) = (None, None, None);
     let command = async || {
         rename_limit::count(&app, person).await?;
-        Ok(Command::ChangePerson { person, display_name: Some(name), email, role, disabled })
+        Ok(AccountCommand::Update { person, display_name: Some(name), email, role, disabled }
+            .into())
     };
     let done = write.run(&app, command).await?;
     match &done.outcome {
@@ -148,7 +149,8 @@ pub(crate) async fn set_context(
     let context = validate_context(engine.as_ref().map(Engine::calibration), &write.body)?;
     let written = context.clone();
     let context = Box::new(context);
-    let done = write.run(&app, async || Ok(Command::SetContext { person, context })).await?;
+    let done =
+        write.run(&app, async || Ok(CvCommand::SetContext { person, context }.into())).await?;
     // A replayed request returns the current context.
     let context = if done.is_replayed() { stored_context(&app, person).await? } else { written };
     Ok(done.reply(Json(context)))

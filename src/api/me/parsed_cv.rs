@@ -6,7 +6,7 @@ mod schema;
 use axum::Json;
 use axum::extract::State;
 use greenroom_domain::career::{Career, CareerStage, CareerStageKind};
-use greenroom_domain::command::{CareerUpdate, Command};
+use greenroom_domain::command::{CareerUpdate, CvCommand};
 use greenroom_domain::id::PersonId;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
@@ -78,9 +78,9 @@ pub(crate) async fn correct(
         ended: stage.ended.clone(),
     };
     let stages = write.body.stages.iter().map(stage).collect();
-    let career = Career { stages, skills: write.body.skills.clone() }.checked()?;
+    let career = Career { stages, skills: write.body.skills.clone() }.validated()?;
     let update = Box::new(CareerUpdate { person, career });
-    let done = write.run(&app, async || Ok(Command::TellCareer(update))).await?;
+    let done = write.run(&app, async || Ok(CvCommand::SetCareer(update).into())).await?;
     Ok(done.reply(Json(stored(&app, person).await?)))
 }
 

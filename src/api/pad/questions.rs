@@ -2,6 +2,7 @@
 
 use axum::Json;
 use axum::extract::{Path, State};
+use greenroom_domain::command::InterviewCommand;
 use greenroom_domain::pad::{self, PadDraft, TextChange};
 use greenroom_domain::refusal::Refusal;
 use greenroom_http::auth::caller::Caller;
@@ -50,7 +51,7 @@ pub(crate) async fn keep(
         let base = app.replica.read(move |db| pad_history::text_at(db, interview, base_version));
         let unknown = || Refusal::field("base_version", "must be a version that the pad has had");
         pad::check_size(&pad::apply_changes(&base.await?.ok_or_else(unknown)?, &draft.changes)?)?;
-        Ok(draft.into())
+        Ok(InterviewCommand::SavePadDraft(draft).into())
     };
     Ok(write.run(&app, keep).await?.no_content())
 }

@@ -5,7 +5,7 @@ use axum::extract::{Path, Query, State};
 use greenroom_auth::cluster_secrets::TokenPurpose;
 use greenroom_auth::password::check_strength;
 use greenroom_cluster::fresh;
-use greenroom_domain::command::{Command, CommandOutcome, NewPerson};
+use greenroom_domain::command::{AccountCommand, Command, CommandOutcome, NewPerson};
 use greenroom_domain::id::PersonId;
 use greenroom_domain::limit;
 use greenroom_domain::mail::MailCommand;
@@ -121,7 +121,7 @@ pub(crate) async fn list(
     Query(params): Query<PeopleQuery>,
 ) -> Result<Json<Page<PersonResponse>>, ApiError> {
     let (paging, words) =
-        (Paging::of(params.limit, params.cursor), SearchQuery::parse("q", &params.q)?);
+        (Paging::of(params.limit, params.cursor), SearchQuery::new("q", &params.q)?);
     let (limit, after) = (paging.limit()?, paging.cursor::<PersonId>()?);
     let staff = params.staff;
     let read = move |db: &query::Connection| {
@@ -174,7 +174,7 @@ pub(crate) async fn create(
             }
             None => new.invite_expires_at = Some(invite_expiry(&app)),
         }
-        Ok(Command::AddPerson { person: Box::new(new) })
+        Ok(AccountCommand::Create { person: Box::new(new) }.into())
     };
     let done = write.run(&app, command).await?;
     person_reply(&app, (&write.caller, &base_url), done, emailed)
@@ -208,7 +208,7 @@ async fn redirects_invitation(
 ) -> Result<bool, ApiError> {
     let is_admin = write.caller.person().is_ok_and(|caller| caller.role == Role::Admin);
     let Some(email) = write.body.email.as_deref().filter(|_| is_admin) else { return Ok(false) };
-    let email = Email::parse("email", email)?;
+    let email = Email::new("email", email)?;
     let now = app.replica.now();
     let person = app.replica.read(move |db| query::person::by_id(db, id)).await?;
     Ok(person
@@ -243,7 +243,9 @@ pub(crate) async fn invite(
     let person = person_id(&id)?;
     let expires_at = invite_expiry(&app);
     let emailed = approve_link(&app, &write, person, write.body.send_email).await?;
-    let done = write.run(&app, async || Ok(Command::RenewInvite { person, expires_at })).await?;
+    let done = write
+        .run(&app, async || Ok(AccountCommand::RenewInvite { person, expires_at }.into()))
+        .await?;
     person_reply(&app, (&write.caller, &base_url), done, emailed)
 }
 
@@ -292,7 +294,7 @@ fn view(person: &Person) -> PersonResponse {
 }
 
 fn validate_person(body: &PersonBody) -> Result<NewPerson, Refusal> {
-    let email = Email::parse("email", &body.email);
+    let email = Email::new("email", &body.email);
     let name = text_validation::name("display_name", &body.display_name);
     let role = role(&body.role);
     let mut wrong: Vec<FieldError> = Vec::new();
@@ -317,12 +319,12 @@ fn validate_person(body: &PersonBody) -> Result<NewPerson, Refusal> {
 
 fn change_command(person: PersonId, body: &ChangeBody) -> Result<Command, Refusal> {
     let display_name = text_validation::optional_name("display_name", body.display_name.as_deref());
-    let email = body.email.as_deref().map(|email| Email::parse("email", email)).transpose();
+    let email = body.email.as_deref().map(|email| Email::new("email", email)).transpose();
     let role = body.role.as_deref().map(role).transpose();
     let disabled = body.disabled;
     match (display_name, email, role) {
         (Ok(display_name), Ok(email), Ok(role)) => {
-            Ok(Command::ChangePerson { person, display_name, email, role, disabled })
+            Ok(AccountCommand::Update { person, display_name, email, role, disabled }.into())
         }
         (name, email, role) => {
             let wrong = [name.err(), email.err(), role.err()];

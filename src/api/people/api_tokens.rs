@@ -4,7 +4,7 @@ use axum::Json;
 use axum::extract::{Path, Query, State};
 use greenroom_auth::cluster_secrets::TokenPurpose;
 use greenroom_cluster::fresh;
-use greenroom_domain::command::{Command, CommandOutcome};
+use greenroom_domain::command::{CommandOutcome, SessionCommand};
 use greenroom_domain::id::{PersonId, SessionId};
 use greenroom_domain::limit::http as limit;
 use greenroom_domain::person::{Role, Session};
@@ -161,7 +161,7 @@ async fn create_token(
             expires_at: now.plus_ms(seconds * 1_000),
             revoked_at: None,
         };
-        Ok(Command::OpenToken { session, name: token_name, read_only })
+        Ok(SessionCommand::CreateToken { session, name: token_name, read_only }.into())
     };
     let done = write.run(app, command).await?;
     let CommandOutcome::SignedIn { session, .. } = &done.outcome else {
@@ -207,6 +207,6 @@ async fn revoke_token(
     if !tokens.iter().any(|tokens| tokens.session == session) {
         return Err(missing().into());
     }
-    let done = write.run(app, async || Ok(Command::CloseSession { session })).await?;
+    let done = write.run(app, async || Ok(SessionCommand::Revoke { session }.into())).await?;
     Ok(done.no_content())
 }

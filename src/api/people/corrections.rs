@@ -1,7 +1,7 @@
 //! Corrections of a candidate's name or email address, which managers may make as well as admins.
 
 use greenroom_domain::candidate_profile::not_correctable;
-use greenroom_domain::command::{Command, ProfileCommand};
+use greenroom_domain::command::{AccountCommand, Command, ProfileCommand};
 use greenroom_domain::permission::{AccessRequest, Permission, may};
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
@@ -16,7 +16,8 @@ pub(super) async fn authorize(
     caller: &Caller,
     change: &Command,
 ) -> Result<Option<Command>, ApiError> {
-    let Command::ChangePerson { person, display_name, email, role, disabled } = change.clone()
+    let Command::Account(AccountCommand::Update { person, display_name, email, role, disabled }) =
+        change.clone()
     else {
         return Ok(None);
     };
@@ -36,7 +37,7 @@ pub(super) async fn authorize(
         let Some(before) = query::person::by_id(db, person)? else { return Ok(None) };
         let is_correction = if is_admin {
             query::candidate_profile::known(db)?
-                && candidate_access::of(db, &Viewer::of(db, &caller)?, person)?.is_some()
+                && candidate_access::of(db, &Viewer::load(db, &caller)?, person)?.is_some()
         } else {
             candidate_access::may_correct(db, &caller, &before)?
         };

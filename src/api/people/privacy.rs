@@ -7,7 +7,7 @@ use axum::extract::{Path, State};
 use axum::http::{Extensions, header};
 use axum::response::{IntoResponse, Response};
 use greenroom_cluster::fresh;
-use greenroom_domain::command::{AuditedAction, Command, CommandOutcome};
+use greenroom_domain::command::{AuditedAction, Command, CommandOutcome, PrivacyCommand};
 use greenroom_domain::id::PersonId;
 use greenroom_domain::pad::MaskCode;
 use greenroom_domain::privacy::under_hold;
@@ -119,7 +119,7 @@ async fn erase(
         };
         for interview in app.replica.read(read).await? {
             for act in [RoomCommand::Cancel {}, RoomCommand::Finish {}] {
-                let act = Command::Act { interview, act: Box::new(act) };
+                let act = Command::Room { interview, act: Box::new(act) };
                 match write.prepare_as(app, person, act).await {
                     Ok(()) => break,
                     Err(ApiError::Refused(_)) => {}
@@ -130,9 +130,9 @@ async fn erase(
         // Other writes are applied between these commands. The erasure masks the last group.
         let groups = app.replica.read(move |db| query::pad_authors::unmasked(db, person)).await?;
         for _ in 1..groups.len() {
-            write.prepare(app, MaskCode { person }.into()).await?;
+            write.prepare(app, PrivacyCommand::MaskCode(MaskCode { person }).into()).await?;
         }
-        Ok(Command::Erase { person, receipt: fresh() })
+        Ok(PrivacyCommand::Erase { person, receipt: fresh() }.into())
     };
     let done = write.run(app, command).await?;
     greenroom_services::notify::emails::send_once(app, cancellations);

@@ -77,7 +77,7 @@ pub(crate) async fn search(
 ) -> Result<Json<SearchResponse>, ApiError> {
     let caller = caller.person()?.clone();
     let limit = Paging::of(params.limit.or(Some(RESULTS)), None).limit()?;
-    let words = SearchQuery::parse("q", &params.q)?;
+    let words = SearchQuery::new("q", &params.q)?;
     if words.is_empty() {
         return Ok(Json(SearchResponse::default()));
     }
@@ -90,7 +90,7 @@ fn find(
     words: &SearchQuery,
     limit: usize,
 ) -> Result<SearchResponse, Fault> {
-    let viewer = Viewer::of(db, caller)?;
+    let viewer = Viewer::load(db, caller)?;
     let mut found = SearchResponse::default();
     // One more than the limit shows whether there are more.
     for (person, access) in query::search::candidates(db, &viewer, words, limit + 1)? {

@@ -55,7 +55,7 @@ pub(crate) async fn next(
         let followed = chosen.because.about.map(follow_up_id);
         let question_id = chosen.planned.or(followed).unwrap_or_else(|| QuestionId(fresh()));
         let act = RoomCommand::Next { question_id, text: chosen.text, because: chosen.because };
-        Ok(Command::Act { interview, act: Box::new(act) })
+        Ok(Command::Room { interview, act: Box::new(act) })
     };
     let done = write.run(&app, command).await?;
     let CommandOutcome::Acted { seq, question_id: Some(question), .. } = done.outcome else {

@@ -8,7 +8,7 @@ use axum::response::{IntoResponse, Response};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use greenroom_cluster::fresh;
-use greenroom_domain::command::{Batch, Command, CommandOutcome};
+use greenroom_domain::command::{Batch, Command, CommandOutcome, CvCommand};
 use greenroom_domain::file::NewFile;
 use greenroom_domain::id::{FileId, PersonId};
 use greenroom_domain::limit;
@@ -63,7 +63,7 @@ pub(crate) async fn upload(
         if !files::store(&app, &write, (&file, &write.body.bytes), Some(person), None).await? {
             send_parts(&app, &write, (person, file.id), None).await?;
         }
-        Ok(Command::KeepCv { person, file: Box::new(file), text })
+        Ok(CvCommand::FinishUpload { person, file: Box::new(file), text }.into())
     };
     let done = write.run(&app, command).await?;
     let CommandOutcome::FileKept { characters, .. } = done.outcome else {
@@ -142,7 +142,7 @@ pub(crate) async fn send_parts(
 ) -> Result<(), ApiError> {
     for (number, part) in (0..).zip(write.body.bytes.chunks(limit::FILE_PART_BYTES)) {
         let content = STANDARD.encode(part);
-        let mut main = Command::KeepFilePart { person, file, number, content };
+        let mut main = CvCommand::StoreChunk { person, file, number, content }.into();
         if let Some(more) = with_first.take() {
             main = Command::Batch(Box::new(Batch { before: Vec::new(), main, after: vec![more] }));
         }

@@ -154,7 +154,7 @@ async fn ask_question<T>(
     interview: InterviewId,
     act: impl AsyncFnOnce() -> Result<RoomCommand, ApiError>,
 ) -> Result<Created<FollowUpResponse>, ApiError> {
-    let command = async || Ok(Command::Act { interview, act: Box::new(act().await?) });
+    let command = async || Ok(Command::Room { interview, act: Box::new(act().await?) });
     let done = write.run(app, command).await?;
     let CommandOutcome::Acted { seq, question_id: Some(question), .. } = done.outcome else {
         return Err(Refusal::not_found("question").into());

@@ -9,7 +9,7 @@ use axum::Json;
 use axum::extract::{Path, Query, State};
 use greenroom_clients::llm::{LlmClient, LlmPrompt, ReplySchema, object_in};
 use greenroom_domain::analysis::{AnsweredLabel, Hint};
-use greenroom_domain::command::Command;
+use greenroom_domain::command::ScoringCommand;
 use greenroom_domain::id::AnswerId;
 use greenroom_domain::limit;
 use greenroom_domain::llm_review::{LlmReview, ReviewedAnswer, StrongPassage};
@@ -119,7 +119,7 @@ pub(crate) async fn read(
         Err(reason) => Ok(none(reason)),
         Ok(review) => {
             let read = Box::new(ReviewedAnswer { answer, reading: review });
-            write.run(&app, async || Ok(Command::KeepReading(read))).await?;
+            write.run(&app, async || Ok(ScoringCommand::StoreLlmReview(read).into())).await?;
             // A concurrent request may have stored a review first, and the first one is kept.
             let kept = app.replica.read(known).await?;
             Ok(review_response(&kept.ok_or_else(|| Refusal::not_found("answer"))?))

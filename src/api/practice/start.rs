@@ -6,7 +6,7 @@ use axum::Json;
 use axum::extract::State;
 use greenroom_cluster::fresh;
 use greenroom_domain::coaching::CoachingCommand;
-use greenroom_domain::command::{Command, CommandOutcome};
+use greenroom_domain::command::{Command, CommandOutcome, InterviewCommand};
 use greenroom_domain::id::{InterviewId, PersonId, QuestionId};
 use greenroom_domain::interview::{InterviewKind, InterviewPlan, Member, MemberRole, Question};
 use greenroom_domain::kit::KitQuestion;
@@ -260,5 +260,5 @@ pub(crate) fn question(chosen: &KitQuestion) -> Question {
 /// The command that creates a practice.
 pub(crate) fn create_command(plan: InterviewPlan, questions: Vec<Question>) -> Command {
     let members = vec![Member { person: plan.owner, part: MemberRole::Candidate }];
-    Command::CreateInterview { plan: Box::new(plan), members, questions, kit: None }
+    InterviewCommand::Create { plan: Box::new(plan), members, questions, kit: None }.into()
 }

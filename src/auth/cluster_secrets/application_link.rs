@@ -51,7 +51,7 @@ impl ApplicationLink {
         Some(ApplicationLink {
             position: PositionId(Uuid::from_bytes(*position)),
             issued_at: Time(i64::from_be_bytes(*issued_at)),
-            email: Email::parse("email", lines.next()?).ok()?,
+            email: Email::new("email", lines.next()?).ok()?,
             name: lines.next()?.to_owned(),
             source: lines.next()?.to_owned(),
         })

@@ -50,7 +50,7 @@ fn header(id: Option<&str>) -> Header {
 #[test]
 fn missing_or_foreign_claims_are_rejected() {
     let keys = keys(json!([oct(None)]), &["HS256"]).unwrap();
-    let verify = |claims: &Value| keys.verify(&signed(claims, &header(None)), &EXPECTED, NOW);
+    let verify = |claims: &Value| keys.verify_token(&signed(claims, &header(None)), &EXPECTED, NOW);
     assert_eq!(verify(&claims()).unwrap()["sub"], "ada");
     let now = NOW.0 / 1_000;
     for (name, value) in [
@@ -102,11 +102,14 @@ fn key_verifies_only_its_own_algorithms() {
     let both = keys(json!([jwk, oct(Some("shared"))]), &["EdDSA", "HS256"]).unwrap();
     let swapped =
         jsonwebtoken::encode(&header(Some(&kid)), &claims(), &EncodingKey::from_secret(&public));
-    assert_eq!(code(both.verify(&swapped.unwrap(), &EXPECTED, NOW)), RefusalCode::AuthInvalid);
+    assert_eq!(
+        code(both.verify_token(&swapped.unwrap(), &EXPECTED, NOW)),
+        RefusalCode::AuthInvalid
+    );
     // A token with the wrong `kid` is not tried against the other keys.
     let named = signed(&claims(), &header(Some(&kid)));
-    assert_eq!(both.verify(&named, &EXPECTED, NOW), Err(VerifyError::UnknownKey));
-    assert!(both.verify(&signed(&claims(), &header(Some("shared"))), &EXPECTED, NOW).is_ok());
+    assert_eq!(both.verify_token(&named, &EXPECTED, NOW), Err(VerifyError::UnknownKey));
+    assert!(both.verify_token(&signed(&claims(), &header(Some("shared"))), &EXPECTED, NOW).is_ok());
     // Keys for algorithms that are not configured are ignored.
     assert!(keys(json!([oct(None)]), &["RS256"]).is_err());
     let mut of_512 = oct(None);
@@ -144,16 +147,16 @@ fn forged_tokens_are_rejected() {
         "x".repeat(20_000),
     ] {
         assert_eq!(
-            code(keys.verify(&forged, &EXPECTED, NOW)),
+            code(keys.verify_token(&forged, &EXPECTED, NOW)),
             RefusalCode::AuthInvalid,
             "{forged}"
         );
     }
-    assert!(keys.verify(&good, &EXPECTED, NOW).is_ok());
+    assert!(keys.verify_token(&good, &EXPECTED, NOW).is_ok());
     let long = json!({"iss": "https://id.example.org", "aud": "greenroom", "sub": "ada",
         "exp": 1_795_000_060, "groups": "g".repeat(20_000)});
     let long = signed(&long, &header(Some("k")));
-    assert_eq!(code(keys.verify(&long, &EXPECTED, NOW)), RefusalCode::AuthInvalid);
+    assert_eq!(code(keys.verify_token(&long, &EXPECTED, NOW)), RefusalCode::AuthInvalid);
 }
 
 #[test]

@@ -31,7 +31,7 @@ pub fn with_plain_domain(email: Email) -> Email {
     // Earlier addresses may be stored in Punycode, so that spelling stays.
     let host =
         if host.is_ascii() { host.trim_end_matches('.').to_owned() } else { plain_domain(host) };
-    Email::parse("email", &format!("{local}@{host}")).unwrap_or(email)
+    Email::new("email", &format!("{local}@{host}")).unwrap_or(email)
 }
 
 fn plain_domain(host: &str) -> String {

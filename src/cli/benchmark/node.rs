@@ -9,7 +9,8 @@ use futures_util::{StreamExt, TryStreamExt};
 use greenroom_cluster::{Replica, fresh};
 use greenroom_config::settings::{SettingFlags, Settings};
 use greenroom_domain::command::{
-    Command, CommandOutcome, ENVELOPE_VERSION, Envelope, IdempotencyKey, NewPerson,
+    AccountCommand, Command, CommandOutcome, ENVELOPE_VERSION, Envelope, IdempotencyKey,
+    InterviewCommand, NewPerson,
 };
 use greenroom_domain::id::{InterviewId, PersonId, QuestionId};
 use greenroom_domain::interview::{InterviewKind, InterviewPlan, Member, MemberRole, Question};
@@ -158,7 +159,7 @@ impl BenchCluster {
 
     async fn add_person(&self, n: usize) -> Result<(), CliError> {
         let address = format!("person-{n}@example.org");
-        let email = Email::parse("email", &address)
+        let email = Email::new("email", &address)
             .map_err(|_| CliError::fault(format!("{address} is not an email address")))?;
         let person = NewPerson {
             id: PersonId(fresh()),
@@ -169,7 +170,7 @@ impl BenchCluster {
             invite_expires_at: None,
         };
         let replica = self.leader.replica();
-        let command = Command::AddPerson { person: Box::new(person) };
+        let command = AccountCommand::Create { person: Box::new(person) }.into();
         propose(replica, Envelope::own(replica.now(), command)).await
     }
 
@@ -235,7 +236,7 @@ impl BenchSpeaker {
         self.sent += 1;
         let text = self.text.clone();
         let act = RoomCommand::Say { question_id: None, text, words: None, spoken: None };
-        let command = Command::Act { interview: self.room, act: Box::new(act) };
+        let command = Command::Room { interview: self.room, act: Box::new(act) };
         let once = IdempotencyKey {
             scope: format!("room:{}:{}", self.room, self.person),
             key: format!("{}-{}", self.name, self.sent),
@@ -272,8 +273,9 @@ impl BenchSpeaker {
         };
         let members = vec![Member { person: self.person, part: MemberRole::Candidate }];
         let questions = (0..QUESTIONS).map(question).collect();
-        let make = Command::CreateInterview { plan: Box::new(plan), members, questions, kit: None };
-        let start = Command::Act { interview: self.room, act: Box::new(RoomCommand::Start {}) };
+        let make =
+            InterviewCommand::Create { plan: Box::new(plan), members, questions, kit: None }.into();
+        let start = Command::Room { interview: self.room, act: Box::new(RoomCommand::Start {}) };
         propose(&self.replica, self.by(make)).await?;
         propose(&self.replica, self.by(start)).await
     }

@@ -10,7 +10,9 @@ use greenroom_auth::cluster_secrets::Secrets;
 use greenroom_cluster::identity::{NodeIdentity, PendingRecovery};
 use greenroom_cluster::{LeaderLocation, Replica, StopReason, fresh};
 use greenroom_config::settings::Settings;
-use greenroom_domain::command::{Command, CommandOutcome, Envelope, RotatedKeys};
+use greenroom_domain::command::{
+    ClusterCommand, Command, CommandOutcome, Envelope, KeyCommand, RotatedKeys,
+};
 use greenroom_domain::id::ClusterId;
 use greenroom_domain::schema_version::LOCKS;
 use greenroom_http::connection::local_addresses::primary_address;
@@ -127,7 +129,11 @@ pub(super) async fn init_or_join(
         let (signing_key, link_key) =
             Secrets::mint().map_err(|e| Fault::new("cannot generate the cluster's keys", e))?;
         let cluster_id = ClusterId(fresh());
-        do_or_fail(replica, Command::Found { cluster_id, signing_key, link_key }).await?;
+        do_or_fail(
+            replica,
+            ClusterCommand::Initialize { cluster_id, signing_key, link_key }.into(),
+        )
+        .await?;
     }
     replica.upgrade_schema_if_alone().await?;
     replica.settle_clock_alone().await?;
@@ -135,7 +141,8 @@ pub(super) async fn init_or_join(
         // Rotate first, because that preserves the local CA's name from the old cluster.
         rotate_keys(replica).await?;
         let cluster_id = ClusterId(fresh());
-        do_or_fail(replica, Command::Refound { cluster_id, reason, loss }).await?;
+        do_or_fail(replica, ClusterCommand::Reinitialize { cluster_id, reason, loss }.into())
+            .await?;
     }
     replica.certify_founder().await?;
     let founded = replica.read(query::cluster::identity).await?;
@@ -183,7 +190,7 @@ async fn rotate_keys(replica: &Replica) -> Result<(), CliError> {
     let (signing_key, link_key) = Secrets::mint().map_err(fault)?;
     let site = before.site_name();
     let locks = RotatedKeys { signing_key, link_key, site_key, site };
-    do_or_fail(replica, Command::ChangeLocks(Box::new(locks))).await?;
+    do_or_fail(replica, KeyCommand::RotateAll(Box::new(locks)).into()).await?;
     tracing::warn!(
         "all keys were rotated: earlier sessions, tokens, share links and invitations no longer \
          work; people sign in with their passwords"

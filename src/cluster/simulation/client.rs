@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use greenroom_domain::command::{
-    Command, CommandOutcome, ENVELOPE_VERSION, Envelope, IdempotencyKey,
+    AccountCommand, Command, CommandOutcome, ENVELOPE_VERSION, Envelope, IdempotencyKey,
 };
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::room::RoomCommand;
@@ -71,13 +71,14 @@ async fn write_register(world: &Arc<SimWorld>, value: u64) {
         key: format!("write {value}"),
         fingerprint: "PATCH".to_owned(),
     };
-    let command = Command::ChangePerson {
+    let command = AccountCommand::Update {
         person: person(register + 1),
         display_name: Some(value.to_string()),
         email: None,
         role: None,
         disabled: None,
-    };
+    }
+    .into();
     let tries = world.rng.between(1, 12);
     match write(world, SimWrite { once: Some(idempotency_key), command, tries }).await {
         Some(CommandOutcome::Person { .. }) => {
@@ -117,7 +118,7 @@ async fn say(world: &Arc<SimWorld>, text: String) {
         fingerprint: String::new(),
     };
     let act = Box::new(RoomCommand::Say { question_id: None, text, words: None, spoken: None });
-    let command = Command::Act { interview: ROOM, act };
+    let command = Command::Room { interview: ROOM, act };
     let tries = world.rng.between(1, 12);
     match write(world, SimWrite { once: Some(idempotency_key), command, tries }).await {
         Some(CommandOutcome::Acted { seq, .. }) => {

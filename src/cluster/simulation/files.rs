@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
-use greenroom_domain::command::{Command, CommandOutcome, IdempotencyKey};
+use greenroom_domain::command::{Command, CommandOutcome, CvCommand, IdempotencyKey};
 use greenroom_domain::file::{FileRef, NewFile};
 use greenroom_domain::id::FileId;
 use greenroom_domain::operations::OperationsCommand;
@@ -114,7 +114,8 @@ pub(super) async fn upload(world: &Arc<SimWorld>, number: u64) -> Option<()> {
         world.violated(format!("file {number} counts as stored without a majority"));
     }
     let owner = person(world.rng.between(1, REGISTERS as u64) as usize);
-    let attach = Command::KeepCv { person: owner, file: Box::new(file), text: String::new() };
+    let attach =
+        CvCommand::FinishUpload { person: owner, file: Box::new(file), text: String::new() }.into();
     matches!(write("attach", attach).await?, CommandOutcome::FileKept { .. }).then_some(())?;
     let applied =
         world.running_ids().into_iter().filter_map(|id| Some(world.running(id)?.applied()));

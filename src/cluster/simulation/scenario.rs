@@ -7,7 +7,9 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::time::Duration;
 
-use greenroom_domain::command::{Command, CommandOutcome, NewPerson};
+use greenroom_domain::command::{
+    AccountCommand, ClusterCommand, Command, CommandOutcome, InterviewCommand, NewPerson,
+};
 use greenroom_domain::id::{ClusterId, SessionId};
 use greenroom_domain::interview::{InterviewKind, InterviewPlan, Member, MemberRole};
 use greenroom_domain::person::{Role, Session};
@@ -146,19 +148,21 @@ async fn bootstrap(world: &Arc<SimWorld>) -> Result<(), String> {
     let (signing_key, link_key) = (String::new(), String::new());
     let cluster_id = ClusterId(person(0).0);
     let mut commands = vec![
-        Command::Found { cluster_id, signing_key, link_key },
-        Command::SetUp { organisation: "Lighthouse".to_owned(), admin, session },
-        Command::CreateInterview {
+        ClusterCommand::Initialize { cluster_id, signing_key, link_key }.into(),
+        AccountCommand::SetUp { organisation: "Lighthouse".to_owned(), admin, session }.into(),
+        InterviewCommand::Create {
             plan: Box::new(plan),
             members,
             questions: Vec::new(),
             kit: None,
-        },
-        Command::Act { interview: ROOM, act: Box::new(RoomCommand::Start {}) },
+        }
+        .into(),
+        Command::Room { interview: ROOM, act: Box::new(RoomCommand::Start {}) },
     ];
     let people = (1..=REGISTERS).map(|n| new_person(n, Role::Candidate));
-    commands.extend(people.map(|person| Command::AddPerson { person }));
-    commands.extend(world.has_files.then_some(Command::RaiseLevel { to: schema::NEWEST }));
+    commands.extend(people.map(|person| AccountCommand::Create { person }.into()));
+    commands
+        .extend(world.has_files.then_some(ClusterCommand::Upgrade { to: schema::NEWEST }.into()));
     for command in commands {
         let request = SimWrite { once: None, command, tries: 20 };
         match client::write(world, request).await {
@@ -173,7 +177,7 @@ async fn bootstrap(world: &Arc<SimWorld>) -> Result<(), String> {
 fn new_person(n: usize, role: Role) -> Box<NewPerson> {
     Box::new(NewPerson {
         id: person(n),
-        email: Email::parse("email", &format!("p{n}@example.org")).unwrap(),
+        email: Email::new("email", &format!("p{n}@example.org")).unwrap(),
         display_name: "0".to_owned(),
         role,
         password_hash: Some("hash".to_owned()),

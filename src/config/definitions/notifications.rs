@@ -84,7 +84,7 @@ pub(super) const FROM: Setting = Setting {
     long: "Required with `mail.host`. Your organisation's name is shown as the sender, and \
          replies go to the person who scheduled.",
     set: |settings, value| {
-        let address = Email::parse("mail.from", value.text()?).map_err(|error| error.detail)?;
+        let address = Email::new("mail.from", value.text()?).map_err(|error| error.detail)?;
         let address = with_ascii_domain(address.as_str()).filter(|address| address.is_ascii());
         let invalid = "must have a valid domain, and only ASCII characters before the @";
         settings.mail.from = Some(address.ok_or(invalid)?);

@@ -1,10 +1,12 @@
-//! The commands of schema version 17, which ties a candidate's data to their application.
+//! Commands that tie a candidate's data to their application, and say who has access to it.
 
 use serde::{Deserialize, Serialize};
 
+use super::Policy;
 use super::ProfileCommand;
 use crate::application::{PositionAccess, ProfileScope};
 use crate::id::{FileId, InterviewId, PersonId, PositionId, SessionId};
+use crate::schema_version::APPLICATIONS;
 use crate::time::Time;
 
 /// A command on applications and on who has access to them.
@@ -49,20 +51,14 @@ pub enum ApplicationCommand {
 }
 
 impl ApplicationCommand {
-    /// See [`super::Command::is_personal`].
-    pub(super) fn is_personal(&self) -> bool {
-        matches!(self, Self::Scoped { change, .. } if change.is_personal())
-    }
-
-    /// See [`super::Command::is_vital`].
-    pub(super) fn is_vital(&self) -> bool {
+    /// Labelling a session is part of signing in.
+    pub(crate) fn policy(&self) -> Policy {
         match self {
-            Self::Scoped { change, .. } => change.is_vital(),
-            // It is part of signing in.
-            Self::LabelSession { .. } => true,
+            Self::Scoped { change, .. } => Policy::since(APPLICATIONS).vital().and(change.policy()),
             Self::SetAccess { .. }
             | Self::LabelUpload { .. }
-            | Self::AdvanceFairnessCutoff { .. } => false,
+            | Self::AdvanceFairnessCutoff { .. } => Policy::since(APPLICATIONS),
+            Self::LabelSession { .. } => Policy::since(APPLICATIONS).vital(),
         }
     }
 }

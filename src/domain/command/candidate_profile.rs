@@ -3,10 +3,12 @@
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
+use super::Policy;
 use crate::candidate_profile::CandidateDetailsPatch;
 pub use crate::candidate_profile::ImportedProfile;
 use crate::file::NewFile;
 use crate::id::{InterviewId, PersonId, PositionId};
+use crate::schema_version::RECRUITING;
 
 /// A command on candidate profiles: contact details, CVs and comments.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -71,17 +73,16 @@ pub enum ProfileCommand {
 }
 
 impl ProfileCommand {
-    /// See [`super::Command::is_personal`].
-    pub(super) fn is_personal(&self) -> bool {
-        self.deletes()
-    }
-
-    /// See [`super::Command::is_vital`].
-    pub(super) fn is_vital(&self) -> bool {
-        self.deletes()
-    }
-
-    fn deletes(&self) -> bool {
-        matches!(self, Self::DeleteCv { .. } | Self::DeleteComment { .. })
+    pub(crate) fn policy(&self) -> Policy {
+        match self {
+            Self::Update { patch, .. } => Policy::since(patch.schema_version()),
+            Self::Import { .. }
+            | Self::Correct { .. }
+            | Self::SetCv { .. }
+            | Self::AddComment { .. } => Policy::since(RECRUITING),
+            Self::DeleteCv { .. } | Self::DeleteComment { .. } => {
+                Policy::since(RECRUITING).interactive().vital()
+            }
+        }
     }
 }

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{Command, IdempotencyKey};
+use super::Command;
 use crate::id::PersonId;
 use crate::time::Time;
 
@@ -30,6 +30,18 @@ pub struct Envelope {
     pub once: Option<IdempotencyKey>,
     /// The command.
     pub command: Command,
+}
+
+/// The key under which a request's first result is stored.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct IdempotencyKey {
+    /// The key's owner, so that keys of different people never collide.
+    pub scope: String,
+    /// The `Idempotency-Key`, or a frame's `id` with its room.
+    pub key: String,
+    /// SHA-256 of method, route and body; empty for frames, where the key alone identifies the
+    /// request.
+    pub fingerprint: String,
 }
 
 impl Envelope {

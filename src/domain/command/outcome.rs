@@ -163,7 +163,7 @@ mod tests {
         let local = "a".repeat(limit::EMAIL_BYTES_MAX - host.len());
         let person = Box::new(Person {
             id: crate::id::PersonId(id),
-            email: Email::parse("email", &format!("{local}{host}")).unwrap(),
+            email: Email::new("email", &format!("{local}{host}")).unwrap(),
             display_name: name.clone(),
             role: Role::Interviewer,
             disabled: false,

@@ -4,9 +4,11 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
+use super::Policy;
 use crate::id::{PersonId, PositionId};
-use crate::pipeline::CandidateStatus;
+use crate::pipeline::CandidateStatus::{self, Hired, New, OfferDeclined};
 use crate::position::PinnedKit;
+use crate::schema_version::{BOOKING, RECRUITING};
 
 /// A command on a position's pipeline and rounds.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -40,15 +42,13 @@ pub enum PipelineCommand {
 }
 
 impl PipelineCommand {
-    /// See [`super::Command::is_personal`]. Rejecting a candidate is a hiring decision.
-    pub(super) fn is_personal(&self) -> bool {
-        matches!(self, Self::SetStatus { .. })
-    }
-
-    /// See [`super::Command::is_vital`].
-    pub(super) fn is_vital(&self) -> bool {
+    pub(crate) fn policy(&self) -> Policy {
         match self {
-            Self::SetStatus { .. } | Self::Describe { .. } | Self::SetRoundKits { .. } => false,
+            Self::SetStatus { status: Some(New | Hired | OfferDeclined), .. } => {
+                Policy::since(BOOKING).interactive()
+            }
+            Self::SetStatus { .. } => Policy::since(RECRUITING).interactive(),
+            Self::Describe { .. } | Self::SetRoundKits { .. } => Policy::since(RECRUITING),
         }
     }
 }

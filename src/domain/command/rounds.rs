@@ -2,9 +2,11 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::Policy;
 use super::schedule::DecisionEmail;
 use crate::id::{PersonId, PositionId};
 use crate::rounds::RoundChange;
+use crate::schema_version::PLAN_CHANGES;
 
 /// A command on candidates' way through the rounds.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -31,4 +33,14 @@ pub enum RoundCommand {
         /// Empty if the manager tells them in another way.
         emails: Vec<DecisionEmail>,
     },
+}
+
+impl RoundCommand {
+    pub(crate) fn policy(&self) -> Policy {
+        match self {
+            Self::Change { .. } | Self::Conclude { .. } => {
+                Policy::since(PLAN_CHANGES).interactive()
+            }
+        }
+    }
 }

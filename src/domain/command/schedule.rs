@@ -3,7 +3,9 @@
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
+use super::Policy;
 use crate::id::{InterviewId, PersonId, PositionId};
+use crate::schema_version::RECRUITING;
 use crate::time::Time;
 
 /// A command on changes to scheduled interviews, reminders and decision emails.
@@ -58,19 +60,17 @@ pub struct DecisionEmail {
 }
 
 impl ScheduleCommand {
+    /// Cancelling is vital, and so are the emails that announce it.
+    pub(crate) fn policy(&self) -> Policy {
+        match self {
+            Self::ChangePanel { .. } | Self::Remind { .. } => Policy::since(RECRUITING),
+            Self::EnableEmail { .. } => Policy::since(RECRUITING).vital(),
+            Self::EmailCandidates { .. } => Policy::since(RECRUITING).interactive(),
+        }
+    }
+
     /// Whether open rooms must reload their members and owner.
     pub fn changes_panel(&self) -> bool {
         matches!(self, ScheduleCommand::ChangePanel { .. })
-    }
-
-    /// See [`super::Command::is_personal`].
-    pub(super) fn is_personal(&self) -> bool {
-        matches!(self, ScheduleCommand::EmailCandidates { .. })
-    }
-
-    /// See [`super::Command::is_vital`].
-    pub(super) fn is_vital(&self) -> bool {
-        // Cancelling is vital, and so are the emails that announce it.
-        matches!(self, ScheduleCommand::EnableEmail { .. })
     }
 }

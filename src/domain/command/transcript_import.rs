@@ -2,7 +2,9 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::Policy;
 use crate::id::{InterviewId, PersonId};
+use crate::schema_version::CERTIFICATES;
 
 /// Adds one `transcript.final` event for each line.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -49,4 +51,14 @@ pub enum TranscriptFileCommand {
         /// The interview.
         interview: InterviewId,
     },
+}
+
+impl TranscriptFileCommand {
+    pub(crate) fn policy(&self) -> Policy {
+        match self {
+            Self::Remove { .. } | Self::BeginRecording { .. } | Self::DiscardRecording { .. } => {
+                Policy::since(CERTIFICATES)
+            }
+        }
+    }
 }

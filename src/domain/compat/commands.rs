@@ -1,20 +1,17 @@
-//! Commands and their outcomes as released.
+//! Envelopes, room commands and outcomes as released, and the conversion of released commands.
 
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
-use super::NewerVariant;
+use super::frozen::through_json;
+use super::{Batch, Command, NewerVariant, Person, Refusal};
 use crate::analysis::{Analysis, TimedWord};
-use crate::command::{self, *};
+use crate::command::{self, ENVELOPE_VERSION, IdempotencyKey};
 use crate::id::*;
-use crate::interview::{self, MemberRole, QuestionReason};
-use crate::person::{self, Person, Session};
-use crate::time::{Day, Time};
-use crate::{availability::AvailabilityCommand, booking::BookingCommand, intake::IntakeCommand};
-use crate::{code_run::CodeRun, event::AudioSpan, fixed_point::Milli, refusal::Refusal};
-use crate::{file, frozen, kit, legacy_import, llm_review, metrics_sample};
-use crate::{mail::MailCommand, revision::RevisionCommand, tasks::TaskCommand};
-use crate::{position, privacy, room, text_validation};
+use crate::interview::{MemberRole, QuestionReason};
+use crate::person::{self, Session};
+use crate::{code_run::CodeRun, event::AudioSpan, fixed_point::Milli, time::Time};
+use crate::{frozen, privacy, room};
 
 frozen! {
     #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -27,124 +24,6 @@ frozen! {
         pub from: Option<String>,
         pub once: Option<IdempotencyKey>,
         pub command: Command,
-    }
-}
-
-frozen! {
-    #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-    #[serde(into = "command::Command", try_from = "command::Command")]
-    pub enum Command = command::Command {
-        Found { cluster_id: ClusterId, signing_key: String, link_key: String },
-        SetUp { organisation: String, admin: Box<NewPerson>, session: Session },
-        KeepAuthority { certificate: String, key: String, node: u64, public_key: String },
-        InviteNode { token: Uuid, expires_at: Time },
-        AdmitNode { token: Uuid, public_key: String, cluster: String, http: String },
-        PlaceNode { node: u64, cluster: String, http: String },
-        RetireNode { node: u64 },
-        Refound { cluster_id: ClusterId, reason: String, loss: String },
-        ChangeLocks(value: Box<RotatedKeys>),
-        TurnBack(value: ClockRewind),
-        AddPerson { person: Box<NewPerson> },
-        ChangePerson {
-            person: PersonId,
-            display_name: Option<String>,
-            email: Option<text_validation::Email>,
-            role: Option<person::Role>,
-            disabled: Option<bool>,
-        },
-        RenewInvite { person: PersonId, expires_at: Time },
-        AcceptInvite {
-            person: PersonId,
-            generation: u32,
-            display_name: Option<String>,
-            password_hash: String,
-            session: Session,
-        },
-        OpenSession { session: Session },
-        RefreshSession { session: SessionId, generation: u32, expires_at: Time },
-        CloseSession { session: SessionId },
-        SetContext { person: PersonId, context: Box<person::CandidateContext> },
-        TellCareer(value: Box<CareerUpdate>),
-        KeepReading(value: Box<llm_review::ReviewedAnswer>),
-        CheckContent(value: Box<ContentCheck>),
-        JobAd(value: Box<crate::job_ad::JobAdCommand>),
-        Practice(value: Box<crate::practice::PracticeCommand>),
-        Pad(value: Box<crate::pad::PadCommand>),
-        SaveNotebook(value: Box<crate::notebook::NotebookSave>),
-        Recruit(value: Box<RecruitingCommand>),
-        KeepFilePart { person: PersonId, file: FileId, number: u32, content: String },
-        KeepCv { person: PersonId, file: Box<file::NewFile>, text: String },
-        PutKit { kit: Box<kit::Kit> },
-        PutCalibration { version: String, sha256: String, toml: String, golden: String },
-        ActivateCalibration { version: String },
-        CreateInterview {
-            plan: Box<interview::InterviewPlan>,
-            members: Vec<interview::Member>,
-            questions: Vec<interview::Question>,
-            kit: Option<Box<position::PinnedKit>>,
-        },
-        Hire(value: Box<HiringCommand>),
-        Access(value: Box<AccessCommand>),
-        Act { interview: InterviewId, act: Box<RoomCommand> },
-        Share { share: ShareId, interview: InterviewId, token_hash: String, expires_at: Time },
-        Unshare { share: ShareId, interview: InterviewId },
-        GiveFeedback {
-            feedback: FeedbackId,
-            interview: InterviewId,
-            accurate: bool,
-            note: Option<String>,
-        },
-        SetRateLimits { rules: Vec<crate::rate_policy::RateRule> },
-        Welcome { outsider: Box<ExternalSubject>, person: Box<NewPerson> },
-        Consent {
-            interview: InterviewId,
-            person: PersonId,
-            given: bool,
-            text: String,
-            sha256: String,
-        },
-        SetRetention { rules: Vec<privacy::RetentionRule> },
-        Hold { hold: Uuid, subject: privacy::HoldSubject, reason: String },
-        Release { hold: Uuid },
-        Erase { person: PersonId, receipt: Uuid },
-        Expire(value: privacy::ExpiredData),
-        ChangePassword { person: PersonId, password_hash: String, keep: Option<SessionId> },
-        BeginTotp { person: PersonId, secret: String },
-        ConfirmTotp { person: PersonId, step: u64, recovery: Vec<String> },
-        DropTotp { person: PersonId },
-        OpenSessionWith { session: Session, factor: SecondFactor },
-        Witness { what: AuditedAction, subject: String },
-        OpenToken { session: Session, name: String, read_only: bool },
-        RotateKey(value: KeyRotation),
-        NextKey { step: KeyStep },
-        NoteUses { day: Day, tokens: Vec<SessionId> },
-        Acme(value: Box<crate::acme::AcmeCommand>),
-        KeepMinute(value: Box<metrics_sample::MinuteMetrics>),
-        Import(value: Box<legacy_import::Import>),
-        Batch(value: Box<Batch>),
-        RaiseLevel { to: u32 },
-        LowerLevel { to: u32 },
-    }
-}
-
-frozen! {
-    #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-    #[serde(into = "command::RecruitingCommand", try_from = "command::RecruitingCommand")]
-    pub enum RecruitingCommand = command::RecruitingCommand {
-        Profile(value: ProfileCommand),
-        Pipeline(value: PipelineCommand),
-        Schedule(value: ScheduleCommand),
-        Outbox(value: OutboxCommand),
-        Kit(value: KitPrecondition),
-        Transcript(value: TranscriptImport),
-        Application(value: ApplicationCommand),
-        Intake(value: IntakeCommand),
-        Availability(value: AvailabilityCommand),
-        Booking(value: BookingCommand),
-        Mail(value: MailCommand),
-        Task(value: TaskCommand),
-        Revision(value: RevisionCommand),
-        TranscriptFile(value: TranscriptFileCommand),
     }
 }
 
@@ -214,29 +93,27 @@ frozen! {
     }
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Batch {
-    pub before: Vec<Command>,
-    pub main: Command,
-    pub after: Vec<Command>,
-}
-
-impl From<Batch> for command::Batch {
-    fn from(Batch { before, main, after }: Batch) -> Self {
-        let all = |commands: Vec<Command>| commands.into_iter().map(Into::into).collect();
-        Self { before: all(before), main: main.into(), after: all(after) }
+impl From<Command> for command::Command {
+    #[inline]
+    fn from(released: Command) -> Self {
+        through_json(&released).expect("invariant: the JSON of commands only grows")
     }
 }
 
-impl TryFrom<command::Batch> for Batch {
+impl TryFrom<command::Command> for Command {
     type Error = NewerVariant;
 
-    fn try_from(batch: command::Batch) -> Result<Self, NewerVariant> {
-        let all = |commands: Vec<command::Command>| -> Result<_, _> {
-            commands.into_iter().map(Command::try_from).collect()
-        };
-        let (before, after) = (all(batch.before)?, all(batch.after)?);
-        Ok(Self { before, main: batch.main.try_into()?, after })
+    #[inline]
+    fn try_from(current: command::Command) -> Result<Self, NewerVariant> {
+        through_json(&current)
+    }
+}
+
+impl From<Batch> for command::Batch {
+    #[inline]
+    fn from(Batch { before, main, after }: Batch) -> Self {
+        let all = |commands: Vec<Command>| commands.into_iter().map(Into::into).collect();
+        Self { before: all(before), main: main.into(), after: all(after) }
     }
 }
 
@@ -253,34 +130,13 @@ macro_rules! boxed {
             type Error = NewerVariant;
 
             fn try_from(current: Box<$module::$name>) -> Result<Self, NewerVariant> {
-                (*current).try_into().map(Box::new)
+                Ok(Box::new((*current).try_into()?))
             }
         }
     )*};
 }
 
-boxed!(command::Batch, command::CommandOutcome, command::RecruitingCommand, room::RoomCommand);
-
-into_command! {
-    Profile(ProfileCommand),
-    Pipeline(PipelineCommand),
-    Schedule(ScheduleCommand),
-    Outbox(OutboxCommand),
-    Application(ApplicationCommand),
-    Intake(IntakeCommand),
-    Availability(AvailabilityCommand),
-    Booking(BookingCommand),
-    Mail(MailCommand),
-    Task(TaskCommand),
-    Revision(RevisionCommand),
-    TranscriptFile(TranscriptFileCommand),
-}
-
-impl From<crate::practice::PracticeCommand> for Command {
-    fn from(step: crate::practice::PracticeCommand) -> Command {
-        Command::Practice(Box::new(step))
-    }
-}
+boxed!(command::CommandOutcome, person::Person);
 
 impl Envelope {
     pub fn own(at: Time, command: Command) -> Envelope {
@@ -304,11 +160,11 @@ impl CommandOutcome {
 
 impl Command {
     pub fn is_personal(&self) -> bool {
-        command::Command::from(self.clone()).is_personal()
+        command::Command::from(self.clone()).policy().is_interactive
     }
 
     pub fn is_vital(&self) -> bool {
-        command::Command::from(self.clone()).is_vital()
+        command::Command::from(self.clone()).policy().is_vital
     }
 
     pub fn signing_in_person(&self) -> Option<PersonId> {

@@ -3,6 +3,8 @@
 use std::convert::Infallible;
 use std::fmt;
 
+use serde::{Serialize, de::DeserializeOwned};
+
 /// A value has a variant that the released type lacks.
 #[derive(Debug, PartialEq, Eq)]
 pub struct NewerVariant;
@@ -24,6 +26,50 @@ impl From<Infallible> for NewerVariant {
 /// The values that the released type can hold.
 pub fn released_only<Current, Released: TryFrom<Current>>(values: Vec<Current>) -> Vec<Released> {
     values.into_iter().filter_map(|value| value.try_into().ok()).collect()
+}
+
+/// Converts between two types with the same JSON.
+pub(super) fn through_json<T: DeserializeOwned>(value: &impl Serialize) -> Result<T, NewerVariant> {
+    serde_json::to_value(value).and_then(serde_json::from_value).map_err(|_| NewerVariant)
+}
+
+/// Turns a value, or the error of a result, into its released type. Newer fields are dropped.
+pub trait Freeze {
+    type Released;
+
+    fn freeze(self) -> Self::Released;
+}
+
+impl<T: Freeze> Freeze for Vec<T> {
+    type Released = Vec<T::Released>;
+
+    fn freeze(self) -> Self::Released {
+        self.into_iter().map(T::freeze).collect()
+    }
+}
+
+impl<T: Freeze> Freeze for Option<T> {
+    type Released = Option<T::Released>;
+
+    fn freeze(self) -> Self::Released {
+        self.map(T::freeze)
+    }
+}
+
+impl<T: Freeze, Other> Freeze for (T, Other) {
+    type Released = (T::Released, Other);
+
+    fn freeze(self) -> Self::Released {
+        (self.0.freeze(), self.1)
+    }
+}
+
+impl<T, E: Freeze> Freeze for Result<T, E> {
+    type Released = Result<T, E::Released>;
+
+    fn freeze(self) -> Self::Released {
+        self.map_err(E::freeze)
+    }
 }
 
 /// Declares `Released = Current { .. }` with conversions in both directions.

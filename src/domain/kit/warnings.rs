@@ -9,8 +9,8 @@ use crate::refusal::FieldError;
 use crate::text_validation;
 
 impl Kit {
-    /// What the author should correct, although [`Kit::check`] accepts it.
-    pub fn warnings(&self) -> Vec<FieldError> {
+    /// What the author should correct, although [`Kit::validate`] accepts it.
+    pub fn find_warnings(&self) -> Vec<FieldError> {
         let mut found = Vec::new();
         found.extend(text_validation::slug("id", &self.id).err());
         for (n, competency) in self.competencies.iter().enumerate() {
@@ -43,11 +43,11 @@ impl Kit {
     }
 
     /// Errors, then warnings about the other fields: all that is left to do in an editor.
-    pub fn problems(&self) -> Vec<FieldError> {
-        let mut found = self.check().err().unwrap_or_default();
+    pub fn find_problems(&self) -> Vec<FieldError> {
+        let mut found = self.validate().err().unwrap_or_default();
         let refused: BTreeSet<String> = found.iter().map(|error| error.field.clone()).collect();
         found.extend(
-            self.warnings().into_iter().filter(|warning| !refused.contains(&warning.field)),
+            self.find_warnings().into_iter().filter(|warning| !refused.contains(&warning.field)),
         );
         found
     }

@@ -5,7 +5,9 @@ use uuid::Uuid;
 
 use super::lifecycle::Attempt;
 use crate::budget::Budget;
+use crate::command_policy::Policy;
 use crate::id::PersonId;
+use crate::schema_version::PLAN_CHANGES;
 
 /// Waiting emails and webhook calls, by the person who caused them. One person can queue 25,000,
 /// enough to close the largest position while the mail server is down.
@@ -39,8 +41,11 @@ pub enum DeliveryCommand {
 }
 
 impl DeliveryCommand {
-    /// Whether it is accepted on a nearly full disk. The outbox stops until a result is recorded.
-    pub(crate) fn is_vital(&self) -> bool {
-        matches!(self, Self::Record { .. })
+    /// The outbox stops until a result is recorded.
+    pub(crate) fn policy(&self) -> Policy {
+        match self {
+            Self::Record { .. } => Policy::since(PLAN_CHANGES).vital(),
+            Self::ReportZone { .. } | Self::ChooseZone { .. } => Policy::since(PLAN_CHANGES),
+        }
     }
 }

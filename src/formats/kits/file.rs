@@ -51,7 +51,7 @@ impl KitFormat {
     pub const ALL: [KitFormat; 3] = [KitFormat::Toml, KitFormat::Yaml, KitFormat::Csv];
 
     /// Parses a request's `format` parameter.
-    pub fn parse(text: &str) -> Result<KitFormat, Refusal> {
+    pub fn from_name(text: &str) -> Result<KitFormat, Refusal> {
         let named = KitFormat::ALL.into_iter().find(|format| format.extension() == text);
         named.ok_or_else(|| Refusal::field("format", "not a kit format: use toml, yaml or csv"))
     }

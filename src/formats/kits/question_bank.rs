@@ -39,7 +39,7 @@ mod tests {
             assert!(question.text.ends_with(['?', '.']), "{}", question.text);
             assert!(question.example.is_some() && !question.looks_for.is_empty(), "{question:?}");
             assert_eq!(question.follow_ups.len(), question.looks_for.len(), "{}", question.id);
-            assert_eq!(question.rubric().check(), Ok(()), "{}", question.id);
+            assert_eq!(question.rubric().validate(), Ok(()), "{}", question.id);
             levels.entry(&question.competency).or_default().insert(question.difficulty);
         }
         for (competency, levels) in levels {

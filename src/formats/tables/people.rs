@@ -20,7 +20,7 @@ use greenroom_domain::limit::PEOPLE_MAX;
 pub use headings::ColumnField;
 pub use list::{ListColumn, ListLine, ListOptions, PeopleList};
 pub use person::ListedPerson;
-pub use preview::{ColumnChoice, ColumnOption, HiddenRows, ListChoices, ListPreview};
+pub use preview::{ColumnChoice, ColumnOption, HiddenRows};
 pub(crate) use reader::ListReader;
 
 use super::Sheet;
@@ -31,7 +31,7 @@ use super::Sheet;
 ///
 /// A message for the user, if the file is no list or exceeds a limit.
 pub fn from_bytes(bytes: &[u8], options: &ListOptions) -> Result<PeopleList, String> {
-    ListReader { options, people_max: PEOPLE_MAX }.bytes(bytes).map(|preview| preview.list)
+    ListReader { options, people_max: PEOPLE_MAX }.bytes(bytes)
 }
 
 /// Reads pasted or decoded text.
@@ -40,7 +40,7 @@ pub fn from_bytes(bytes: &[u8], options: &ListOptions) -> Result<PeopleList, Str
 ///
 /// A message for the user, if the text is no list or exceeds a limit.
 pub fn from_text(text: &str, options: &ListOptions) -> Result<PeopleList, String> {
-    ListReader { options, people_max: PEOPLE_MAX }.text(text).map(|preview| preview.list)
+    ListReader { options, people_max: PEOPLE_MAX }.text(text)
 }
 
 /// Reads the sheet that has addresses.
@@ -49,5 +49,5 @@ pub fn from_text(text: &str, options: &ListOptions) -> Result<PeopleList, String
 ///
 /// A message for the user, if the sheet does not exist or exceeds a limit.
 pub fn from_sheets(sheets: &[Sheet], options: &ListOptions) -> Result<PeopleList, String> {
-    ListReader { options, people_max: PEOPLE_MAX }.sheets(sheets).map(|preview| preview.list)
+    ListReader { options, people_max: PEOPLE_MAX }.sheets(sheets)
 }

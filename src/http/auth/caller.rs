@@ -265,7 +265,7 @@ pub(crate) async fn identify(
             Err(error) => return Err(error),
         }
         app.refresh_keys().await?;
-        match app.secrets.read_access(token, app.replica.now(), &app.issuer) {
+        match app.secrets.verify_access(token, app.replica.now(), &app.issuer) {
             Ok(claims) => Some((claims.sid, claims.interview, false)),
             // Stale credentials must not block public routes.
             Err(_) if is_public => None,
@@ -324,7 +324,7 @@ fn invalid_api_token() -> Refusal {
 /// The session named by a request's access token or cookie, even if it has ended.
 pub fn session_id_from_headers(app: &App, headers: &HeaderMap) -> Option<SessionId> {
     if let Some(token) = bearer(headers) {
-        let claims = app.secrets.read_access(token, app.replica.now(), &app.issuer);
+        let claims = app.secrets.verify_access(token, app.replica.now(), &app.issuer);
         return claims.ok().map(|claims| claims.sid);
     }
     let opened = app.secrets.open_link_into(TokenPurpose::Cookie, cookie(headers, SESSION_COOKIE)?);
@@ -337,7 +337,7 @@ pub async fn login(
     session: SessionId,
 ) -> Result<Option<(Person, Session)>, Fault> {
     let now = app.replica.now();
-    Ok(app.replica.session(session).await?.filter(|(person, session)| {
+    Ok(app.replica.find_session(session).await?.filter(|(person, session)| {
         !person.disabled && session.revoked_at.is_none() && session.expires_at > now
     }))
 }

@@ -11,7 +11,9 @@ use greenroom_auth::external_token::{
 };
 use greenroom_cluster::fresh;
 use greenroom_config::identity_providers::ClaimRules;
-use greenroom_domain::command::{Command, CommandOutcome, Envelope, ExternalSubject, NewPerson};
+use greenroom_domain::command::{
+    AccountCommand, CommandOutcome, Envelope, ExternalSubject, NewPerson,
+};
 use greenroom_domain::id::PersonId;
 use greenroom_domain::person::{Person, Role};
 use greenroom_domain::refusal::{Refusal, RefusalCode};
@@ -110,7 +112,7 @@ pub async fn identified(
     let read = move |db: &query::Connection| {
         // A token issued before its account was removed is invalid, even if a new one exists.
         if query::access_policy::is_outdated(db, &name, &subject, said_at)? {
-            return Ok(Err(ExternalSubject::outdated()));
+            return Ok(Err(ExternalSubject::stale_token()));
         }
         let Some(known) = query::access_policy::identity(db, &name, &subject)? else {
             return Ok(Ok(None));
@@ -170,7 +172,7 @@ async fn provision(app: &SharedApp, identity: &ClaimedIdentity) -> Result<Person
         said_at: user.said_at,
         own_address: user.own_address,
     });
-    let command = Command::Welcome { outsider: external_subject, person };
+    let command = AccountCommand::SyncExternal { identity: external_subject, person }.into();
     match app.replica.propose_command(Envelope::own(app.replica.now(), command)).await? {
         CommandOutcome::Person { person } if !person.disabled => Ok(*person),
         CommandOutcome::Refused { refusal } => Err(refusal.into()),
@@ -187,7 +189,8 @@ async fn repair_email(app: &SharedApp, person: PersonId, email: &Email) -> Resul
         return Ok(owner.id == person);
     }
     let (email, display_name) = (Some(email.clone()), None);
-    let command = Command::ChangePerson { person, display_name, email, role: None, disabled: None };
+    let command =
+        AccountCommand::Update { person, display_name, email, role: None, disabled: None }.into();
     let outcome = app.replica.propose_command(Envelope::own(app.replica.now(), command)).await?;
     Ok(matches!(outcome, CommandOutcome::Person { .. }))
 }

@@ -2,7 +2,7 @@
 
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-use greenroom_domain::command::{Batch, Command, NewPerson};
+use greenroom_domain::command::{AccountCommand, Batch, Command, NewPerson};
 use greenroom_domain::limit;
 use greenroom_domain::person::Person;
 use greenroom_domain::time::Time;
@@ -40,7 +40,7 @@ impl StagedCommands {
             invite_expires_at: new.invite_expires_at,
             invite_generation: 0,
         };
-        self.before(Command::AddPerson { person: Box::new(new) });
+        self.before(AccountCommand::Create { person: Box::new(new) }.into());
         person
     }
 

@@ -6,7 +6,7 @@ use std::time::Instant;
 use futures_util::FutureExt;
 use futures_util::future::BoxFuture;
 use greenroom_domain::command::{
-    Batch, Command, CommandOutcome, ENVELOPE_VERSION, Envelope, IdempotencyKey,
+    AccountCommand, Batch, Command, CommandOutcome, ENVELOPE_VERSION, Envelope, IdempotencyKey,
 };
 use greenroom_domain::id::PersonId;
 use greenroom_domain::schema_version;
@@ -64,7 +64,7 @@ impl<'a> Writer<'a> {
         command: Command,
     ) -> Pending<'a, CommandOutcome> {
         Box::pin(async move {
-            if let Command::AddPerson { person } = command {
+            if let Command::Account(AccountCommand::Create { person }) = command {
                 let person = Box::new(self.staged.account(*person, app.replica.now()));
                 return Ok(CommandOutcome::Person { person });
             }
@@ -88,7 +88,7 @@ impl<'a> Writer<'a> {
     /// Proposes a caller's command. All routes pass through here, so this is where API tokens are
     /// refused for commands that need a signed-in person.
     async fn send(&self, app: &SharedApp, envelope: Envelope) -> Result<CommandOutcome, ApiError> {
-        if envelope.command.is_personal() {
+        if envelope.command.policy().is_interactive {
             self.caller.in_person()?;
         }
         match app.replica.propose_command(envelope).await? {

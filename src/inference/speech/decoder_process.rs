@@ -61,7 +61,7 @@ impl From<io::Error> for DecoderError {
 
 impl DecoderProcess {
     /// Starts a child for this file. Dropping the result kills it.
-    pub async fn start(file: &[u8]) -> Result<DecoderProcess, DecoderError> {
+    pub async fn from_bytes(file: &[u8]) -> Result<DecoderProcess, DecoderError> {
         let mut child = spawn(Stdio::piped())?;
         if let Some(mut stdin) = child.stdin.take() {
             // If the child stops reading, its exit status says why.
@@ -71,12 +71,12 @@ impl DecoderProcess {
     }
 
     /// The same for a long recording on disk.
-    pub async fn start_on_file(file: File) -> Result<DecoderProcess, DecoderError> {
+    pub async fn from_file(file: File) -> Result<DecoderProcess, DecoderError> {
         DecoderProcess::of(spawn(file.into())?).await
     }
 
     async fn of(mut child: Child) -> Result<DecoderProcess, DecoderError> {
-        // A child that fails writes nothing, and `next_passage` reports why.
+        // A child that fails writes nothing, and `read_passage` reports why.
         let (length_s, channels) = match &mut child.stdout {
             Some(out) => (out.read_f64_le().await.unwrap_or(0.0), out.read_u8().await.unwrap_or(0)),
             None => (0.0, 0),
@@ -115,7 +115,7 @@ impl DecoderProcess {
     }
 
     /// The next passage of speech; `None` at the end.
-    pub async fn next_passage(&mut self) -> Result<Option<Passage>, DecoderError> {
+    pub async fn read_passage(&mut self) -> Result<Option<Passage>, DecoderError> {
         loop {
             let passage = self.segmenter.finished();
             if passage.is_some() || self.has_ended {

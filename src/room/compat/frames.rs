@@ -3,7 +3,7 @@
 use std::time::Instant;
 
 use greenroom_domain::analysis::TimedWord;
-use greenroom_domain::compat::NewerVariant;
+use greenroom_domain::compat::{self, NewerVariant};
 use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::frozen;
 use greenroom_domain::id::{ConnectionId, PersonId, QuestionId};
@@ -12,7 +12,7 @@ use greenroom_domain::refusal::{Refusal, RefusalCode};
 use serde_json::value::RawValue;
 
 use crate::frame_rate_limit::{self, FrameLimiter};
-use crate::protocol::{self, BadFrame, ListenRequest, PadCursor};
+use crate::protocol::{self, ListenRequest, PadCursor};
 use crate::send_queue;
 
 frozen! {
@@ -72,9 +72,24 @@ frozen! {
     }
 }
 
+#[derive(Debug)]
+pub struct BadFrame {
+    pub id: Option<String>,
+    pub refusal: compat::Refusal,
+}
+
+impl From<protocol::BadFrame> for BadFrame {
+    fn from(bad: protocol::BadFrame) -> Self {
+        Self { id: bad.id, refusal: bad.refusal.into() }
+    }
+}
+
 pub fn read(text: &str) -> Result<(ClientFrame, &'static str), BadFrame> {
     let (frame, kind) = protocol::read(text)?;
-    Ok((frame.try_into().map_err(|newer| BadFrame { id: None, refusal: refusal(newer) })?, kind))
+    Ok((
+        frame.try_into().map_err(|newer| BadFrame { id: None, refusal: refusal(newer).into() })?,
+        kind,
+    ))
 }
 
 #[doc(hidden)]

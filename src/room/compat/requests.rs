@@ -1,13 +1,14 @@
 //! Turns released requests into released room commands.
 
 use greenroom_domain::analysis::TimedWord;
-use greenroom_domain::compat::RoomCommand;
+use greenroom_domain::compat::{Refusal, RoomCommand};
 use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::id::{PersonId, QuestionId};
-use greenroom_domain::room::Room;
+use greenroom_domain::room::{self, Room};
+use greenroom_store::Fault;
 
 use super::frames::ClientRequest;
-use crate::build_command::{self, AnswerAnalyser, PrepareError};
+use crate::build_command::{self, AnswerAnalyser};
 
 /// An answer before its analysis.
 #[derive(Debug)]
@@ -35,18 +36,28 @@ pub fn simple(request: ClientRequest) -> Result<RoomCommand, Draft> {
 
 #[doc(hidden)]
 impl AnswerAnalyser {
-    /// Now [`Self::add_analysis`].
+    /// Now [`Self::with_analysis`].
+    pub async fn add_analysis(
+        &self,
+        room: &Room,
+        by: PersonId,
+        command: room::RoomCommand,
+    ) -> Result<room::RoomCommand, PrepareError> {
+        Ok(self.with_analysis(room, by, command).await?)
+    }
+
+    /// Now [`Self::with_analysis`].
     pub async fn analyse(
         &self,
         room: &Room,
         by: PersonId,
         command: RoomCommand,
     ) -> Result<RoomCommand, PrepareError> {
-        let command = self.add_analysis(room, by, command.into()).await?;
+        let command = self.with_analysis(room, by, command.into()).await?;
         Ok(command.try_into().expect("invariant: an analysis keeps the kind of command"))
     }
 
-    /// Now [`Self::add_analysis`].
+    /// Now [`Self::with_analysis`].
     pub async fn answer(
         &self,
         room: &Room,
@@ -56,5 +67,20 @@ impl AnswerAnalyser {
         let Draft { question_id, text, words, duration_s } = draft;
         let request = ClientRequest::Answer { question_id, text, words, duration_s };
         self.analyse(room, by, room_command(request)).await
+    }
+}
+
+#[derive(Debug)]
+pub enum PrepareError {
+    Refused(Refusal),
+    Fault(Fault),
+}
+
+impl From<build_command::PrepareError> for PrepareError {
+    fn from(error: build_command::PrepareError) -> Self {
+        match error {
+            build_command::PrepareError::Refused(refusal) => Self::Refused(refusal.into()),
+            build_command::PrepareError::Fault(error) => Self::Fault(error),
+        }
     }
 }

@@ -1,8 +1,9 @@
 //! Passes each applied command on to the open rooms that it affects.
 
-use greenroom_domain::coaching::CoachingCommand;
-use greenroom_domain::command::RecruitingCommand::{Booking, Schedule, Staffing};
-use greenroom_domain::command::{AccessCommand, Command, CommandOutcome, Envelope, HiringCommand};
+use greenroom_domain::command::{
+    AccountCommand, Command, CommandOutcome, CvCommand, Envelope, InterviewCommand,
+    PositionCommand, PrivacyCommand, SessionCommand, ShareLinkCommand,
+};
 use greenroom_domain::event::EventKind;
 use greenroom_domain::id::{InterviewId, PersonId, SessionId};
 use greenroom_domain::interview::MemberRole;
@@ -52,10 +53,9 @@ impl Hub {
 
     /// Closes the room of a deleted practice. One that only lost an attempt got an event.
     fn relay_deletion(&self, envelope: &Envelope, applied: &Applied) {
-        if let Command::Coaching(step) = &envelope.command
-            && let CoachingCommand::Privacy(step) = &**step
-            && let (PracticePrivacyCommand::Delete { interview, .. }, Some(by)) =
-                (step, envelope.by)
+        if let Command::PracticePrivacy(PracticePrivacyCommand::Delete { interview, .. }) =
+            &envelope.command
+            && let Some(by) = envelope.by
         {
             self.send_to_all(|| RoomInput::AnswersDeleted(by));
             if applied.events.is_none() {
@@ -67,14 +67,13 @@ impl Hub {
     /// Passes on what a member wrote without an event: an edit, or shared notes.
     fn relay_writing(&self, envelope: &Envelope) {
         match (&envelope.command, envelope.by) {
-            (Command::Pad(step), Some(by)) => {
-                let PadCommand::Edit { interview, edit } = &**step else { return };
+            (Command::Pad(PadCommand::Edit { interview, edit }), Some(by)) => {
                 let Some(handle) = self.lock_rooms().get(interview).cloned() else { return };
                 let edit = Box::new(StoredEdit::new(edit.clone(), by, envelope.at));
                 // If the queue is full, clients detect the gap at the next edit.
                 let _ = handle.commits.try_send(RoomCommit::Edit(edit));
             }
-            (Command::SaveNotebook(save), Some(by)) if save.shared => {
+            (Command::Interview(InterviewCommand::SaveNotebook(save)), Some(by)) if save.shared => {
                 self.send_to_room(save.interview, RoomInput::NotebookShared(by));
             }
             _ => {}
@@ -83,60 +82,70 @@ impl Hub {
 
     fn command_applied(&self, command: &Command, applied: &Applied) {
         match command {
-            Command::CloseSession { session } => self.end_session(*session),
-            Command::RefreshSession { session, .. }
+            Command::Session(SessionCommand::Revoke { session }) => self.end_session(*session),
+            Command::Session(SessionCommand::Refresh { session, .. })
                 if applied.outcome == Some(CommandOutcome::Done) =>
             {
                 self.end_session(*session);
             }
-            Command::ChangePerson { person, disabled: Some(true), .. } => {
+            Command::Account(AccountCommand::Update { person, disabled: Some(true), .. }) => {
                 self.end_person(*person, None);
             }
-            Command::SetContext { person, context } => {
+            Command::Cv(CvCommand::SetContext { person, context }) => {
                 let (person, intensity) = (*person, context.assist_intensity);
                 self.send_to_all(|| RoomInput::Assist(person, intensity));
             }
-            Command::Consent { interview, person, given, .. } => {
+            Command::Privacy(PrivacyCommand::Consent { interview, person, given, .. }) => {
                 self.consent(*interview, *person, *given);
             }
-            Command::Access(step) if !is_replayed(applied) => self.access_changed(step),
+            Command::Privacy(PrivacyCommand::GuestConsent { interview, person, given, .. })
+                if !is_replayed(applied) =>
+            {
+                self.consent(*interview, *person, *given)
+            }
+            Command::Interview(InterviewCommand::ReissueLink { interview, person, .. })
+                if !is_replayed(applied) =>
+            {
+                self.send_to_room(*interview, RoomInput::PersonGone(*person, None))
+            }
             // A promotion or a new address can end the sessions of a guest.
-            Command::ChangePerson { role, email, .. } if role.is_some() || email.is_some() => {
+            Command::Account(AccountCommand::Update { role, email, .. })
+                if role.is_some() || email.is_some() =>
+            {
                 if let Some(CommandOutcome::Person { person }) = &applied.outcome
                     && !person.joined
                 {
                     self.end_person(person.id, None);
                 }
             }
-            Command::Hire(step) if matches!(**step, HiringCommand::Enter { .. }) => {
-                self.remove_applicants()
-            }
-            Command::Act { act, .. }
+            Command::Position(PositionCommand::AddCandidates { .. }) => self.remove_applicants(),
+            Command::Room { act, .. }
                 if matches!(**act, RoomCommand::AddMember { part: MemberRole::Candidate, .. }) =>
             {
                 self.remove_applicants();
             }
-            Command::Share { .. } if !is_replayed(applied) => {
-                self.metrics().share_link(ShareLink::Made);
+            Command::ShareLink(step) if !is_replayed(applied) => {
+                self.metrics().share_link(match step {
+                    ShareLinkCommand::Create { .. } | ShareLinkCommand::CreateWithToken { .. } => {
+                        ShareLink::Made
+                    }
+                    ShareLinkCommand::Revoke { .. } => ShareLink::Revoked,
+                })
             }
-            Command::Unshare { .. } if !is_replayed(applied) => {
-                self.metrics().share_link(ShareLink::Revoked);
+            Command::Privacy(PrivacyCommand::Erase { person, .. }) => {
+                self.reload_rooms(Some(*person))
             }
-            Command::Erase { person, .. } => self.reload_rooms(Some(*person)),
-            Command::Expire(_) => self.reload_rooms(None),
+            Command::Privacy(PrivacyCommand::Expire(_)) => self.reload_rooms(None),
             // Members who join later must see the new time.
-            Command::Hire(step) if matches!(**step, HiringCommand::Appoint { .. }) => {
-                self.reload_rooms(None)
+            Command::Interview(InterviewCommand::Schedule { .. }) => self.reload_rooms(None),
+            Command::Schedule(step) if step.changes_panel() => self.reload_rooms(None),
+            Command::Staffing(step) if step.changes_panel() => self.reload_rooms(None),
+            Command::Booking(step) if step.changes_appointment() => self.reload_rooms(None),
+            Command::Account(AccountCommand::ChangePassword { person, keep, .. }) => {
+                self.end_person(*person, *keep)
             }
-            Command::Recruit(step) => match &**step {
-                Schedule(step) if step.changes_panel() => self.reload_rooms(None),
-                Staffing(step) if step.changes_panel() => self.reload_rooms(None),
-                Booking(step) if step.changes_appointment() => self.reload_rooms(None),
-                _ => {}
-            },
-            Command::ChangePassword { person, keep, .. } => self.end_person(*person, *keep),
             // A new password ends every older session.
-            Command::AcceptInvite { person, session, .. } => {
+            Command::Account(AccountCommand::AcceptInvite { person, session, .. }) => {
                 self.end_person(*person, Some(session.id));
             }
             _ => {}
@@ -170,19 +179,6 @@ impl Hub {
 
     fn end_person(&self, person: PersonId, except: Option<SessionId>) {
         self.send_to_all(|| RoomInput::PersonGone(person, except));
-    }
-
-    fn access_changed(&self, step: &AccessCommand) {
-        match step {
-            AccessCommand::TokenShare { .. } => self.metrics().share_link(ShareLink::Made),
-            AccessCommand::GuestConsent { interview, person, given, .. } => {
-                self.consent(*interview, *person, *given);
-            }
-            AccessCommand::ReissueLink { interview, person, .. } => {
-                self.send_to_room(*interview, RoomInput::PersonGone(*person, None));
-            }
-            AccessCommand::GuestDemographics { .. } | AccessCommand::DeleteKit { .. } => {}
-        }
     }
 
     fn consent(&self, interview: InterviewId, person: PersonId, given: bool) {

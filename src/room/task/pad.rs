@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use greenroom_cluster::Unavailable;
-use greenroom_domain::command::{Command, CommandOutcome, Envelope};
+use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::id::{ConnectionId, PersonId};
 use greenroom_domain::limit;
 use greenroom_domain::pad::{PadCommand, PadEdit, may_edit};
@@ -79,8 +79,7 @@ impl RoomLoop {
         let Some((from, (by, edit))) = self.pad.queue.pop(Instant::now()) else { return };
         let replica = self.registry.replica().clone();
         let (id, version) = (edit.id.clone(), edit.base_version + 1);
-        let command =
-            Command::Pad(Box::new(PadCommand::Edit { interview: self.room.plan.id, edit }));
+        let command = PadCommand::Edit { interview: self.room.plan.id, edit }.into();
         let envelope = Envelope {
             by: Some(by),
             request_id: Some(from.to_string()),

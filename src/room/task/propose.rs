@@ -9,7 +9,6 @@ use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_domain::room::RoomCommand;
 use greenroom_domain::room_rules::{acting_as, events_of};
-use greenroom_domain::schema_version;
 use greenroom_domain::time::Time;
 use greenroom_store::{query, schema};
 use serde_json::json;
@@ -93,7 +92,7 @@ impl RoomLoop {
     fn prepare(&mut self, waiting: QueuedRequest, answer: RoomCommand) {
         let (analyser, room, by) = (self.registry.analyst().clone(), self.room.clone(), waiting.by);
         self.prepare_unless_replayed(waiting, async move {
-            match analyser.add_analysis(&room, by, answer).await {
+            match analyser.with_analysis(&room, by, answer).await {
                 Ok(act) => PreparedRequest::Act(act),
                 Err(error) => PreparedRequest::Unfit(error),
             }
@@ -167,9 +166,9 @@ impl RoomLoop {
             request_id: Some(waiting.from.to_string()),
             from: None,
             once: Some(self.once(&waiting)),
-            command: Command::Act { interview: self.room.plan.id, act: Box::new(act) },
+            command: Command::Room { interview: self.room.plan.id, act: Box::new(act) },
         };
-        self.may_be_overtaken = schema_version::needed_by(&envelope.command) > schema::FIRST;
+        self.may_be_overtaken = envelope.command.policy().schema_version > schema::FIRST;
         let QueuedRequest { from, by, id, .. } = waiting;
         let proposed = PendingProposal { from, by, id, at, note };
         self.proposing

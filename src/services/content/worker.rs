@@ -9,7 +9,7 @@ use std::time::{Duration, Instant};
 use greenroom_cluster::LeaderLocation;
 use greenroom_domain::analysis::Analysis;
 use greenroom_domain::coaching::CoachingCommand;
-use greenroom_domain::command::{Command, CommandOutcome, ContentCheck, Envelope};
+use greenroom_domain::command::{CommandOutcome, ContentCheck, Envelope};
 use greenroom_domain::content_detail::ContentDetail;
 use greenroom_domain::id::{AnswerId, PersonId};
 use greenroom_domain::interview::InterviewKind;
@@ -116,7 +116,7 @@ async fn check_and_store(app: &SharedApp, next: PendingCheck) -> Result<(), Faul
     let command = if job.kind == InterviewKind::Practice && app.has_schema(COACHING).await? {
         CoachingCommand::StoreCheck { answer, analysis, detail, revision: job.revision }.into()
     } else {
-        Command::CheckContent(Box::new(ContentCheck::Done { answer, analysis }))
+        ContentCheck::Done { answer, analysis }.into()
     };
     match app.replica.propose_command(Envelope::own(app.replica.now(), command)).await {
         Ok(CommandOutcome::Refused { refusal }) if refusal.code == RefusalCode::NotFound => Ok(()),

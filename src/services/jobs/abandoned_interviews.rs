@@ -91,5 +91,5 @@ async fn end_all(replica: &Replica, timeouts: AbandonTimeouts) -> Result<(), Fau
 
 fn end_command(abandoned: AbandonedInterview) -> Command {
     let AbandonedInterview { interview, seen } = abandoned;
-    Command::Act { interview, act: Box::new(RoomCommand::Lapse { seen }) }
+    Command::Room { interview, act: Box::new(RoomCommand::Lapse { seen }) }
 }

@@ -8,7 +8,9 @@ use std::time::Duration;
 use greenroom_auth::error::SecretsError;
 use greenroom_auth::key_ring::{new_signing_key, public_half};
 use greenroom_cluster::{LeaderLocation, Replica};
-use greenroom_domain::command::{Command, CommandOutcome, Envelope, KeyRotation, KeyStep};
+use greenroom_domain::command::{
+    Command, CommandOutcome, Envelope, KeyCommand, KeyRotation, KeyStep,
+};
 use greenroom_domain::limit::{self, http as limit_http};
 use greenroom_domain::schema_version::{KEYS, SUCCESSORS};
 use greenroom_domain::time::Time;
@@ -41,11 +43,12 @@ pub fn command(keys: &StoredKeys, now: Time, at_once: bool) -> Result<Command, S
     match &keys.next {
         Some(next) if !at_once => {
             let public_key = next.public_key.clone();
-            Ok(Command::NextKey { step: KeyStep::Turn { public_key, former, until } })
+            Ok(KeyCommand::RotateInSteps { step: KeyStep::Turn { public_key, former, until } }
+                .into())
         }
         _ => {
             let signing_key = new_signing_key()?;
-            Ok(Command::RotateKey(KeyRotation { signing_key, former, until }))
+            Ok(KeyCommand::RotateNow(KeyRotation { signing_key, former, until }).into())
         }
     }
 }
@@ -54,7 +57,7 @@ pub fn command(keys: &StoredKeys, now: Time, at_once: bool) -> Result<Command, S
 fn prepare_command() -> Result<Command, SecretsError> {
     let signing_key = new_signing_key()?;
     let public_key = public_half(&signing_key)?;
-    Ok(Command::NextKey { step: KeyStep::Prepare { signing_key, public_key } })
+    Ok(KeyCommand::RotateInSteps { step: KeyStep::Prepare { signing_key, public_key } }.into())
 }
 
 /// Checks the keys when the node becomes leader, and then periodically.

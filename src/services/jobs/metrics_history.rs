@@ -8,7 +8,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use greenroom_cluster::{LeaderLocation, Replica};
-use greenroom_domain::command::{Command, Envelope};
+use greenroom_domain::command::{ClusterCommand, Envelope};
 use greenroom_domain::limit::admin::MINUTE_MS;
 use greenroom_domain::metrics_sample::{MinuteMetrics, beginning};
 use greenroom_domain::time::Time;
@@ -52,7 +52,7 @@ pub async fn run(replica: Replica, metrics: Arc<Metrics>, data_dir: PathBuf) {
                 lag: replica.furthest_behind(),
                 ..traffic
             };
-            let command = Command::KeepMinute(Box::new(minute));
+            let command = ClusterCommand::RecordMetrics(Box::new(minute)).into();
             // Older schema versions refuse the command.
             if let Err(why) = replica.propose_command(Envelope::own(replica.now(), command)).await {
                 tracing::debug!(%why, "a minute of metrics history is missing");

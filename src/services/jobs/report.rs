@@ -164,9 +164,9 @@ async fn try_to_make(
         let composed = compose(&engine.until(stop), rows);
         let (report, score) = (serde_json::to_string(&composed)?, composed.score);
         Ok(Some(if replaces {
-            Command::CheckContent(Box::new(ContentCheck::Report { interview, report, score }))
+            ContentCheck::Report { interview, report, score }.into()
         } else {
-            Command::Act { interview, act: Box::new(RoomCommand::ReportReady { report, score }) }
+            Command::Room { interview, act: Box::new(RoomCommand::ReportReady { report, score }) }
         }))
     };
     let built: Result<_, Fault> = builder.desk.compute_from(None, read, work).await?;

@@ -6,7 +6,7 @@
 use std::time::Duration;
 
 use greenroom_cluster::{LeaderLocation, Replica, fresh};
-use greenroom_domain::command::{Command, CommandOutcome, Envelope};
+use greenroom_domain::command::{CommandOutcome, Envelope, PrivacyCommand};
 use greenroom_domain::{limit, privacy};
 use greenroom_store::query::privacy::RetentionDue;
 use greenroom_store::{Fault, query};
@@ -55,7 +55,7 @@ pub async fn expire(replica: &Replica) -> Result<usize, Fault> {
         // One position per command, because it can have many candidates.
         positions.truncate(1);
         let expired = privacy::ExpiredData { receipt: fresh(), interviews, contexts, positions };
-        let command = Command::Expire(expired);
+        let command = PrivacyCommand::Expire(expired).into();
         match replica.propose_command(Envelope::own(now, command)).await {
             Ok(CommandOutcome::Erased { receipt, counts, .. }) => {
                 tracing::info!(%receipt, ?counts, "deleted data past its retention period");

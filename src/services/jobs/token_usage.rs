@@ -11,7 +11,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use greenroom_cluster::{LeaderLocation, Replica};
-use greenroom_domain::command::{Command, CommandOutcome, Envelope};
+use greenroom_domain::command::{Command, CommandOutcome, Envelope, SessionCommand};
 use greenroom_domain::id::SessionId;
 use greenroom_domain::limit::http as limit;
 use greenroom_domain::time::{Day, Time};
@@ -50,7 +50,9 @@ impl TokenUsage {
         for (session, day) in pending {
             days.entry(day).or_default().push(session);
         }
-        days.into_iter().map(|(day, tokens)| Command::NoteUses { day, tokens }).collect()
+        days.into_iter()
+            .map(|(day, tokens)| SessionCommand::RecordTokenUse { day, tokens }.into())
+            .collect()
     }
 }
 
@@ -105,8 +107,8 @@ mod tests {
         usage.note(&token(3, Some(Day(0))), NOON.plus_ms(24 * 60 * 60 * 1_000));
         let ids = |ns: &[u128]| ns.iter().map(|n| token(*n, None).session).collect();
         let commands = [
-            Command::NoteUses { day: Day(0), tokens: ids(&[1, 2]) },
-            Command::NoteUses { day: Day(1), tokens: ids(&[3]) },
+            SessionCommand::RecordTokenUse { day: Day(0), tokens: ids(&[1, 2]) }.into(),
+            SessionCommand::RecordTokenUse { day: Day(1), tokens: ids(&[3]) }.into(),
         ];
         assert_eq!(usage.take(), commands);
         assert_eq!(usage.take(), []);
@@ -118,7 +120,11 @@ mod tests {
         for n in 0..2 * limit::TOKEN_USES_MAX as u128 {
             usage.note(&token(n, None), NOON);
         }
-        let Some(Command::NoteUses { tokens, .. }) = usage.take().pop() else { panic!() };
+        let Some(Command::Session(SessionCommand::RecordTokenUse { tokens, .. })) =
+            usage.take().pop()
+        else {
+            panic!()
+        };
         assert_eq!(tokens.len(), limit::TOKEN_USES_MAX);
     }
 }

@@ -15,7 +15,7 @@ pub(super) async fn complete(app: &App) -> Result<(), Fault> {
         let DueCancellation { interview, by, lead } = due;
         // The manager who rejected the candidate may have left since.
         for by in by.into_iter().chain([lead]) {
-            let command = Command::Act { interview, act: Box::new(RoomCommand::Cancel {}) };
+            let command = Command::Room { interview, act: Box::new(RoomCommand::Cancel {}) };
             let envelope = Envelope { by: Some(by), ..Envelope::own(app.replica.now(), command) };
             match app.replica.propose_command(envelope).await {
                 Ok(CommandOutcome::Refused { .. }) => {}

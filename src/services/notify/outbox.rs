@@ -12,7 +12,7 @@ use std::time::Duration;
 
 use greenroom_clients::notifications::{DeliveryError, WebhookPayload};
 use greenroom_cluster::LeaderLocation;
-use greenroom_domain::command::{Command, CommandOutcome, Envelope, HiringCommand};
+use greenroom_domain::command::{CommandOutcome, Envelope, OutboxCommand};
 use greenroom_domain::id::PersonId;
 use greenroom_domain::limit;
 use greenroom_domain::mail::DeliveryCommand;
@@ -178,7 +178,7 @@ async fn record_result(app: &App, queued: &StoredDelivery, attempt: Attempt) {
             DeliveryCommand::Record { delivery, attempt: attempt.clone() }.into()
         } else {
             let error = error.map(str::to_owned);
-            Command::Hire(Box::new(HiringCommand::Sent { delivery, error, again_at }))
+            OutboxCommand::RecordAttempt { delivery, error, again_at }.into()
         };
         match app.replica.propose_command(Envelope::own(app.replica.now(), command)).await {
             Ok(CommandOutcome::Done) => return,

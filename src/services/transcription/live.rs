@@ -165,7 +165,9 @@ impl SocketSpeech {
             }
         }
         // `None` means that the room has closed the connection.
-        let Some(permit) = self.room_handle.begin(request.question_id).await else { return Ok(()) };
+        let Some(permit) = self.room_handle.begin_speaking(request.question_id).await else {
+            return Ok(());
+        };
         let permit = permit?;
         let Some(stored) = self.stored_speech(&permit, &request).await? else { return Ok(()) };
         let audio_stream =

@@ -116,14 +116,14 @@ async fn transcribe(
     }
     let language = SpokenLanguage::of(app, interview).await.map_err(failed)?;
     language.check()?;
-    let decoder = DecoderProcess::start_on_file(upload.file).await.map_err(decode_refusal)?;
+    let decoder = DecoderProcess::from_file(upload.file).await.map_err(decode_refusal)?;
     let mut decoder = decoder.with_length(app.speech.passage_length());
     let analyser = Arc::<VoiceAnalyser>::default();
     let mut options =
         TranscriptionOptions { language: Some(language.code.clone()), ..Default::default() };
     let (mut all, mut voices, mut bytes) = (Vec::new(), Vec::new(), 0);
     let (mut balances, mut seconds) = (Vec::new(), BTreeMap::new());
-    while let Some(passage) = decoder.next_passage().await.map_err(decode_refusal)? {
+    while let Some(passage) = decoder.read_passage().await.map_err(decode_refusal)? {
         let (done_s, audio_s) = (passage.from_s, decoder.length_s());
         import.phase.send_replace(ImportPhase::Transcribing { done_s, audio_s });
         let heard = transcribe_with_retry(app, requester, &passage, &options, &terms).await?;

@@ -43,7 +43,7 @@ pub(super) fn sign_in_external(
 ) -> ApplyResult<CommandOutcome> {
     let (issuer, subject) = (external.issuer.as_str(), external.subject.as_str());
     if query::access_policy::is_outdated(db, issuer, subject, external.said_at)? {
-        return Err(ExternalSubject::outdated().into());
+        return Err(ExternalSubject::stale_token().into());
     }
     let known = query::access_policy::identity(db, issuer, subject)?;
     let person = match known {
@@ -107,7 +107,7 @@ fn change_role(
 
 #[cfg(test)]
 mod tests {
-    use greenroom_domain::command::Command;
+    use greenroom_domain::command::{AccountCommand, ClusterCommand, Command};
     use greenroom_domain::id::PersonId;
     use greenroom_domain::rate_policy::{RateClass, RateTier};
     use greenroom_domain::text_validation::Email;
@@ -128,7 +128,10 @@ mod tests {
             let dir = tempfile::tempdir().unwrap();
             let state = StateDb::open(&dir.path().join("state.db")).unwrap();
             let fixture = TestState { _dir: dir, state };
-            assert_eq!(fixture.apply(Command::RaiseLevel { to: NEWEST }), CommandOutcome::Done);
+            assert_eq!(
+                fixture.apply(ClusterCommand::Upgrade { to: NEWEST }.into()),
+                CommandOutcome::Done
+            );
             fixture
         }
 
@@ -139,7 +142,7 @@ mod tests {
         }
 
         fn sign_in(&self, subject: &str, id: u128, role: Role, issued_at: i64) -> Person {
-            let email = |text: &str| Email::parse("email", text).unwrap();
+            let email = |text: &str| Email::new("email", text).unwrap();
             let external = ExternalSubject {
                 issuer: "https://id.example.org".to_owned(),
                 subject: subject.to_owned(),
@@ -154,7 +157,9 @@ mod tests {
                 password_hash: None,
                 invite_expires_at: None,
             });
-            match self.apply(Command::Welcome { outsider: Box::new(external), person }) {
+            match self
+                .apply(AccountCommand::SyncExternal { identity: Box::new(external), person }.into())
+            {
                 CommandOutcome::Person { person } => *person,
                 other => panic!("not welcome: {other:?}"),
             }
@@ -187,13 +192,14 @@ mod tests {
         );
         assert_eq!(fixture.sign_in("sam", 2, Role::Observer, 8).role, Role::Observer);
         // A role set by an admin stays until the issuer's claim changes.
-        let change = Command::ChangePerson {
+        let change = AccountCommand::Update {
             person: PersonId(Uuid::from_u128(2)),
             display_name: None,
             email: None,
             role: Some(Role::Interviewer),
             disabled: None,
-        };
+        }
+        .into();
         fixture.apply(change);
         assert_eq!(fixture.sign_in("sam", 2, Role::Observer, 9).role, Role::Interviewer);
     }
@@ -208,11 +214,11 @@ mod tests {
             window_seconds: 60,
         };
         for rules in [vec![rule(5)], vec![rule(7)], Vec::new()] {
-            let set = Command::SetRateLimits { rules: rules.clone() };
+            let set = ClusterCommand::SetRateLimits { rules: rules.clone() }.into();
             assert_eq!(fixture.apply(set), CommandOutcome::Done);
             assert_eq!(fixture.state.read(query::access_policy::rules).unwrap(), rules);
         }
-        let twice = Command::SetRateLimits { rules: vec![rule(1), rule(2)] };
+        let twice = ClusterCommand::SetRateLimits { rules: vec![rule(1), rule(2)] }.into();
         assert!(matches!(fixture.apply(twice), CommandOutcome::Refused { .. }));
     }
 }

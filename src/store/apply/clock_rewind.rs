@@ -86,7 +86,9 @@ pub(super) fn rewind_clock(
 
 #[cfg(test)]
 mod tests {
-    use greenroom_domain::command::{ClockRewind, Command, NewPerson};
+    use greenroom_domain::command::{
+        AccountCommand, ClockRewind, ClusterCommand, Command, NewPerson,
+    };
     use greenroom_domain::id::PersonId;
     use greenroom_domain::person::Role;
     use greenroom_domain::text_validation::Email;
@@ -110,11 +112,11 @@ mod tests {
         let path = dir.path().join("state.db");
         let state = StateDb::open(&path).unwrap();
         let now = 1_000 * DAY;
-        apply(&state, now, Command::RaiseLevel { to: NEWEST });
+        apply(&state, now, ClusterCommand::Upgrade { to: NEWEST }.into());
         let ahead = now + 40 * DAY;
         let invite = |n: u128, at: i64| {
             let (token, expires_at) = (uuid::Uuid::from_u128(n), Time(at + 60_000));
-            apply(&state, at, Command::InviteNode { token, expires_at })
+            apply(&state, at, ClusterCommand::InviteNode { token, expires_at }.into())
         };
         invite(1, now);
         invite(2, ahead);
@@ -122,18 +124,18 @@ mod tests {
         assert_eq!(newest(), ahead);
         let guest = Box::new(NewPerson {
             id: PersonId(uuid::Uuid::from_u128(3)),
-            email: Email::parse("email", "guest@example.org").unwrap(),
+            email: Email::new("email", "guest@example.org").unwrap(),
             display_name: "Guest".to_owned(),
             role: Role::Candidate,
             password_hash: None,
             invite_expires_at: Some(BY_INTERVIEW),
         });
-        apply(&state, ahead, Command::AddPerson { person: guest });
+        apply(&state, ahead, AccountCommand::Create { person: guest }.into());
         let removed = "INSERT INTO removed_identity (sha256, removed_at) VALUES ('x', ?1)";
         Connection::open(&path).unwrap().execute(removed, [ahead]).unwrap();
         let to = Time(now + 5_000);
         assert_eq!(
-            apply(&state, to.0, Command::TurnBack(ClockRewind { to })),
+            apply(&state, to.0, ClusterCommand::RewindClock(ClockRewind { to }).into()),
             CommandOutcome::Done
         );
         assert_eq!(newest(), to.0);

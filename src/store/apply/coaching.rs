@@ -7,9 +7,7 @@ use greenroom_domain::id::{AnswerId, InterviewId, QuestionId};
 use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, params};
 
-use super::{
-    Applied, ApplyResult, RoomCache, content_checks, kits, practice_deletion, saved_questions,
-};
+use super::{ApplyResult, content_checks, saved_questions};
 use crate::query;
 
 /// Choices of key points for one question. Each is stored, and may cost a run of the model.
@@ -17,11 +15,9 @@ const REVISIONS_MAX: u32 = 20;
 
 pub(super) fn apply(
     db: &Connection,
-    rooms: &mut RoomCache,
     envelope: &Envelope,
     step: &CoachingCommand,
-) -> ApplyResult<Applied> {
-    let applied = |outcome| Applied { outcome: Some(outcome), events: None };
+) -> ApplyResult<CommandOutcome> {
     let at = envelope.at.0;
     match step {
         CoachingCommand::StoreCheck { answer, analysis, detail, revision } => {
@@ -60,17 +56,8 @@ pub(super) fn apply(
             )?)?;
             mark_report_stale(db, *interview)?;
         }
-        CoachingCommand::SetEssentialPoints { kit, essential } => {
-            return kits::set_essential(db, kit, essential).map(applied);
-        }
-        CoachingCommand::Question(step) => {
-            return saved_questions::apply(db, envelope, step).map(applied);
-        }
-        CoachingCommand::Privacy(step) => {
-            return practice_deletion::apply(db, rooms, envelope, step);
-        }
     }
-    Ok(applied(CommandOutcome::Done))
+    Ok(CommandOutcome::Done)
 }
 
 /// Returns the revision of the choice.

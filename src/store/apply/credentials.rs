@@ -1,6 +1,6 @@
-//! Applies password changes and second-factor commands.
+//! Applies changes of passwords, second factors and calendar feeds.
 
-use greenroom_domain::command::{Command, CommandOutcome, Envelope, SecondFactor};
+use greenroom_domain::command::{CommandOutcome, Envelope, SecondFactor};
 use greenroom_domain::id::{PersonId, SessionId};
 use greenroom_domain::person::Session;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
@@ -8,27 +8,10 @@ use rusqlite::{Connection, params};
 
 use super::super::query;
 use super::people::account_changes;
-use super::{ApplyResult, no_handler, people};
+use super::{ApplyResult, people};
 use crate::audit;
 
-pub(super) fn apply(db: &Connection, envelope: &Envelope) -> ApplyResult<CommandOutcome> {
-    match &envelope.command {
-        Command::ChangePassword { person, password_hash, keep } => {
-            change_password(db, envelope, *person, password_hash, *keep)
-        }
-        Command::BeginTotp { person, secret } => begin(db, envelope, *person, secret),
-        Command::ConfirmTotp { person, step, recovery } => {
-            confirm(db, envelope, *person, *step, recovery)
-        }
-        Command::DropTotp { person } => remove(db, envelope, *person),
-        Command::OpenSessionWith { session, factor } => {
-            open_session_with_factor(db, envelope, session, factor)
-        }
-        _ => Err(no_handler()),
-    }
-}
-
-fn change_password(
+pub(super) fn change_password(
     db: &Connection,
     envelope: &Envelope,
     id: PersonId,
@@ -51,7 +34,7 @@ fn change_password(
     Ok(CommandOutcome::Person { person: Box::new(person) })
 }
 
-fn begin(
+pub(super) fn begin(
     db: &Connection,
     envelope: &Envelope,
     id: PersonId,
@@ -70,7 +53,7 @@ fn begin(
     Ok(CommandOutcome::Done)
 }
 
-fn confirm(
+pub(super) fn confirm(
     db: &Connection,
     envelope: &Envelope,
     id: PersonId,
@@ -91,7 +74,11 @@ fn confirm(
     Ok(CommandOutcome::Done)
 }
 
-fn remove(db: &Connection, envelope: &Envelope, id: PersonId) -> ApplyResult<CommandOutcome> {
+pub(super) fn remove(
+    db: &Connection,
+    envelope: &Envelope,
+    id: PersonId,
+) -> ApplyResult<CommandOutcome> {
     if db.execute("DELETE FROM totp WHERE person = ?1", [id.to_string()])? == 0 {
         return Err(Refusal::not_found("second factor").into());
     }
@@ -99,7 +86,7 @@ fn remove(db: &Connection, envelope: &Envelope, id: PersonId) -> ApplyResult<Com
     Ok(CommandOutcome::Done)
 }
 
-fn open_session_with_factor(
+pub(super) fn open_session_with_factor(
     db: &Connection,
     envelope: &Envelope,
     session: &Session,
@@ -121,4 +108,21 @@ fn open_session_with_factor(
         params![session.person.to_string(), step as i64, serde_json::to_string(&recovery)?],
     )?;
     people::open_session(db, envelope, session)
+}
+
+/// Replaces or revokes the caller's calendar feed.
+pub(super) fn set_calendar_feed(
+    db: &Connection,
+    envelope: &Envelope,
+    feed: Option<uuid::Uuid>,
+) -> ApplyResult<CommandOutcome> {
+    let person = super::hiring::author(envelope);
+    match feed {
+        Some(feed) => db.execute(
+            "INSERT OR REPLACE INTO calendar_feed (person, id, at) VALUES (?1, ?2, ?3)",
+            params![person, feed.to_string(), envelope.at.0],
+        )?,
+        None => db.execute("DELETE FROM calendar_feed WHERE person = ?1", [person])?,
+    };
+    Ok(CommandOutcome::Done)
 }

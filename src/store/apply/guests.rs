@@ -1,14 +1,16 @@
-//! Applies candidates' own commands: adjustments, transcript disputes and demographics.
+//! Applies guests' commands: adjustments, transcript disputes, demographics, consent and links.
 
-use greenroom_domain::command::{CandidateCommand, Envelope};
-use greenroom_domain::id::InterviewId;
+use greenroom_domain::command::{CandidateCommand, CommandOutcome, Envelope};
+use greenroom_domain::id::{InterviewId, PersonId, SessionId};
 use greenroom_domain::limit;
 use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
 use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, params};
 
 use super::super::query;
+use super::people::{self, account_changes::replace_links};
 use super::{ApplyResult, tasks};
+use crate::audit;
 
 pub(super) fn apply(
     db: &Connection,
@@ -53,5 +55,43 @@ pub(super) fn apply(
             .execute(params![by, serde_json::to_string(demographics)?, at])?;
         }
     }
+    Ok(())
+}
+
+/// Stores the guest session beside the newest consent. Staff can copy a guest's link, so a refusal
+/// that another session reverses gets an audit row of its own.
+pub(super) fn note_guest_consent(
+    db: &Connection,
+    envelope: &Envelope,
+    interview: InterviewId,
+    person: PersonId,
+    session: SessionId,
+) -> ApplyResult<CommandOutcome> {
+    db.prepare_cached(
+        "UPDATE consent SET guest_session = ?3 WHERE interview = ?1 AND person = ?2
+         AND number = (SELECT max(number) FROM consent WHERE interview = ?1 AND person = ?2)",
+    )?
+    .execute([interview.to_string(), person.to_string(), session.to_string()])?;
+    if query::guest_session::consent_reversed(db, interview, person)? {
+        audit::record(db, envelope, "consent.reverse", &interview.to_string())?;
+    }
+    Ok(CommandOutcome::Done)
+}
+
+pub(super) fn reissue_link(
+    db: &Connection,
+    envelope: &Envelope,
+    interview: InterviewId,
+    id: PersonId,
+) -> ApplyResult<()> {
+    if query::person::visit(db, id, interview)?.is_none() {
+        return Err(Refusal::not_found("member").into());
+    }
+    if !people::existing(db, id)?.may_visit() {
+        let detail = "this person signs in with an account and has no guest link";
+        return Err(Refusal::conflict(detail).into());
+    }
+    replace_links(db, id, Some(interview), envelope.at)?;
+    audit::record(db, envelope, "link.reissue", &id.to_string())?;
     Ok(())
 }

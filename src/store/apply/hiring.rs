@@ -1,13 +1,12 @@
-//! Applies hiring commands: positions, candidates, appointments, kit drafts, feeds, deliveries.
+//! Applies changes to positions, their candidates and their appointments.
 
 use greenroom_domain::application_lifecycle::ApplicationChange;
 use greenroom_domain::appointment::Appointment;
 use greenroom_domain::booking::lifecycle::BookingEvent;
-use greenroom_domain::command::{CommandOutcome, Envelope, HiringCommand};
+use greenroom_domain::command::{CommandOutcome, Envelope, PositionCommand};
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::interview::MemberRole;
 use greenroom_domain::limit;
-use greenroom_domain::mail::lifecycle::Attempt;
 use greenroom_domain::position::{PinnedKit, Position};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::ACCESS;
@@ -16,76 +15,39 @@ use rusqlite::{Connection, params};
 
 use super::super::query::{self, privacy::NOBODY};
 use super::booking_links;
-use super::outbox::send;
-use super::{ApplyResult, RoomCache, alerts, application_state, candidate_profile};
-use super::{guests, people, pipeline_index, scorecards};
+use super::{ApplyResult, alerts, application_state, candidate_profile};
+use super::{people, pipeline_index};
 use crate::audit;
 use crate::query::booking::LinkScope;
 
 pub(super) fn apply(
     db: &Connection,
-    rooms: &mut RoomCache,
     envelope: &Envelope,
-    step: &HiringCommand,
+    command: &PositionCommand,
 ) -> ApplyResult<CommandOutcome> {
-    let at = envelope.at;
-    match step {
-        HiringCommand::Rate { interview, card, tell: notifications } => {
-            scorecards::apply(db, envelope, *interview, card)?;
-            send(db, notifications, at)?;
-        }
-        HiringCommand::Visit { interview, word: command } => {
-            guests::apply(db, envelope, *interview, command)?
-        }
-        HiringCommand::Keep { position, kit } => {
+    match command {
+        PositionCommand::Save { position, kit } => {
             save_position(db, envelope, position, kit.as_ref())?
         }
-        HiringCommand::Close { position } => close(db, envelope, *position)?,
-        HiringCommand::Enter { position, people } => {
+        PositionCommand::Close { position } => close(db, envelope, *position)?,
+        PositionCommand::AddCandidates { position, people } => {
             return add_candidates(db, envelope, *position, people);
         }
-        HiringCommand::Withdraw { position, person } => {
+        PositionCommand::RemoveCandidate { position, person } => {
             let application = (*position, *person);
             application_state::change(db, envelope, application, ApplicationChange::Remove)?;
-        }
-        HiringCommand::Appoint { appointment, tell: notifications } => {
-            // Cached rooms hold the scheduled time.
-            rooms.clear();
-            schedule_interview(db, appointment, at)?;
-            reinstate(db, envelope, appointment)?;
-            send(db, notifications, at)?;
-        }
-        HiringCommand::DraftKit { id, body } => draft_kit(db, envelope, id, body)?,
-        HiringCommand::DropKit { id } => {
-            if db.prepare_cached("DELETE FROM kit_draft WHERE id = ?1")?.execute([id])? == 0 {
-                return Err(Refusal::not_found("draft").into());
-            }
-        }
-        HiringCommand::OpenCalendar { calendar } => {
-            db.prepare_cached(
-                "INSERT OR REPLACE INTO calendar_feed (person, id, at) VALUES (?1, ?2, ?3)",
-            )?
-            .execute(params![author(envelope), calendar.to_string(), at.0])?;
-        }
-        HiringCommand::CloseCalendar {} => {
-            db.prepare_cached("DELETE FROM calendar_feed WHERE person = ?1")?
-                .execute([author(envelope)])?;
-        }
-        HiringCommand::Send { deliveries } => send(db, deliveries, at)?,
-        HiringCommand::Sent { delivery, error, again_at } => {
-            super::outbox::record(db, *delivery, &Attempt::new(error.clone(), *again_at), at)?;
         }
     }
     Ok(CommandOutcome::Done)
 }
 
 /// The server itself issues only delivery commands, which store no author.
-fn author(envelope: &Envelope) -> String {
+pub(super) fn author(envelope: &Envelope) -> String {
     envelope.by.map_or_else(|| NOBODY.to_owned(), |by| by.to_string())
 }
 
 /// Whether the author has used up their quota. `count` takes the author and the new row's id.
-fn over_quota(
+pub(super) fn over_quota(
     db: &Connection,
     envelope: &Envelope,
     (count, id): (&str, &str),
@@ -261,7 +223,11 @@ fn update_links(db: &Connection, appointment: &Appointment, at: Time) -> ApplyRe
     Ok(())
 }
 
-fn reinstate(db: &Connection, envelope: &Envelope, appointment: &Appointment) -> ApplyResult<()> {
+pub(super) fn reinstate(
+    db: &Connection,
+    envelope: &Envelope,
+    appointment: &Appointment,
+) -> ApplyResult<()> {
     let Some(position) = appointment.position else { return Ok(()) };
     let members = query::room::load(db, appointment.interview)?.map(|room| room.members);
     for (person, part) in members.unwrap_or_default() {
@@ -272,25 +238,5 @@ fn reinstate(db: &Connection, envelope: &Envelope, appointment: &Appointment) ->
             application_state::change(db, envelope, application, ApplicationChange::Schedule)?;
         }
     }
-    Ok(())
-}
-
-fn draft_kit(db: &Connection, envelope: &Envelope, id: &str, body: &str) -> ApplyResult<()> {
-    let count: i64 =
-        db.query_row("SELECT count(*) FROM kit_draft WHERE id <> ?1", [id], |row| row.get(0))?;
-    if count as usize >= limit::KIT_DRAFTS_MAX {
-        let detail = format!("at most {} kits can be drafts", limit::KIT_DRAFTS_MAX);
-        return Err(Refusal::conflict(detail).into());
-    }
-    let others = "SELECT count(*) FROM kit_draft WHERE by = ?1 AND id <> ?2";
-    let max = limit::KIT_DRAFTS_PER_PERSON_MAX;
-    if query::kit::draft(db, id)?.is_none() && over_quota(db, envelope, (others, id), max)? {
-        let detail = format!("one person can have {max} drafts; publish or discard one first");
-        return Err(Refusal::conflict(detail).into());
-    }
-    db.prepare_cached(
-        "INSERT OR REPLACE INTO kit_draft (id, body, by, at) VALUES (?1, ?2, ?3, ?4)",
-    )?
-    .execute(params![id, body, author(envelope), envelope.at.0])?;
     Ok(())
 }

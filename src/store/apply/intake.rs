@@ -5,7 +5,7 @@ mod careers_page;
 mod uploads;
 mod used_links;
 
-use greenroom_domain::command::{Command, CommandOutcome, Envelope};
+use greenroom_domain::command::{Command, CommandOutcome, CvCommand, Envelope};
 use greenroom_domain::id::PositionId;
 use greenroom_domain::intake::{ApplicationPage, IntakeCommand};
 use greenroom_domain::refusal::Refusal;
@@ -59,7 +59,7 @@ pub(super) fn follow(db: &Connection, envelope: &Envelope) -> Result<(), Fault> 
     // These frequent commands change no application.
     let is_unrelated = matches!(
         envelope.command,
-        Command::Act { .. } | Command::Pad(_) | Command::SetContext { .. }
+        Command::Room { .. } | Command::Pad(_) | Command::Cv(CvCommand::SetContext { .. })
     );
     if is_unrelated || !query::intake::known(db)? {
         return Ok(());

@@ -1,11 +1,61 @@
-//! Creates interviews.
+//! Applies the commands on an interview that do not go through its room.
 
-use greenroom_domain::command::CommandOutcome;
+use greenroom_domain::command::{CandidateCommand, CommandOutcome, Envelope, InterviewCommand};
 use greenroom_domain::interview::{InterviewPlan, InterviewState, Member, Question};
 use greenroom_domain::position::PinnedKit;
 use rusqlite::{Connection, params};
 
-use super::{ApplyResult, hiring};
+use super::outbox::send;
+use super::{Applied, ApplyResult, RoomCache, guests, hiring};
+use super::{notebook, pad, scorecards, transcript_import};
+
+pub(super) fn apply(
+    db: &Connection,
+    rooms: &mut RoomCache,
+    envelope: &Envelope,
+    command: &InterviewCommand,
+) -> ApplyResult<Applied> {
+    let at = envelope.at;
+    match command {
+        InterviewCommand::Create { plan, members, questions, kit } => {
+            return Ok(create(db, plan, members, questions, kit.as_deref())?.into());
+        }
+        InterviewCommand::SaveNotebook(save) => {
+            return Ok(notebook::save(db, envelope, save)?.into());
+        }
+        InterviewCommand::SavePadDraft(draft) => {
+            return Ok(pad::keep_draft(db, envelope, draft)?.into());
+        }
+        InterviewCommand::ImportTranscript(import) => {
+            return transcript_import::apply(db, rooms, envelope, import);
+        }
+        InterviewCommand::Scorecard { interview, card, deliveries } => {
+            scorecards::apply(db, envelope, *interview, card)?;
+            send(db, deliveries, at)?;
+        }
+        InterviewCommand::CandidateRequest { interview, request } => {
+            guests::apply(db, envelope, *interview, request)?
+        }
+        InterviewCommand::Schedule { appointment, deliveries } => {
+            // Cached rooms hold the scheduled time.
+            rooms.clear();
+            hiring::schedule_interview(db, appointment, at)?;
+            hiring::reinstate(db, envelope, appointment)?;
+            send(db, deliveries, at)?;
+        }
+        InterviewCommand::GuestDemographics { interview, demographics, session } => {
+            let demographics = *demographics;
+            guests::apply(db, envelope, *interview, &CandidateCommand::Describe { demographics })?;
+            db.prepare_cached("UPDATE demographics SET reader = ?2 WHERE person = ?1")?
+                .execute(params![envelope.by.map(|by| by.to_string()), session.to_string()])?;
+        }
+        InterviewCommand::ReissueLink { interview, person, deliveries } => {
+            guests::reissue_link(db, envelope, *interview, *person)?;
+            send(db, deliveries, at)?;
+        }
+    }
+    Ok(CommandOutcome::Done.into())
+}
 
 pub(super) fn create(
     db: &Connection,

@@ -89,7 +89,7 @@ fn delete(db: &Connection, ad: JobAdId, person: PersonId) -> ApplyResult<usize> 
 
 #[cfg(test)]
 mod tests {
-    use greenroom_domain::command::Command;
+    use greenroom_domain::command::{ClusterCommand, Command, PrivacyCommand};
     use greenroom_domain::privacy::{ExpiredData, HoldSubject, RetentionKind, RetentionRule};
     use greenroom_domain::time::Time;
     use uuid::Uuid;
@@ -113,35 +113,43 @@ mod tests {
                 }])
                 .unwrap();
         };
-        on_day(0, Command::RaiseLevel { to: NEWEST });
+        on_day(0, ClusterCommand::Upgrade { to: NEWEST }.into());
         let person = PersonId(Uuid::from_u128(u128::MAX));
         let account = "INSERT INTO person (id, email, display_name, role, created_at)
                        VALUES (?1, 'p@example.org', 'P', 'candidate', 0)";
         Connection::open(&path).unwrap().execute(account, [person.to_string()]).unwrap();
         on_day(
             0,
-            Command::SetRetention {
+            PrivacyCommand::SetRetention {
                 rules: vec![RetentionRule { kind: RetentionKind::Cv, days: 30 }],
-            },
+            }
+            .into(),
         );
         for (day, title) in [(1, "Baker"), (10, "Cook")] {
             let (job_ad, title) = (JobAdId(Uuid::from_u128(day as u128)), title.to_owned());
             let add = JobAdCommand::Add { job_ad, person, title, text: String::new() };
-            on_day(day, Command::JobAd(Box::new(add)));
+            on_day(day, Command::JobAd(add));
         }
         let left_on = |day: i64| {
             let receipt = Uuid::from_u128(day as u128);
             let (interviews, contexts, positions) = Default::default();
-            on_day(day, Command::Expire(ExpiredData { receipt, interviews, contexts, positions }));
+            on_day(
+                day,
+                PrivacyCommand::Expire(ExpiredData { receipt, interviews, contexts, positions })
+                    .into(),
+            );
             let ads = state.read(|db| query::job_ad::of(db, person)).unwrap();
             ads.into_iter().map(|ad| ad.title).collect::<Vec<_>>()
         };
         assert_eq!(left_on(30), ["Cook", "Baker"]);
         assert_eq!(left_on(31), ["Cook"]);
         let (hold, subject) = (Uuid::from_u128(7), HoldSubject::Person(person));
-        on_day(32, Command::Hold { hold, subject, reason: "A claim".to_owned() });
+        on_day(
+            32,
+            PrivacyCommand::PlaceHold { hold, subject, reason: "A claim".to_owned() }.into(),
+        );
         assert_eq!(left_on(50), ["Cook"]);
-        on_day(51, Command::Release { hold });
+        on_day(51, PrivacyCommand::ReleaseHold { hold }.into());
         assert!(left_on(52).is_empty());
     }
 }

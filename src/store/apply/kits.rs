@@ -1,6 +1,6 @@
-//! Publishing and deleting the organisation's kits.
+//! Drafting, publishing and deleting the organisation's kits.
 
-use greenroom_domain::command::{CommandOutcome, Envelope};
+use greenroom_domain::command::{CommandOutcome, Envelope, KitCommand};
 use greenroom_domain::kit::Kit;
 use greenroom_domain::kit::essential::EssentialPoints;
 use greenroom_domain::limit;
@@ -10,10 +10,58 @@ use greenroom_domain::schema_version::ACCESS;
 use rusqlite::{Connection, params};
 
 use super::super::query;
+use super::hiring::{author, over_quota};
 use super::{ApplyResult, erase, people};
 use crate::audit;
 
-pub(super) fn put(db: &Connection, envelope: &Envelope, kit: &Kit) -> ApplyResult<CommandOutcome> {
+pub(super) fn apply(
+    db: &Connection,
+    envelope: &Envelope,
+    command: &KitCommand,
+) -> ApplyResult<CommandOutcome> {
+    match command {
+        KitCommand::Publish { kit } => return put(db, envelope, kit),
+        KitCommand::SetEssentialPoints { kit, essential } => {
+            return set_essential(db, kit, essential);
+        }
+        KitCommand::Delete { id } => return delete(db, envelope, id),
+        KitCommand::SaveDraft { id, body } => draft_kit(db, envelope, id, body)?,
+        KitCommand::DiscardDraft { id } => {
+            if db.prepare_cached("DELETE FROM kit_draft WHERE id = ?1")?.execute([id])? == 0 {
+                return Err(Refusal::not_found("draft").into());
+            }
+        }
+        // Checked in log order, so that of two concurrent changes only one passes.
+        KitCommand::Require(condition) => {
+            if let Some(refusal) = query::kit_tag::check(db, condition)? {
+                return Err(refusal.into());
+            }
+        }
+    }
+    Ok(CommandOutcome::Done)
+}
+
+fn draft_kit(db: &Connection, envelope: &Envelope, id: &str, body: &str) -> ApplyResult<()> {
+    let count: i64 =
+        db.query_row("SELECT count(*) FROM kit_draft WHERE id <> ?1", [id], |row| row.get(0))?;
+    if count as usize >= limit::KIT_DRAFTS_MAX {
+        let detail = format!("at most {} kits can be drafts", limit::KIT_DRAFTS_MAX);
+        return Err(Refusal::conflict(detail).into());
+    }
+    let others = "SELECT count(*) FROM kit_draft WHERE by = ?1 AND id <> ?2";
+    let max = limit::KIT_DRAFTS_PER_PERSON_MAX;
+    if query::kit::draft(db, id)?.is_none() && over_quota(db, envelope, (others, id), max)? {
+        let detail = format!("one person can have {max} drafts; publish or discard one first");
+        return Err(Refusal::conflict(detail).into());
+    }
+    db.prepare_cached(
+        "INSERT OR REPLACE INTO kit_draft (id, body, by, at) VALUES (?1, ?2, ?3, ?4)",
+    )?
+    .execute(params![id, body, author(envelope), envelope.at.0])?;
+    Ok(())
+}
+
+fn put(db: &Connection, envelope: &Envelope, kit: &Kit) -> ApplyResult<CommandOutcome> {
     // The row requires an author, and a fault here would stop every node of the cluster.
     let Some(by) = envelope.by else {
         return Err(Refusal::denied("only a person can publish a kit").into());
@@ -50,7 +98,7 @@ pub(super) fn put(db: &Connection, envelope: &Envelope, kit: &Kit) -> ApplyResul
 }
 
 /// Marks the essential points of the version that the same batch published.
-pub(super) fn set_essential(
+fn set_essential(
     db: &Connection,
     kit: &str,
     essential: &EssentialPoints,
@@ -64,11 +112,7 @@ pub(super) fn set_essential(
 }
 
 /// Deletes every version of a kit and its draft, unless an interview or a position uses it.
-pub(super) fn delete(
-    db: &Connection,
-    envelope: &Envelope,
-    id: &str,
-) -> ApplyResult<CommandOutcome> {
+fn delete(db: &Connection, envelope: &Envelope, id: &str) -> ApplyResult<CommandOutcome> {
     let creator = query::kit::creator(db, id)?.ok_or_else(|| Refusal::not_found("kit"))?;
     let by = envelope.by.ok_or_else(|| Refusal::denied("only a person can delete a kit"))?;
     let caller = people::existing(db, by)?;

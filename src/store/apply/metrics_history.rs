@@ -20,7 +20,7 @@ pub(super) fn store(db: &Connection, minute: &MinuteMetrics) -> ApplyResult<Comm
 
 #[cfg(test)]
 mod tests {
-    use greenroom_domain::command::{Command, CommandOutcome, Envelope};
+    use greenroom_domain::command::{ClusterCommand, Command, CommandOutcome, Envelope};
     use greenroom_domain::limit::admin::{HISTORY_MS, MINUTE_MS};
     use greenroom_domain::metrics_sample::MinuteMetrics;
     use greenroom_domain::time::Time;
@@ -31,7 +31,7 @@ mod tests {
 
     fn apply(state: &StateDb, command: Command) -> CommandOutcome {
         let at = match &command {
-            Command::KeepMinute(minute) => minute.at.plus_ms(MINUTE_MS),
+            Command::Cluster(ClusterCommand::RecordMetrics(minute)) => minute.at.plus_ms(MINUTE_MS),
             _ => Time(1),
         };
         let envelope = Envelope::own(at, command);
@@ -40,7 +40,7 @@ mod tests {
     }
 
     fn minute(n: i64, requests: u64) -> Command {
-        Command::KeepMinute(Box::new(MinuteMetrics {
+        ClusterCommand::RecordMetrics(Box::new(MinuteMetrics {
             at: Time(n * MINUTE_MS),
             leader: 1,
             requests,
@@ -55,6 +55,7 @@ mod tests {
             disk_free_bytes: 1,
             lag: 0,
         }))
+        .into()
     }
 
     #[test]
@@ -66,7 +67,7 @@ mod tests {
             "no place yet"
         );
         assert_eq!(state.read(query::metrics_history::all).unwrap(), []);
-        apply(&state, Command::RaiseLevel { to: NEWEST });
+        apply(&state, ClusterCommand::Upgrade { to: NEWEST }.into());
         let day = HISTORY_MS / MINUTE_MS;
         for n in 0..day + 10 {
             assert_eq!(apply(&state, minute(n, 1)), CommandOutcome::Done);

@@ -30,7 +30,6 @@ mod ended_links;
 pub(super) mod erase;
 mod file_store;
 mod funnel;
-mod guest_and_token_access;
 mod guests;
 mod held_versions;
 mod hiring;
@@ -39,7 +38,6 @@ mod intake;
 mod interviews;
 mod job_ads;
 mod key_rotation;
-mod kit_precondition;
 mod kits;
 mod legacy_import;
 mod llm_reviews;
@@ -87,7 +85,7 @@ use greenroom_domain::id::InterviewId;
 use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, Transaction};
 
-use self::dispatch::{dispatch, no_handler};
+use self::dispatch::dispatch;
 use self::idempotency::{recall, remember};
 pub(super) use self::room_cache::RoomCache;
 use super::Fault;
@@ -133,7 +131,7 @@ pub(super) fn apply(
         return Ok(Some(Applied { outcome: Some(outcome), events: None }));
     }
     let savepoint = rollback_mode == RollbackMode::Savepoints
-        || !matches!(envelope.command, Command::Act { .. } | Command::Pad(_));
+        || !matches!(envelope.command, Command::Room { .. } | Command::Pad(_));
     // A fault leaves the savepoint open, and the whole batch is rolled back.
     if savepoint {
         run(tx, "SAVEPOINT command")?;
@@ -212,4 +210,10 @@ pub struct Applied {
     pub outcome: Option<CommandOutcome>,
     /// The room and its new events.
     pub events: Option<(InterviewId, Vec<Event>)>,
+}
+
+impl From<CommandOutcome> for Applied {
+    fn from(outcome: CommandOutcome) -> Self {
+        Self { outcome: Some(outcome), events: None }
+    }
 }

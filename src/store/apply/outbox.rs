@@ -14,27 +14,37 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, Params, params};
 use uuid::Uuid;
 
-use super::{ApplyResult, RoomCache};
+use super::ApplyResult;
 use crate::{Fault, audit, query};
 
 pub(super) fn apply(
     db: &Connection,
-    _rooms: &mut RoomCache,
     envelope: &Envelope,
-    step: &OutboxCommand,
+    command: &OutboxCommand,
 ) -> ApplyResult<CommandOutcome> {
-    let OutboxCommand::Retry { delivery } = step;
-    let stored = query::appointment::delivery_by_id(db, *delivery)?;
+    let at = envelope.at;
+    match command {
+        OutboxCommand::Queue { deliveries } => send(db, deliveries, at)?,
+        OutboxCommand::RecordAttempt { delivery, error, again_at } => {
+            record(db, *delivery, &Attempt::new(error.clone(), *again_at), at)?;
+        }
+        OutboxCommand::Retry { delivery } => retry(db, envelope, *delivery)?,
+    }
+    Ok(CommandOutcome::Done)
+}
+
+fn retry(db: &Connection, envelope: &Envelope, delivery: Uuid) -> ApplyResult<()> {
+    let stored = query::appointment::delivery_by_id(db, delivery)?;
     if stored.is_none_or(|stored| stored.error.is_none()) {
         let detail = "only a delivery whose last attempt failed can be retried";
         return Err(Refusal::conflict(detail).into());
     }
     let id = delivery.to_string();
-    if !lifecycle::handle(db, *delivery, EmailEvent::Scheduled(envelope.at))? {
+    if !lifecycle::handle(db, delivery, EmailEvent::Scheduled(envelope.at))? {
         db.execute("UPDATE delivery SET again_at = ?2 WHERE id = ?1", params![id, envelope.at.0])?;
     }
     audit::record(db, envelope, "delivery.retry", &id)?;
-    Ok(CommandOutcome::Done)
+    Ok(())
 }
 
 /// Records an attempt to send an email or to call a webhook.

@@ -6,7 +6,7 @@
 //! **Invariant:** after each command, the derived rows match the rows that they are derived from,
 //! except for the candidates in `pipeline_backlog`.
 
-use greenroom_domain::command::{Command, HiringCommand};
+use greenroom_domain::command::{Command, CvCommand, PositionCommand};
 use greenroom_domain::event::{Event, EventKind};
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::schema_version::{DELETIONS, RECRUITING};
@@ -23,8 +23,10 @@ const REFRESHED_MAX: usize = 200;
 pub(super) fn follow(db: &Connection, command: &Command, applied: &Applied) -> Result<(), Fault> {
     let moved = applied.events.as_ref().filter(|(_, events)| events.iter().any(changes_stage));
     // These frequent commands leave no row out of date.
-    let is_unrelated =
-        matches!(command, Command::Act { .. } | Command::Pad(_) | Command::SetContext { .. });
+    let is_unrelated = matches!(
+        command,
+        Command::Room { .. } | Command::Pad(_) | Command::Cv(CvCommand::SetContext { .. })
+    );
     if (is_unrelated && moved.is_none()) || query::schema_version::current(db)? < RECRUITING {
         return Ok(());
     }
@@ -54,8 +56,10 @@ pub(super) fn follow(db: &Connection, command: &Command, applied: &Applied) -> R
 /// Whether a command adds candidates or edits rounds. Neither changes who may see a decision, so
 /// late rows reveal nothing.
 fn is_bulk(command: &Command) -> bool {
-    matches!(command, Command::Hire(step)
-        if matches!(**step, HiringCommand::Keep { .. } | HiringCommand::Enter { .. }))
+    matches!(
+        command,
+        Command::Position(PositionCommand::Save { .. } | PositionCommand::AddCandidates { .. })
+    )
 }
 
 /// Marks the next candidates of the backlog as out of date.

@@ -2,7 +2,7 @@
 
 pub(crate) mod position_retention;
 
-use greenroom_domain::command::{Command, CommandOutcome, Envelope};
+use greenroom_domain::command::{CommandOutcome, Envelope, PrivacyCommand};
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::limit;
 use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
@@ -15,7 +15,7 @@ use uuid::Uuid;
 
 use super::super::query;
 use super::room_cache::RoomCache;
-use super::{ApplyResult, erase, job_ads, legacy_import, no_handler, people};
+use super::{ApplyResult, erase, job_ads, legacy_import, people};
 use crate::audit;
 use crate::query::candidate_retention::{self, ProfilesDue};
 
@@ -23,25 +23,34 @@ pub(super) fn apply(
     db: &Connection,
     rooms: &mut RoomCache,
     envelope: &Envelope,
+    command: &PrivacyCommand,
 ) -> ApplyResult<CommandOutcome> {
-    match &envelope.command {
-        Command::Consent { interview, person, given, text, sha256 } => {
+    match command {
+        PrivacyCommand::GuestConsent { interview, person, given, text, sha256, session } => {
+            consent(db, envelope, *interview, *person, *given, (text, sha256))?;
+            super::guests::note_guest_consent(db, envelope, *interview, *person, *session)
+        }
+        PrivacyCommand::Consent { interview, person, given, text, sha256 } => {
             consent(db, envelope, *interview, *person, *given, (text, sha256))
         }
-        Command::SetRetention { rules } => set_retention(db, envelope, rules),
-        Command::Hold { hold, subject, reason } => {
+        PrivacyCommand::SetRetention { rules } => set_retention(db, envelope, rules),
+        PrivacyCommand::PlaceHold { hold, subject, reason } => {
             self::hold(db, envelope, *hold, *subject, reason)
         }
-        Command::Release { hold } => release(db, envelope, *hold),
-        Command::Erase { person, receipt } => {
+        PrivacyCommand::ReleaseHold { hold } => release(db, envelope, *hold),
+        PrivacyCommand::Erase { person, receipt } => {
             rooms.clear();
             erase_person(db, envelope, *person, *receipt)
         }
-        Command::Expire(expired) => {
+        PrivacyCommand::Expire(expired) => {
             rooms.clear();
             expire(db, envelope, expired)
         }
-        _ => Err(no_handler()),
+        PrivacyCommand::MaskCode(step) => mask_code(db, step.person),
+        PrivacyCommand::Audit { action, subject } => {
+            audit::record(db, envelope, action.as_str(), subject)?;
+            Ok(CommandOutcome::Done)
+        }
     }
 }
 
@@ -265,8 +274,10 @@ pub(super) fn write_receipt(
 
 #[cfg(test)]
 mod tests {
+    use greenroom_domain::command::Command;
     use std::path::Path;
 
+    use greenroom_domain::command::ClusterCommand;
     use greenroom_domain::privacy::{RetentionKind, RetentionRule};
 
     use super::*;
@@ -290,7 +301,7 @@ mod tests {
     /// A state with a practice that ended at once, one that ended a day later, and one that runs.
     fn filled(path: &Path) -> StateDb {
         let state = StateDb::open(path).unwrap();
-        apply_at(&state, 0, Command::RaiseLevel { to: NEWEST });
+        apply_at(&state, 0, ClusterCommand::Upgrade { to: NEWEST }.into());
         let db = Connection::open(path).unwrap();
         db.execute(
             "INSERT INTO person (id, email, display_name, role, created_at)
@@ -326,17 +337,18 @@ mod tests {
         let everything = || {
             let interviews = (1..=3).map(interview).collect();
             let (contexts, positions) = (Vec::new(), Vec::new());
-            Command::Expire(privacy::ExpiredData {
+            PrivacyCommand::Expire(privacy::ExpiredData {
                 receipt: Uuid::now_v7(),
                 interviews,
                 contexts,
                 positions,
             })
+            .into()
         };
         let refused = |outcome| matches!(outcome, CommandOutcome::Refused { .. });
         assert!(refused(apply_at(&state, 9 * DAY_MS, everything())), "no rule, nothing goes");
         let rules = vec![RetentionRule { kind: RetentionKind::Practice, days: 30 }];
-        apply_at(&state, 9 * DAY_MS, Command::SetRetention { rules });
+        apply_at(&state, 9 * DAY_MS, PrivacyCommand::SetRetention { rules }.into());
         assert!(refused(apply_at(&state, 30 * DAY_MS - 1, everything())), "a moment too early");
         assert_eq!(left(&state), [1, 2, 3]);
 
@@ -348,9 +360,9 @@ mod tests {
         let hold = Uuid::now_v7();
         let subject = HoldSubject::Interview(interview(2));
         let reason = "case 7".to_owned();
-        apply_at(&state, 30 * DAY_MS, Command::Hold { hold, subject, reason });
+        apply_at(&state, 30 * DAY_MS, PrivacyCommand::PlaceHold { hold, subject, reason }.into());
         assert!(refused(apply_at(&state, 99 * DAY_MS, everything())), "it is held");
-        apply_at(&state, 99 * DAY_MS, Command::Release { hold });
+        apply_at(&state, 99 * DAY_MS, PrivacyCommand::ReleaseHold { hold }.into());
         apply_at(&state, 99 * DAY_MS, everything());
         assert_eq!(left(&state), [3], "what runs is never due");
     }

@@ -1,6 +1,6 @@
 //! Applies room commands: `domain::room` decides, and this module writes the rows.
 
-use greenroom_domain::command::{Command, CommandOutcome, Envelope, RecruitingCommand};
+use greenroom_domain::command::{Command, CommandOutcome, Envelope};
 use greenroom_domain::event::{Event, EventKind};
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::interview::{InterviewKind, MemberRole};
@@ -84,9 +84,7 @@ fn effective_actor(
 ) -> ApplyResult<Option<PersonId>> {
     // A panel change has checked its caller, who may hand over the lead halfway through it.
     // A booking is authorised by its link.
-    if let Command::Recruit(step) = &envelope.command
-        && matches!(**step, RecruitingCommand::Schedule(_) | RecruitingCommand::Booking(_))
-    {
+    if matches!(envelope.command, Command::Schedule(_) | Command::Booking(_)) {
         return Ok(Some(room.plan.owner));
     }
     let shared = envelope.by.map(|by| room_rules::acting_as(room, by, command));
@@ -353,7 +351,7 @@ fn write_answer(
 
 #[cfg(test)]
 mod tests {
-    use greenroom_domain::command::NewPerson;
+    use greenroom_domain::command::{AccountCommand, ClusterCommand, InterviewCommand, NewPerson};
     use greenroom_domain::event::AudioSpan;
     use greenroom_domain::interview::{InterviewPlan, Member};
     use greenroom_domain::person::Role;
@@ -373,16 +371,17 @@ mod tests {
     /// A started live interview with one member.
     fn opening() -> [Command; 3] {
         let (person, interview): (PersonId, InterviewId) = (id(1), id(2));
-        let add = Command::AddPerson {
+        let add = AccountCommand::Create {
             person: Box::new(NewPerson {
                 id: person,
-                email: Email::parse("email", "a@b.org").unwrap(),
+                email: Email::new("email", "a@b.org").unwrap(),
                 display_name: "A".to_owned(),
                 role: Role::Interviewer,
                 password_hash: Some("hash".to_owned()),
                 invite_expires_at: None,
             }),
-        };
+        }
+        .into();
         let plan = InterviewPlan {
             id: interview,
             owner: person,
@@ -396,17 +395,18 @@ mod tests {
             scheduled_at: None,
         };
         let members = vec![Member { person, part: MemberRole::Interviewer }];
-        let create = Command::CreateInterview {
+        let create = InterviewCommand::Create {
             plan: Box::new(plan),
             members,
             questions: Vec::new(),
             kit: None,
-        };
+        }
+        .into();
         [add, create, room_command(RoomCommand::Start {})]
     }
 
     fn room_command(command: RoomCommand) -> Command {
-        Command::Act { interview: id(2), act: Box::new(command) }
+        Command::Room { interview: id(2), act: Box::new(command) }
     }
 
     fn say(spoken: Option<AudioSpan>) -> Command {
@@ -464,7 +464,7 @@ mod tests {
         };
         let early = apply(&state, opening().into_iter().chain([say_with_audio("a", 0, 900)]));
         assert_eq!(early[3], Some(99), "an older release would lose where it was heard");
-        let raise = Command::RaiseLevel { to: crate::schema::NEWEST };
+        let raise = ClusterCommand::Upgrade { to: crate::schema::NEWEST }.into();
         let raise = Envelope::own(Time(1), raise);
         state
             .apply_entries(&[StateEntry { log_id: vec![1], what: StatePayload::Command(&raise) }])

@@ -12,7 +12,7 @@ use crate::audit;
 
 /// Refuses a command that needs a higher schema version than the state has.
 pub(super) fn check_version(db: &Connection, command: &Command) -> ApplyResult<()> {
-    let needed = schema_version::needed_by(command);
+    let needed = command.policy().schema_version;
     if needed <= FIRST {
         return Ok(());
     }
@@ -77,6 +77,7 @@ pub(super) fn lower(db: &Connection, envelope: &Envelope, to: u32) -> ApplyResul
 
 #[cfg(test)]
 mod tests {
+    use greenroom_domain::command::ClusterCommand;
     use greenroom_domain::time::Time;
 
     use super::*;
@@ -99,7 +100,8 @@ mod tests {
 
     fn authority() -> Command {
         let text = || "text".to_owned();
-        Command::KeepAuthority { certificate: text(), key: text(), node: 1, public_key: text() }
+        ClusterCommand::StoreCa { certificate: text(), key: text(), node: 1, public_key: text() }
+            .into()
     }
 
     fn refused(outcome: &CommandOutcome) -> &str {
@@ -112,7 +114,7 @@ mod tests {
     #[test]
     fn command_is_refused_until_its_schema_version_is_reached() {
         let (_dir, state) = state();
-        let raise = Command::RaiseLevel { to: 2 };
+        let raise = Command::Cluster(ClusterCommand::Upgrade { to: 2 });
         let outcomes = apply(&state, vec![authority(), raise.clone(), raise, authority()]).unwrap();
         assert!(refused(&outcomes[0]).contains("needs schema version 2"), "{outcomes:?}");
         assert_eq!(
@@ -121,15 +123,15 @@ mod tests {
         );
         assert_eq!(state.read(query::schema_version::current).unwrap(), 2);
         assert_eq!(state.read(query::schema_version::before).unwrap(), Some(1));
-        let outcome = apply(&state, vec![Command::RaiseLevel { to: 1 }]).unwrap();
+        let outcome = apply(&state, vec![ClusterCommand::Upgrade { to: 1 }.into()]).unwrap();
         assert!(refused(&outcome[0]).contains("undo"), "{outcome:?}");
     }
 
     #[test]
     fn unknown_schema_version_stops_the_node_and_rolls_back_the_batch() {
         let (_dir, state) = state();
-        let far = Command::RaiseLevel { to: NEWEST + 1 };
-        let fault = apply(&state, vec![Command::RaiseLevel { to: 2 }, far]).unwrap_err();
+        let far = ClusterCommand::Upgrade { to: NEWEST + 1 }.into();
+        let fault = apply(&state, vec![ClusterCommand::Upgrade { to: 2 }.into(), far]).unwrap_err();
         assert!(fault.to_string().contains("upgrade this node"), "{fault}");
         assert_eq!(state.read(query::schema_version::current).unwrap(), FIRST, "the batch is one");
     }
@@ -137,10 +139,10 @@ mod tests {
     #[test]
     fn downgrade_reports_its_losses_and_restores_the_previous_version() {
         let (_dir, state) = state();
-        let lower = Command::LowerLevel { to: 1 };
+        let lower = Command::Cluster(ClusterCommand::Downgrade { to: 1 });
         let outcomes = apply(&state, vec![lower.clone()]).unwrap();
         assert!(refused(&outcomes[0]).contains("cannot be lowered"), "{outcomes:?}");
-        apply(&state, vec![Command::RaiseLevel { to: 2 }, authority()]).unwrap();
+        apply(&state, vec![ClusterCommand::Upgrade { to: 2 }.into(), authority()]).unwrap();
         let losses = state.read(|db| query::schema_version::losses(db, 1)).unwrap();
         let lost: Vec<_> = losses.iter().map(|loss| (loss.what.as_str(), loss.rows)).collect();
         assert_eq!(lost, [("authority", 1), ("join_token", 0), ("node", 1)]);
@@ -148,7 +150,7 @@ mod tests {
         assert_eq!(state.read(query::schema_version::current).unwrap(), 1);
         assert_eq!(state.read(query::schema_version::before).unwrap(), None);
         // Raising it again works as it did the first time.
-        let again = vec![Command::RaiseLevel { to: 2 }, authority()];
+        let again = vec![ClusterCommand::Upgrade { to: 2 }.into(), authority()];
         assert_eq!(apply(&state, again).unwrap(), [CommandOutcome::Done, CommandOutcome::Done]);
     }
 
@@ -159,12 +161,12 @@ mod tests {
         let text = |text: &str| text.to_owned();
         let (cluster, http, public_key) = (text("c"), text("h"), text("second"));
         let commands = vec![
-            Command::RaiseLevel { to: 2 },
+            ClusterCommand::Upgrade { to: 2 }.into(),
             authority(),
-            Command::InviteNode { token, expires_at: Time(9) },
-            Command::AdmitNode { token, public_key, cluster, http },
-            Command::RetireNode { node: 2 },
-            Command::LowerLevel { to: 1 },
+            ClusterCommand::InviteNode { token, expires_at: Time(9) }.into(),
+            ClusterCommand::AdmitNode { token, public_key, cluster, http }.into(),
+            ClusterCommand::RemoveNode { node: 2 }.into(),
+            ClusterCommand::Downgrade { to: 1 }.into(),
         ];
         let outcomes = apply(&state, commands).unwrap();
         assert!(refused(&outcomes[5]).contains("node 2"), "{outcomes:?}");
@@ -174,7 +176,7 @@ mod tests {
     #[test]
     fn snapshot_carries_its_schema_version_and_a_newer_one_is_refused() {
         let (dir, state) = state();
-        apply(&state, vec![Command::RaiseLevel { to: NEWEST }]).unwrap();
+        apply(&state, vec![ClusterCommand::Upgrade { to: NEWEST }.into()]).unwrap();
         let taken = crate::snapshot::build(&state, dir.path()).unwrap();
         let (_other_dir, other) = self::state();
         other.install(&taken.path).unwrap();
@@ -190,7 +192,7 @@ mod tests {
     #[test]
     fn a_command_of_a_newer_version_stops_the_node() {
         let (_dir, state) = state();
-        let mut envelope = Envelope::own(Time(1), Command::RaiseLevel { to: 1 });
+        let mut envelope = Envelope::own(Time(1), ClusterCommand::Upgrade { to: 1 }.into());
         envelope.v += 1;
         let entry = StateEntry { log_id: vec![1], what: StatePayload::Command(&envelope) };
         let fault = state.apply_entries(&[entry]).err().unwrap();

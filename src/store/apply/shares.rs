@@ -1,6 +1,6 @@
 //! Share links and feedback on reports.
 
-use greenroom_domain::command::{Command, CommandOutcome, Envelope};
+use greenroom_domain::command::{CommandOutcome, Envelope, ShareLinkCommand};
 use greenroom_domain::id::{FeedbackId, InterviewId, ShareId};
 use greenroom_domain::limit;
 use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
@@ -10,19 +10,29 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use super::super::query;
-use super::{ApplyResult, no_handler};
+use super::ApplyResult;
 use crate::audit;
 
-pub(super) fn apply(db: &Connection, envelope: &Envelope) -> ApplyResult<CommandOutcome> {
-    match &envelope.command {
-        Command::Share { share, interview, token_hash, expires_at } => {
+pub(super) fn apply(
+    db: &Connection,
+    envelope: &Envelope,
+    command: &ShareLinkCommand,
+) -> ApplyResult<CommandOutcome> {
+    match command {
+        ShareLinkCommand::Create { share, interview, token_hash, expires_at } => {
             self::share(db, envelope, *share, *interview, token_hash, *expires_at)
         }
-        Command::Unshare { share, interview } => unshare(db, envelope, *share, *interview),
-        Command::GiveFeedback { feedback, interview, accurate, note } => {
-            self::feedback(db, envelope, *feedback, *interview, *accurate, note.as_deref())
+        ShareLinkCommand::Revoke { share, interview } => unshare(db, envelope, *share, *interview),
+        ShareLinkCommand::CreateWithToken { share, interview, token_hash, expires_at, token } => {
+            let session = query::person::session(db, *token)?;
+            let session = session.filter(|session| session.revoked_at.is_none());
+            let session = session.ok_or_else(|| Refusal::denied("this token was revoked"))?;
+            let expires_at = session.expires_at.min(*expires_at);
+            let outcome = self::share(db, envelope, *share, *interview, token_hash, expires_at)?;
+            db.prepare_cached("UPDATE share SET token = ?2 WHERE id = ?1")?
+                .execute([share.to_string(), token.to_string()])?;
+            Ok(outcome)
         }
-        _ => Err(no_handler()),
     }
 }
 
@@ -94,7 +104,7 @@ fn unshare(
     Ok(CommandOutcome::Done)
 }
 
-fn feedback(
+pub(super) fn feedback(
     db: &Connection,
     envelope: &Envelope,
     feedback: FeedbackId,

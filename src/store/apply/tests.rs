@@ -1,6 +1,8 @@
 //! Tests of idempotency keys, constraint violations and the session limit.
 
-use greenroom_domain::command::{IdempotencyKey, NewPerson};
+use greenroom_domain::command::{
+    AccountCommand, ClusterCommand, IdempotencyKey, InterviewCommand, NewPerson, SessionCommand,
+};
 use greenroom_domain::id::{InterviewId, PersonId, SessionId};
 use greenroom_domain::interview::{InterviewKind, InterviewPlan};
 use greenroom_domain::limit;
@@ -40,7 +42,7 @@ fn idempotency_prune_statement_is_prepared_once() {
 fn add(state: &StateDb, n: u128, at: i64, key: &str, fingerprint: &str) -> CommandOutcome {
     let person = NewPerson {
         id: PersonId(uuid::Uuid::from_u128(n)),
-        email: Email::parse("email", &format!("p{n}@example.org")).unwrap(),
+        email: Email::new("email", &format!("p{n}@example.org")).unwrap(),
         display_name: "P".to_owned(),
         role: Role::Candidate,
         password_hash: None,
@@ -48,7 +50,7 @@ fn add(state: &StateDb, n: u128, at: i64, key: &str, fingerprint: &str) -> Comma
     };
     let (scope, key) = ("person:1".to_owned(), key.to_owned());
     let once = Some(IdempotencyKey { scope, key, fingerprint: fingerprint.to_owned() });
-    let command = Command::AddPerson { person: Box::new(person) };
+    let command = AccountCommand::Create { person: Box::new(person) }.into();
     let envelope = Envelope { once, ..Envelope::own(Time(at), command) };
     let entry = StateEntry { log_id: vec![1], what: StatePayload::Command(&envelope) };
     state.apply_entries(&[entry]).unwrap().remove(0).outcome.unwrap()
@@ -129,12 +131,13 @@ fn constraint_violation_is_refused_and_later_commands_apply() {
         scheduled_at: None,
     };
     let (members, questions) = (Vec::new(), Vec::new());
-    let orphan = Command::CreateInterview { plan: Box::new(plan), members, questions, kit: None };
+    let orphan =
+        InterviewCommand::Create { plan: Box::new(plan), members, questions, kit: None }.into();
     let CommandOutcome::Refused { refusal } = apply_one(&state, orphan) else { panic!("it fits") };
     assert_eq!(refusal.code, RefusalCode::ConflictState);
     let (signing_key, link_key) = (String::new(), String::new());
     let cluster_id = greenroom_domain::id::ClusterId(nobody.0);
-    let found = Command::Found { cluster_id, signing_key, link_key };
+    let found = ClusterCommand::Initialize { cluster_id, signing_key, link_key }.into();
     assert_eq!(apply_one(&state, found), CommandOutcome::Done);
 }
 
@@ -142,7 +145,7 @@ fn constraint_violation_is_refused_and_later_commands_apply() {
 fn session_limit_evicts_the_least_recently_used_session() {
     let dir = tempfile::tempdir().unwrap();
     let state = StateDb::open(&dir.path().join("state.db")).unwrap();
-    apply_one(&state, Command::RaiseLevel { to: crate::schema::NEWEST });
+    apply_one(&state, ClusterCommand::Upgrade { to: crate::schema::NEWEST }.into());
     add(&state, 1, 1, "k", "f");
     let login = |n: u128| SessionId(uuid::Uuid::from_u128(n));
     let open = |n: u128, expires_at: i64| {
@@ -154,14 +157,14 @@ fn session_limit_evicts_the_least_recently_used_session() {
             expires_at: Time(expires_at),
             revoked_at: None,
         };
-        apply_one(&state, Command::OpenSession { session })
+        apply_one(&state, SessionCommand::SignIn { session }.into())
     };
     let max = LOGINS_PER_PERSON_MAX as u128;
     for n in 1..=max {
         open(n, 1_000 + n as i64);
     }
     let (session, expires_at) = (login(1), Time(9_000));
-    apply_one(&state, Command::RefreshSession { session, generation: 0, expires_at });
+    apply_one(&state, SessionCommand::Refresh { session, generation: 0, expires_at }.into());
     // The new session stays, although it expires before the others.
     open(max + 1, 500);
     let holds = |n: u128| {

@@ -1,6 +1,6 @@
 //! Applies API token commands and signing key rotation.
 
-use greenroom_domain::command::{Command, CommandOutcome, Envelope, KeyRotation, KeyStep};
+use greenroom_domain::command::{CommandOutcome, Envelope, KeyCommand, KeyRotation, KeyStep};
 use greenroom_domain::id::SessionId;
 use greenroom_domain::limit::http as limit;
 use greenroom_domain::person::Session;
@@ -10,29 +10,29 @@ use greenroom_domain::time::{Day, Time};
 use rusqlite::{Connection, OptionalExtension, params};
 
 use super::super::query;
-use super::{ApplyResult, no_handler, people};
+use super::{ApplyResult, key_rotation, people};
 use crate::audit;
 
-pub(super) fn apply(db: &Connection, envelope: &Envelope) -> ApplyResult<CommandOutcome> {
-    match &envelope.command {
-        Command::OpenToken { session, name, read_only } => {
-            open(db, envelope, session, name, *read_only)
-        }
-        Command::RotateKey(KeyRotation { signing_key, former, until }) => {
+pub(super) fn apply(
+    db: &Connection,
+    envelope: &Envelope,
+    command: &KeyCommand,
+) -> ApplyResult<CommandOutcome> {
+    match command {
+        KeyCommand::RotateAll(keys) => key_rotation::change(db, envelope, keys),
+        KeyCommand::RotateNow(KeyRotation { signing_key, former, until }) => {
             rotate(db, envelope, signing_key, former, *until)
         }
-        Command::NextKey { step: KeyStep::Prepare { signing_key, public_key } } => {
+        KeyCommand::RotateInSteps { step: KeyStep::Prepare { signing_key, public_key } } => {
             prepare(db, envelope, signing_key, public_key)
         }
-        Command::NextKey { step: KeyStep::Turn { public_key, former, until } } => {
+        KeyCommand::RotateInSteps { step: KeyStep::Turn { public_key, former, until } } => {
             activate_prepared_key(db, envelope, public_key, former, *until)
         }
-        Command::NoteUses { day, tokens } => record_uses(db, *day, tokens),
-        _ => Err(no_handler()),
     }
 }
 
-fn open(
+pub(super) fn open(
     db: &Connection,
     envelope: &Envelope,
     session: &Session,
@@ -133,7 +133,11 @@ fn activate_prepared_key(
 }
 
 /// Not audited, because that would turn the audit log into an activity log.
-fn record_uses(db: &Connection, day: Day, tokens: &[SessionId]) -> ApplyResult<CommandOutcome> {
+pub(super) fn record_uses(
+    db: &Connection,
+    day: Day,
+    tokens: &[SessionId],
+) -> ApplyResult<CommandOutcome> {
     let mut note = db.prepare_cached(
         "UPDATE api_token SET last_used_on = ?1
          WHERE session = ?2 AND (last_used_on IS NULL OR last_used_on < ?1)",

@@ -170,7 +170,9 @@ fn upload_superseded() -> super::ApplyError {
 
 #[cfg(test)]
 mod tests {
-    use greenroom_domain::command::{Command, NewPerson};
+    use greenroom_domain::command::{
+        AccountCommand, ClusterCommand, Command, CvCommand, NewPerson,
+    };
     use greenroom_domain::person::Role;
     use greenroom_domain::refusal::RefusalCode;
     use greenroom_domain::text_validation::Email;
@@ -194,7 +196,7 @@ mod tests {
     fn part(state: &StateDb, at: i64, (person, file): (u8, u8), number: u32) -> CommandOutcome {
         let content = STANDARD.encode("bytes");
         let (person, file) = (id(person), id(file));
-        apply(state, at, Command::KeepFilePart { person, file, number, content })
+        apply(state, at, CvCommand::StoreChunk { person, file, number, content }.into())
     }
 
     fn count(state: &StateDb, table: &str) -> i64 {
@@ -206,17 +208,17 @@ mod tests {
     fn abandoned_uploads_are_removed_and_active_ones_are_kept() {
         let dir = tempfile::tempdir().unwrap();
         let state = StateDb::open(&dir.path().join("state.db")).unwrap();
-        apply(&state, 0, Command::RaiseLevel { to: 3 });
+        apply(&state, 0, ClusterCommand::Upgrade { to: 3 }.into());
         for n in 1..=3 {
             let person = NewPerson {
                 id: id(n),
-                email: Email::parse("email", &format!("p{n}@example.org")).unwrap(),
+                email: Email::new("email", &format!("p{n}@example.org")).unwrap(),
                 display_name: "P".to_owned(),
                 role: Role::Candidate,
                 password_hash: None,
                 invite_expires_at: None,
             };
-            apply(&state, 0, Command::AddPerson { person: Box::new(person) });
+            apply(&state, 0, AccountCommand::Create { person: Box::new(person) }.into());
         }
         let hour = limit::UPLOAD_FORGOTTEN_MS;
         for number in 0..3 {
@@ -243,7 +245,7 @@ mod tests {
             sha256: String::new(),
         };
         let (person, text) = (id(2), "bytes".to_owned());
-        let keep = Command::KeepCv { person, file: Box::new(file), text };
+        let keep = CvCommand::FinishUpload { person, file: Box::new(file), text }.into();
         assert!(matches!(apply(&state, hour, keep), CommandOutcome::Refused { .. }));
         assert_eq!(count(&state, "file"), 0);
     }

@@ -71,7 +71,7 @@ pub struct CandidateAccess {
 
 impl Viewer {
     /// The viewer for an account.
-    pub fn of(db: &Connection, person: &Person) -> Result<Viewer, Fault> {
+    pub fn load(db: &Connection, person: &Person) -> Result<Viewer, Fault> {
         Ok(Viewer {
             id: person.id,
             manages: may(person, AccessRequest::In(Permission::ManageHiring)).is_ok(),
@@ -274,7 +274,7 @@ fn is_correctable(
     let is_guest = person.role == Role::Candidate
         && person.may_visit()
         && person.invite_expires_at == Some(BY_INTERVIEW);
-    let viewer = Viewer::of(db, viewer)?;
+    let viewer = Viewer::load(db, viewer)?;
     Ok(is_guest
         && viewer.manages
         && of(db, &viewer, person.id)?

@@ -1,6 +1,6 @@
 //! Checks whether an organisation, a position or a panel can take more people.
 
-use greenroom_domain::command::{Batch, Command, HiringCommand};
+use greenroom_domain::command::{AccountCommand, Batch, Command, PositionCommand};
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::interview::MemberRole;
 use greenroom_domain::limit;
@@ -60,14 +60,16 @@ pub fn of_panel(
 /// The refusal that a batch would meet now, as far as reading can tell. For schema versions below
 /// [`BATCHES`], where its commands are proposed one by one.
 pub fn of_batch(db: &Connection, batch: &Batch) -> Result<Option<Refusal>, Fault> {
-    let accounts = batch.before.iter().filter(|one| matches!(one, Command::AddPerson { .. }));
+    let accounts = batch
+        .before
+        .iter()
+        .filter(|one| matches!(one, Command::Account(AccountCommand::Create { .. })));
     let refusal = match &batch.main {
-        Command::Hire(step) => match &**step {
-            HiringCommand::Enter { position, people } => of_position(db, *position, people)?,
-            _ => None,
-        },
+        Command::Position(PositionCommand::AddCandidates { position, people }) => {
+            of_position(db, *position, people)?
+        }
         // The handler has checked the caller's rights; only the room's state is in question.
-        Command::Act { interview, act: room_command } => super::room::load(db, *interview)?
+        Command::Room { interview, act: room_command } => super::room::load(db, *interview)?
             .and_then(|room| decide(&room, Some(room.plan.owner), room_command).err()),
         _ => None,
     };

@@ -6,7 +6,7 @@
 use std::collections::HashMap;
 use std::sync::Mutex;
 
-use greenroom_domain::command::Command;
+use greenroom_domain::command::{ClusterCommand, Command, CvCommand, ScoringCommand};
 use greenroom_domain::id::{PersonId, SessionId};
 use greenroom_domain::person::{Person, Session};
 
@@ -66,18 +66,20 @@ impl AccountCache {
 pub(super) fn is_invalidated_by(command: &Command) -> bool {
     !matches!(
         command,
-        Command::Act { .. }
-            | Command::CheckContent(_)
+        Command::Room { .. }
+            | Command::ContentCheck(_)
             | Command::Coaching(_)
-            | Command::KeepMinute(_)
-            | Command::KeepReading(_)
-            | Command::SetContext { .. }
+            | Command::Question(_)
+            | Command::PracticePrivacy(_)
+            | Command::Cluster(ClusterCommand::RecordMetrics(_))
+            | Command::Scoring(ScoringCommand::StoreLlmReview(_))
+            | Command::Cv(CvCommand::SetContext { .. })
     )
 }
 
 #[cfg(test)]
 mod tests {
-    use greenroom_domain::command::{Envelope, NewPerson};
+    use greenroom_domain::command::{AccountCommand, Envelope, NewPerson};
     use greenroom_domain::person::Role;
     use greenroom_domain::text_validation::Email;
     use greenroom_domain::time::Time;
@@ -102,26 +104,23 @@ mod tests {
         let id = PersonId(uuid::Uuid::from_u128(1));
         let person = Box::new(NewPerson {
             id,
-            email: Email::parse("email", "p@example.org").unwrap(),
+            email: Email::new("email", "p@example.org").unwrap(),
             display_name: "P".to_owned(),
             role: Role::Candidate,
             password_hash: None,
             invite_expires_at: None,
         });
-        apply(Command::AddPerson { person });
+        apply(AccountCommand::Create { person }.into());
         let generation = state.accounts.generation();
         let before = state.read(|db| query::person::by_id(db, id)).unwrap().unwrap();
         state.accounts.insert(generation, &before, None);
         assert!(state.accounts.person(id).is_some());
 
         let (display_name, email, role) = (None, None, None);
-        apply(Command::ChangePerson {
-            person: id,
-            display_name,
-            email,
-            role,
-            disabled: Some(true),
-        });
+        apply(
+            AccountCommand::Update { person: id, display_name, email, role, disabled: Some(true) }
+                .into(),
+        );
         assert!(state.accounts.person(id).is_none());
         state.accounts.insert(generation, &before, None);
         assert!(state.accounts.person(id).is_none(), "a slow reader must not restore the row");

@@ -168,7 +168,7 @@ fn open_copy(path: &Path) -> Result<Connection, Fault> {
 mod tests {
     use std::sync::atomic::{AtomicBool, Ordering};
 
-    use greenroom_domain::command::{Command, NewPerson};
+    use greenroom_domain::command::{AccountCommand, NewPerson};
     use greenroom_domain::id::PersonId;
     use greenroom_domain::person::Role;
     use greenroom_domain::text_validation::Email;
@@ -180,13 +180,13 @@ mod tests {
     fn add_person(state: &StateDb, n: u64) {
         let person = Box::new(NewPerson {
             id: PersonId(uuid::Uuid::from_u128(n.into())),
-            email: Email::parse("email", &format!("p{n}@example.org")).unwrap(),
+            email: Email::new("email", &format!("p{n}@example.org")).unwrap(),
             display_name: "P".to_owned(),
             role: Role::Candidate,
             password_hash: None,
             invite_expires_at: None,
         });
-        let envelope = Envelope::own(Time(n as i64), Command::AddPerson { person });
+        let envelope = Envelope::own(Time(n as i64), AccountCommand::Create { person }.into());
         let (log_id, what) = (n.to_be_bytes().to_vec(), StatePayload::Command(&envelope));
         state.apply_entries(&[StateEntry { log_id, what }]).unwrap();
     }

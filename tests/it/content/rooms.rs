@@ -1,6 +1,6 @@
 //! Answers in a room are checked against their question's rubric.
 
-use greenroom_domain::command::Command;
+use greenroom_domain::command::KitCommand;
 use greenroom_domain::schema_version::{self, KINDS, RUBRICS};
 use greenroom_formats::kits;
 use serde_json::{Value, json};
@@ -100,7 +100,9 @@ fn a_built_in_kit_is_stored_without_the_fields_that_an_older_schema_version_refu
         for version in [KINDS - 1, RUBRICS - 1, RUBRICS] {
             let kit = Box::new(schema_version::storable(kit.clone(), version));
             assert_eq!(json!(kit).to_string().contains("\"follow_ups\":"), version == RUBRICS);
-            let needed = schema_version::needed_by(&Command::PutKit { kit });
+            let needed = greenroom_domain::command::Command::Kit(KitCommand::Publish { kit })
+                .policy()
+                .schema_version;
             assert!(needed <= version && (needed == RUBRICS) == (version == RUBRICS), "{needed}");
         }
     }

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use greenroom_domain::analysis::TimedWord;
+use greenroom_domain::code_run::{CodeRun, RunStatus, TestCounts};
 use greenroom_domain::event::{AudioSpan, Event, EventKind};
 use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::interview::{MemberRole, QuestionReason};
@@ -71,7 +72,7 @@ fn event_kinds() -> Vec<EventKind> {
         EventKind::Corrected { of: 15, text: "caf\u{e9}s".to_owned() },
         EventKind::Reset {},
         EventKind::Chat { text: "    x = 1".to_owned() },
-        EventKind::CodeRan(super::code_pad::run()),
+        EventKind::CodeRan(code_run()),
         EventKind::ImportRemoved { listen: "import-0123456789abcdef".to_owned() },
         EventKind::AnswerDeleted { answer_id: id(4), question_id: id(3), follow_ups: vec![id(5)] },
     ]
@@ -111,4 +112,17 @@ fn every_event_matches_its_golden_serialisation() {
     };
     let events: Vec<Event> = kinds.into_iter().enumerate().map(event).collect();
     assert_stable_format("events.json", &events);
+}
+
+fn code_run() -> CodeRun {
+    CodeRun {
+        version: 8,
+        language: "python".to_owned(),
+        question_id: Some(id(2)),
+        status: RunStatus::OutOfMemory,
+        output: "MemoryError\n".to_owned(),
+        truncated: false,
+        duration_ms: 120,
+        tests: Some(TestCounts { passed: 1, total: 3 }),
+    }
 }

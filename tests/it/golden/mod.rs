@@ -1,42 +1,12 @@
 //! Golden tests of the stable formats: stored commands and events, frames and the OpenAPI document.
 //!
 //! A golden file's text must parse to the value, and the value must serialise to that text.
-//! `BLESS=1` rewrites the files, and a reviewer decides whether the change is acceptable.
+//! `BLESS=1` rewrites the files except those of commands; check that the change is acceptable.
 
-mod access;
-mod acme;
-mod application;
-mod availability;
 mod backups;
-mod booking;
-mod candidate_profile;
-mod coaching;
-mod code_pad;
 mod commands;
-mod content;
-mod delivery;
 mod events;
-mod evidence;
 mod frames;
-mod hiring;
-mod imports;
-mod intake;
-mod job_ads;
-mod kit_precondition;
-mod mail;
-mod operations;
-mod outbox;
-mod pipeline;
-mod practice_privacy;
-mod practices;
-mod questions;
-mod revision;
-mod rounds;
-mod schedule;
-mod staffing;
-mod tasks;
-mod transcript_import;
-mod variants;
 
 use std::path::Path;
 

@@ -1,6 +1,6 @@
 //! Imports, the personal export, holds, erasure and retention of candidate profiles.
 
-use greenroom_domain::command::{Command, Envelope, ImportedProfile, ProfileCommand};
+use greenroom_domain::command::{ClusterCommand, Envelope, ImportedProfile, ProfileCommand};
 use greenroom_domain::id::PersonId;
 use greenroom_domain::time::Time;
 use greenroom_store::query::candidate_profile;
@@ -156,7 +156,7 @@ fn an_import_fills_gaps_and_overwrites_nothing() {
         let what = StatePayload::Command(&envelope);
         state.apply_entries(&[StateEntry { log_id: vec![1], what }]).unwrap();
     };
-    apply(Command::RaiseLevel { to: greenroom_domain::schema_version::RECRUITING });
+    apply(ClusterCommand::Upgrade { to: greenroom_domain::schema_version::RECRUITING }.into());
     let person = PersonId(uuid::Uuid::from_u128(u128::MAX));
     let account = "INSERT INTO person (id, email, display_name, role, created_at)
                    VALUES (?1, 'p@example.org', 'P', 'candidate', 0)";

@@ -1,7 +1,7 @@
 //! A refused request changes nothing, and each limit holds on every route that can reach it.
 
 use futures_util::future::join_all;
-use greenroom_domain::command::{Command, HiringCommand};
+use greenroom_domain::command::{Command, OutboxCommand};
 use greenroom_domain::limit;
 use greenroom_domain::schema_version::BATCHES;
 use hyper::Method;
@@ -155,5 +155,5 @@ async fn only_an_export_that_is_delivered_is_in_the_audit_log() {
 
 #[test]
 fn the_emails_of_a_cancellation_are_accepted_whenever_the_cancellation_is() {
-    assert!(Command::Hire(Box::new(HiringCommand::Send { deliveries: Vec::new() })).is_vital());
+    assert!(Command::Outbox(OutboxCommand::Queue { deliveries: Vec::new() }).policy().is_vital);
 }

@@ -6,7 +6,9 @@
 use std::path::Path;
 use std::sync::atomic::Ordering;
 
-use greenroom_domain::command::{Command, CommandOutcome, Envelope};
+use greenroom_domain::command::{
+    AccountCommand, Command, CommandOutcome, Envelope, PrivacyCommand,
+};
 use greenroom_domain::intake::IntakeCommand;
 use greenroom_domain::time::Time;
 use greenroom_store::query;
@@ -121,7 +123,7 @@ fn measure(state: &StateDb, envelope: &Envelope) -> Work {
     Work { steps: steps.load(Ordering::Relaxed), bytes: bytes() - before }
 }
 
-/// The names of the variants in a command, such as `Act Start`.
+/// The names of the variants in a command, such as `Room Start`.
 fn name(command: &Command) -> String {
     if let Command::Batch(batch) = command {
         return name(&batch.main);
@@ -157,7 +159,9 @@ async fn the_work_of_a_command_does_not_grow_with_the_data() {
     // An erasure clears the journal. This one is of a candidate whose room was not enlarged.
     let other = "SELECT person FROM member WHERE part = 'candidate' ORDER BY person";
     let person: String = open("state.db").query_row(other, [], |row| row.get(0)).unwrap();
-    let erase = Command::Erase { person: person.parse().unwrap(), receipt: uuid::Uuid::max() };
+    let erase =
+        PrivacyCommand::Erase { person: person.parse().unwrap(), receipt: uuid::Uuid::max() }
+            .into();
     commands.push(Envelope::own(Time(0), erase));
     drop(org);
 
@@ -169,10 +173,16 @@ async fn the_work_of_a_command_does_not_grow_with_the_data() {
         assert!(usual.steps > 0 && usual.bytes > 0, "{line}");
         // These pass once over the position's candidates or appointments.
         let steps_each = match name(&envelope.command).as_str() {
-            "Hire Enter" => 3,
-            "Hire Close" | "Recruit Staffing SetOwner" => 6,
+            "Position AddCandidates" => 3,
+            "Position Close" | "Staffing SetOwner" => 6,
             // One candidate in ten has an upcoming interview, which needs a task.
-            _ if matches!(envelope.command, Command::ChangePerson { disabled: Some(_), .. }) => 60,
+            _ if matches!(
+                envelope.command,
+                Command::Account(AccountCommand::Update { disabled: Some(_), .. })
+            ) =>
+            {
+                60
+            }
             _ => 0,
         };
         let counted = steps_each * 10 * USUAL_SIZE as u64;

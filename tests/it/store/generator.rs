@@ -2,8 +2,9 @@
 
 use greenroom_domain::career::Career;
 use greenroom_domain::command::{
-    CareerUpdate, ClockRewind, Command, ENVELOPE_VERSION, Envelope, IdempotencyKey, NewPerson,
-    RotatedKeys,
+    AccountCommand, CareerUpdate, ClockRewind, ClusterCommand, Command, CvCommand,
+    ENVELOPE_VERSION, Envelope, IdempotencyKey, InterviewCommand, KeyCommand, NewPerson,
+    RotatedKeys, ScoringCommand, SessionCommand, ShareLinkCommand,
 };
 use greenroom_domain::event::AudioSpan;
 use greenroom_domain::file::NewFile;
@@ -58,7 +59,7 @@ fn new_person(n: u8, joined: bool, at: Time) -> Box<NewPerson> {
     let roles = [Role::Admin, Role::Candidate, Role::Interviewer, Role::Observer];
     Box::new(NewPerson {
         id: id(1, n),
-        email: Email::parse("email", &format!("p{n}@example.org")).unwrap(),
+        email: Email::new("email", &format!("p{n}@example.org")).unwrap(),
         display_name: format!("Person {n}"),
         role: roles[usize::from(n % 4)],
         password_hash: joined.then(|| "hash".to_owned()),
@@ -92,12 +93,13 @@ fn create((_, a, b, c): Draw, at: Time) -> Command {
     };
     let part = if b % 2 == 0 { MemberRole::Candidate } else { MemberRole::Interviewer };
     let members = vec![Member { person: person(0), part }];
-    Command::CreateInterview {
+    InterviewCommand::Create {
         plan: Box::new(plan),
         members,
         questions: (0..c % 4).map(question).collect(),
         kit: None,
     }
+    .into()
 }
 
 /// Audio spans, some of them repeated.
@@ -137,28 +139,29 @@ fn room_command((_, a, b, c): Draw, n: u8) -> Command {
         12 => RoomCommand::RemoveMember { person: person(c) },
         _ => RoomCommand::ReportReady { report: "{}".to_owned(), score: Some(Milli(n.into())) },
     };
-    Command::Act { interview: interview(a), act: Box::new(act) }
+    Command::Room { interview: interview(a), act: Box::new(act) }
 }
 
 /// Edits, notebook entries, chat, and starts that are undone or skipped.
 fn written_in_room((_, a, _, c): Draw, n: u8) -> Command {
     let (interview, text, base) = (interview(a), format!("Words {n}"), c / 16 % 2);
-    let act = |act| Command::Act { interview, act: Box::new(act) };
+    let act = |act| Command::Room { interview, act: Box::new(act) };
     match c / 2 % 6 {
         0 | 1 => {
             let (id, changes) = (format!("{}", n % 4), vec![(0, usize::from(base), text)]);
             let base_version = base.into();
             let edit = PadEdit { id, base_version, changes, language: None, question_id: None };
-            Command::Pad(Box::new(PadCommand::Edit { interview, edit }))
+            PadCommand::Edit { interview, edit }.into()
         }
-        2 => Command::SaveNotebook(Box::new(NotebookSave {
+        2 => InterviewCommand::SaveNotebook(Box::new(NotebookSave {
             interview,
             question_id: None,
             text,
             ticks: vec![1],
             shared: false,
             base_revision: base.into(),
-        })),
+        }))
+        .into(),
         3 => act(RoomCommand::Chat { text }),
         4 => act(RoomCommand::UndoStart {}),
         _ => act(RoomCommand::MarkHeld { from: Time(1_000), to: Time(2_000) }),
@@ -182,7 +185,12 @@ fn evidence((_, a, b, c): Draw, n: u8) -> Command {
         }
         3 => QuoteCommand::Remove { interview, quote: id(12, c % 4) }.into(),
         4 => LanguageCommand::Interview { interview, language: (c > 99).then_some(text) }.into(),
-        _ => PadDraft { interview, base_version: seq / 4, changes: vec![(0, 0, text)] }.into(),
+        _ => InterviewCommand::SavePadDraft(PadDraft {
+            interview,
+            base_version: seq / 4,
+            changes: vec![(0, 0, text)],
+        })
+        .into(),
     }
 }
 
@@ -191,70 +199,73 @@ fn command(draw: Draw, n: u8, at: Time) -> Command {
     let expires_at = at.plus_ms(i64::from(c) * 300);
     let text = || format!("Text {n}");
     match kind % 32 {
-        0 => Command::AddPerson { person: new_person(a % (3 * FEW), b % 2 == 0, at) },
-        1 => Command::ChangePerson {
+        0 => AccountCommand::Create { person: new_person(a % (3 * FEW), b % 2 == 0, at) }.into(),
+        1 => AccountCommand::Update {
             person: person(a),
             display_name: (b % 2 == 0).then(text),
             email: (c % 3 == 0).then(|| new_person(a % (3 * FEW), true, at).email),
             role: (b % 3 == 0).then_some(Role::Manager),
             disabled: (c % 2 == 0).then_some(c % 4 == 0),
-        },
-        2 => Command::RenewInvite { person: person(a), expires_at },
-        3 => Command::AcceptInvite {
+        }
+        .into(),
+        2 => AccountCommand::RenewInvite { person: person(a), expires_at }.into(),
+        3 => AccountCommand::AcceptInvite {
             person: person(a),
             generation: u32::from(b % 3),
             display_name: None,
             password_hash: text(),
             session: Session { person: person(a), ..session(n, at) },
-        },
-        4 => Command::OpenSession { session: session(n, at) },
-        5 => {
-            Command::RefreshSession { session: id(3, a), generation: u32::from(b % 2), expires_at }
         }
-        6 => Command::CloseSession { session: id(3, a) },
-        7 if a % 2 == 0 => Command::TellCareer(Box::new(CareerUpdate {
+        .into(),
+        4 => SessionCommand::SignIn { session: session(n, at) }.into(),
+        5 => {
+            SessionCommand::Refresh { session: id(3, a), generation: u32::from(b % 2), expires_at }
+                .into()
+        }
+        6 => SessionCommand::Revoke { session: id(3, a) }.into(),
+        7 if a % 2 == 0 => CvCommand::SetCareer(Box::new(CareerUpdate {
             person: person(b % 2),
             career: Career { skills: vec![text()], ..Default::default() },
-        })),
-        7 => Command::SetContext {
+        }))
+        .into(),
+        7 => CvCommand::SetContext {
             person: person(0),
             context: Box::new(CandidateContext { cv_text: text(), ..Default::default() }),
-        },
-        8 => Command::Share {
+        }
+        .into(),
+        8 => ShareLinkCommand::Create {
             share: id(8, n),
             interview: interview(a),
             token_hash: format!("{n:064x}"),
             expires_at,
-        },
-        9 => Command::Unshare { share: id(8, b), interview: interview(a) },
+        }
+        .into(),
+        9 => ShareLinkCommand::Revoke { share: id(8, b), interview: interview(a) }.into(),
         10 if c % 2 == 0 => evidence(draw, n),
-        10 => Command::GiveFeedback {
+        10 => ScoringCommand::RateReport {
             feedback: id(9, n),
             interview: interview(a),
             accurate: b % 2 == 0,
             note: None,
-        },
-        11 => create((kind, a, b, c), at),
-        // Only two people upload files, so that parts and their final command coincide.
-        12 => Command::KeepFilePart {
-            person: person(a % 2),
-            file: id(11, a % 2),
-            number: u32::from(c % 8 == 7),
-            content: "Q1Y6".to_owned(),
-        },
-        13 => {
-            let file = NewFile {
-                id: id(11, a % 2),
-                name: text(),
-                media_type: "text/plain".to_owned(),
-                bytes: 3,
-                sha256: String::new(),
-            };
-            Command::KeepCv { person: person(a % 2), file: Box::new(file), text: text() }
         }
+        .into(),
+        11 => create((kind, a, b, c), at),
+        12 | 13 => upload_command(draw, text()).into(),
         14..=19 => cluster_command(kind % 32, draw, n, at),
         _ => room_command(draw, n),
     }
+}
+
+/// Only two people upload files, so that parts and their final command coincide.
+fn upload_command((kind, a, _, c): Draw, text: String) -> CvCommand {
+    let (person, file) = (person(a % 2), id(11, a % 2));
+    if kind % 32 == 12 {
+        let number = u32::from(c % 8 == 7);
+        return CvCommand::StoreChunk { person, file, number, content: "Q1Y6".to_owned() };
+    }
+    let (name, media_type) = (text.clone(), "text/plain".to_owned());
+    let file = Box::new(NewFile { id: file, name, media_type, bytes: 3, sha256: String::new() });
+    CvCommand::FinishUpload { person, file, text }
 }
 
 /// Commands that change the membership or the schema version.
@@ -262,35 +273,40 @@ fn cluster_command(kind: u8, (_, a, b, c): Draw, n: u8, at: Time) -> Command {
     let (cluster, http) = (format!("10.0.0.{a}:1"), format!("http://10.0.0.{a}"));
     let node = u64::from(b % 6);
     match kind {
-        14 => Command::InviteNode { token: id(10, a % 8), expires_at: at.plus_ms(9_000) },
+        14 => ClusterCommand::InviteNode { token: id(10, a % 8), expires_at: at.plus_ms(9_000) }
+            .into(),
         15 | 16 => {
             let public_key = format!("{:064x}", b % 5);
-            Command::AdmitNode { token: id(10, a % 8), public_key, cluster, http }
+            ClusterCommand::AdmitNode { token: id(10, a % 8), public_key, cluster, http }.into()
         }
-        17 => Command::PlaceNode { node, cluster, http },
-        18 if c % 3 > 0 => Command::RetireNode { node },
-        18 => Command::KeepAuthority {
+        17 => ClusterCommand::SetNodeAddress { node, cluster, http }.into(),
+        18 if c % 3 > 0 => ClusterCommand::RemoveNode { node }.into(),
+        18 => ClusterCommand::StoreCa {
             certificate: "certificate".to_owned(),
             key: "key".to_owned(),
             node: 1,
             public_key: format!("{n:064x}"),
-        },
-        _ if c % 4 > 0 => Command::RaiseLevel { to: u32::from(c).min(schema::NEWEST) },
-        _ if c % 8 > 0 => Command::LowerLevel { to: 1 },
-        _ if a % 3 == 0 => {
-            Command::TurnBack(ClockRewind { to: at.plus_ms(-60_000 * i64::from(b)) })
         }
-        _ if a % 3 == 1 => Command::ChangeLocks(Box::new(RotatedKeys {
+        .into(),
+        _ if c % 4 > 0 => ClusterCommand::Upgrade { to: u32::from(c).min(schema::NEWEST) }.into(),
+        _ if c % 8 > 0 => ClusterCommand::Downgrade { to: 1 }.into(),
+        _ if a % 3 == 0 => {
+            ClusterCommand::RewindClock(ClockRewind { to: at.plus_ms(-60_000 * i64::from(b)) })
+                .into()
+        }
+        _ if a % 3 == 1 => KeyCommand::RotateAll(Box::new(RotatedKeys {
             signing_key: format!("key {n}"),
             link_key: format!("key {n}"),
             site_key: "key".to_owned(),
             site: id(0, n),
-        })),
-        _ => Command::Refound {
+        }))
+        .into(),
+        _ => ClusterCommand::Reinitialize {
             cluster_id: id(0, n),
             reason: "recover".to_owned(),
             loss: "nothing".to_owned(),
-        },
+        }
+        .into(),
     }
 }
 
@@ -298,19 +314,21 @@ fn cluster_command(kind: u8, (_, a, b, c): Draw, n: u8, at: Time) -> Command {
 pub(super) fn journal(draws: &[Draw]) -> Vec<Envelope> {
     let start = Time(1_795_000_000_000);
     let mut commands = vec![
-        Command::Found {
+        ClusterCommand::Initialize {
             cluster_id: id(0, 0),
             signing_key: "key".to_owned(),
             link_key: "key".to_owned(),
-        },
-        Command::RaiseLevel { to: schema::NEWEST },
-        Command::SetUp {
+        }
+        .into(),
+        ClusterCommand::Upgrade { to: schema::NEWEST }.into(),
+        AccountCommand::SetUp {
             organisation: "Lighthouse".to_owned(),
             admin: new_person(0, true, start),
             session: session(200, start),
-        },
+        }
+        .into(),
     ];
-    let joined = |n: u8| Command::AddPerson { person: new_person(n, n == 2, start) };
+    let joined = |n: u8| AccountCommand::Create { person: new_person(n, n == 2, start) }.into();
     commands.extend((1..FEW).map(joined));
     commands.extend((0..FEW).map(|n| create((11, n, n, n + 1), start)));
     let fixed = commands.len();
@@ -328,7 +346,7 @@ pub(super) fn journal(draws: &[Draw]) -> Vec<Envelope> {
         let at = start.plus_ms((fixed + n) as i64 * 1_000);
         // Create each interview once, because the proposer never reuses an id.
         let command = match command(*draw, n as u8, at) {
-            Command::CreateInterview { .. } => room_command(*draw, n as u8),
+            Command::Interview(InterviewCommand::Create { .. }) => room_command(*draw, n as u8),
             command => command,
         };
         let key = draw.0 ^ draw.3;

@@ -58,7 +58,7 @@ impl LegacyParser<'_> {
     ) -> Result<ImportBatch, Refusal> {
         let mut addresses: BTreeMap<&str, (Email, Option<String>)> = BTreeMap::new();
         for user in known {
-            let email = Email::parse("people", &user.email).map_err(field_refusal)?;
+            let email = Email::new("people", &user.email).map_err(field_refusal)?;
             let name = text_validation::optional_name("people", user.name.as_deref())
                 .map_err(field_refusal)?;
             addresses.insert(&user.user_id, (email, name));
@@ -269,7 +269,7 @@ fn imported_person(
         Some((email, name)) => (email, name),
         None => {
             let placeholder = format!("{}{NO_ADDRESS}", id.simple());
-            (Email::parse("user_id", &placeholder).map_err(field_refusal)?, None)
+            (Email::new("user_id", &placeholder).map_err(field_refusal)?, None)
         }
     };
     // A prefix is enough to recognise a UUID, but a name or an email address is needed whole.

@@ -6,7 +6,7 @@ use axum::Json;
 use axum::extract::{Path, State};
 use greenroom_cluster::fresh;
 use greenroom_domain::application::not_a_decider;
-use greenroom_domain::command::{Command, DecisionEmail, HiringCommand, RoundCommand};
+use greenroom_domain::command::{Command, DecisionEmail, PositionCommand, RoundCommand};
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::limit::CANDIDATES_MAX;
 use greenroom_domain::mail::{EmailTemplate, TemplateText, TemplateValues};
@@ -98,7 +98,7 @@ pub(crate) async fn conclude(
         let (mut people, message) = check(&app, &write, position).await?;
         if stored.closed_at.is_none() {
             cancel_upcoming(&app, &write, position).await?;
-            let close = Command::Hire(Box::new(HiringCommand::Close { position }));
+            let close = PositionCommand::Close { position }.into();
             match write.prepare(&app, close).await {
                 // A colleague closed it in the meantime.
                 Err(ApiError::Refused(refusal)) if refusal.code == RefusalCode::ConflictState => {}

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use greenroom_domain::command::{Command, HiringCommand, PipelineCommand};
+use greenroom_domain::command::{Command, PipelineCommand, PositionCommand};
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::kit::Kit;
 use greenroom_domain::limit;
@@ -109,7 +109,7 @@ pub(super) async fn save(
     let kits = round_kits(app, viewer, body, &position, before).await?;
     let kit_of = |round: &Round| kits.get(&round.id).or(kit.as_ref());
     position
-        .check_by_round(|round| kit_of(round).map_or(&[][..], |kit| kit.competencies.as_slice()))
+        .validate_by_round(|round| kit_of(round).map_or(&[][..], |kit| kit.competencies.as_slice()))
         .map_err(Refusal::fields)?;
     let candidate_position = position.clone();
     let read = move |db: &Connection| {
@@ -133,7 +133,7 @@ pub(super) async fn save(
         return Err(Refusal::conflict(too_low(RECRUITING, level)).into());
     }
     write.staged.after(extra.into_iter().chain(set_access));
-    Ok(Command::Hire(Box::new(HiringCommand::Keep { position, kit: kit.map(pinned) })))
+    Ok(PositionCommand::Save { position, kit: kit.map(pinned) }.into())
 }
 
 /// Returns the command that replaces a kit by its newest version wherever the position uses it.
@@ -161,7 +161,7 @@ pub(super) async fn adopt(
     let kits = stored.round_kits.iter().map(|(round, kit)| (round.clone(), newest(kit))).collect();
     write.staged.after(set_round_kits(position.id, kits, Some(stored)));
     let kit = stored.kit.as_ref().map(newest).map(pinned);
-    Ok(Command::Hire(Box::new(HiringCommand::Keep { position, kit })))
+    Ok(PositionCommand::Save { position, kit }.into())
 }
 
 /// The kits of a position that have a newer version.

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use axum::Json;
 use axum::extract::{Path, State};
 use greenroom_domain::application::not_a_decider;
-use greenroom_domain::command::{Command, HiringCommand, PipelineCommand};
+use greenroom_domain::command::{OutboxCommand, PipelineCommand};
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::limit;
 use greenroom_domain::pipeline::{CandidateStatus, SELECTION_MAX};
@@ -170,7 +170,7 @@ async fn cancel(
     }
     let deliveries = templates::cancellation_deliveries(app, interview).await?;
     if !deliveries.is_empty() {
-        write.prepare(app, Command::Hire(Box::new(HiringCommand::Send { deliveries }))).await?;
+        write.prepare(app, OutboxCommand::Queue { deliveries }.into()).await?;
     }
     Ok(())
 }

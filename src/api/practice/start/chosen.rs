@@ -136,7 +136,7 @@ fn attach_job(
         Some(from) => PracticeCommand::CopyJob { interview, from, practice }.into(),
         None => {
             let attach = JobAdCommand::AttachPractice { interview, person: plan.owner, practice };
-            Command::JobAd(Box::new(attach))
+            Command::JobAd(attach)
         }
     })
 }

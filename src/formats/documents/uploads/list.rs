@@ -1,4 +1,4 @@
-//! Reads a list of people from text or a workbook. The result is a [`ListPreview`], or
+//! Reads a list of people from text or a workbook. The result is a [`PeopleList`], or
 //! a [`CandidateList`] for an import.
 
 use greenroom_domain::candidate_profile::{self, ImportedProfile};
@@ -10,7 +10,7 @@ use serde_json::value::{RawValue, to_raw_value};
 
 use super::{UploadParser, json, unreadable, utf8};
 use crate::documents::{self, spreadsheet};
-use crate::tables::people::{ListOptions, ListPreview, ListReader, ListedPerson, PeopleList};
+use crate::tables::people::{ListOptions, ListReader, ListedPerson, PeopleList};
 use crate::tables::quoted_list;
 
 /// A list of people as a file or as pasted text.
@@ -59,7 +59,7 @@ impl UploadParser for ListFile {
 
     fn parse(self, file: &[u8]) -> Result<Vec<u8>, Refusal> {
         let reader = ListReader { options: &self.options, people_max: CANDIDATES_PER_UPLOAD_MAX };
-        let mut preview = if !self.is_file {
+        let mut list = if !self.is_file {
             reader.text(utf8(file)?).map_err(|why| Refusal::field("csv", why))?
         } else if documents::is_spreadsheet(file) {
             read_workbook(reader, file, self.skip_hidden).map_err(unreadable)?
@@ -68,11 +68,11 @@ impl UploadParser for ListFile {
         };
         let field = if self.is_file { "file" } else { "csv" };
         let Some(more) = self.import else {
-            check_count(field, preview.list.rows.len())?;
-            preview.list.reject_duplicates();
-            return Ok(json(&preview));
+            check_count(field, list.rows.len())?;
+            list.reject_duplicates();
+            return Ok(json(&list));
         };
-        Ok(json(&CandidateList::of(preview.list, more, field)?))
+        Ok(json(&CandidateList::of(list, more, field)?))
     }
 }
 
@@ -80,10 +80,9 @@ fn read_workbook(
     reader: ListReader<'_>,
     file: &[u8],
     skip_hidden: Option<bool>,
-) -> Result<ListPreview, String> {
+) -> Result<PeopleList, String> {
     let workbook = spreadsheet::read_displayed(file)?;
-    let mut preview = reader.sheets(&workbook.sheets)?;
-    let list = &mut preview.list;
+    let mut list = reader.sheets(&workbook.sheets)?;
     if workbook.lacks_appearance {
         let doubt = "this file’s formatting could not be read";
         list.warnings.push(format!("{doubt}; check for hidden rows and missing leading zeros"));
@@ -94,9 +93,9 @@ fn read_workbook(
         list.warnings.push(format!("hidden sheets are not read; to import {names}, unhide it"));
     }
     if let Some(lines) = list.sheet.as_ref().and_then(|name| workbook.hidden_rows.get(name)) {
-        preview.mark_hidden(lines, skip_hidden);
+        list.mark_hidden(lines, skip_hidden);
     }
-    Ok(preview)
+    Ok(list)
 }
 
 impl CandidateList {

@@ -77,7 +77,7 @@ pub(super) fn kit(root: TreeNode) -> (Kit, KitExtras, Vec<KitFileError>) {
     (kit, KitExtras { code, essential }, builder.wrong)
 }
 
-/// Tracks the location of each field and the errors. Paths are those of [`Kit::check`].
+/// Tracks the location of each field and the errors. Paths are those of [`Kit::validate`].
 #[derive(Default)]
 struct KitBuilder {
     places: BTreeMap<String, FileLocation>,
@@ -357,7 +357,7 @@ impl KitBuilder {
 
     /// Applies the general kit rules, skipping fields that already have a more precise error.
     fn rules(&mut self, kit: &Kit) {
-        for error in kit.problems() {
+        for error in kit.find_problems() {
             // The id is derived from the title, whose absence is already reported.
             let follows = error.field == "id" && kit.id.is_empty();
             if !follows && !self.paths.contains(&error.field) {

@@ -26,7 +26,7 @@ pub fn deliverable(text: &str) -> Result<Email, String> {
             text.trim()
         )
     };
-    let email = Email::parse("email", &unwrapped(text)).map_err(|_| invalid())?;
+    let email = Email::new("email", &unwrapped(text)).map_err(|_| invalid())?;
     let (local, host) = email.as_str().split_once('@').ok_or_else(invalid)?;
     let is_label = |label: &str| {
         let allowed = |c: char| c.is_alphanumeric() || !c.is_ascii() || matches!(c, '-' | '_');

@@ -8,6 +8,7 @@ use utoipa::ToSchema;
 
 use super::headings::ColumnField;
 use super::person::ListedPerson;
+use super::preview::{ColumnChoice, HiddenRows};
 
 /// Corrections to how a list is read. Whatever is omitted is detected.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -46,6 +47,10 @@ pub struct PeopleList {
     pub warnings: Vec<String>,
     /// The options that must be given before the list can be imported.
     pub questions: Vec<FieldError>,
+    /// Set if several columns fit the name or the address, even once `columns` is given.
+    pub column_choice: Option<ColumnChoice>,
+    /// Set if the sheet hides rows that could be imported.
+    pub hidden_rows: Option<HiddenRows>,
 }
 
 /// A column of a table.

@@ -8,7 +8,7 @@ use super::columns::{self, row_has_address};
 use super::headings::{ColumnField, is_editor, is_third_party};
 use super::list::{ListColumn, ListLine, ListOptions, PeopleList};
 use super::person::{self, ListedPerson};
-use super::preview::{ColumnChoice, ListChoices, ListPreview};
+use super::preview::ColumnChoice;
 use super::values::{are_unrelated, is_full_name, resembles, spells};
 use super::{addresses, header, lines};
 use crate::tables::{
@@ -41,7 +41,7 @@ pub(crate) struct ListReader<'a> {
 
 impl ListReader<'_> {
     /// Reads a text file.
-    pub(crate) fn bytes(self, bytes: &[u8]) -> Result<ListPreview, String> {
+    pub(crate) fn bytes(self, bytes: &[u8]) -> Result<PeopleList, String> {
         let options = self.options;
         let decoded = match &options.encoding {
             Some(name) => encoding::decode_as(bytes, name)?,
@@ -49,7 +49,7 @@ impl ListReader<'_> {
                 encoding::decode(bytes).map_err(|why| format!("{why}; use CSV, XLSX or ODS"))?
             }
         };
-        let ListPreview { mut list, choices } = self.text(&decoded.text)?;
+        let mut list = self.text(&decoded.text)?;
         if decoded.is_guessed || options.encoding.is_some() {
             list.encoding = Some(decoded.encoding.to_owned());
         }
@@ -58,11 +58,11 @@ impl ListReader<'_> {
             let detail = format!("the file could be {used} or {alternative}; choose its encoding");
             list.questions.push(wrong("encoding", detail));
         }
-        Ok(ListPreview { list, choices })
+        Ok(list)
     }
 
     /// Reads pasted or decoded text.
-    pub(crate) fn text(self, text: &str) -> Result<ListPreview, String> {
+    pub(crate) fn text(self, text: &str) -> Result<PeopleList, String> {
         let options = self.options;
         let text = text.trim_start_matches('\u{feff}');
         let start = text.chars().filter(|c| !c.is_whitespace()).take(20).collect::<String>();
@@ -90,7 +90,7 @@ impl ListReader<'_> {
     }
 
     /// Reads the sheet that has addresses.
-    pub(crate) fn sheets(self, sheets: &[Sheet]) -> Result<ListPreview, String> {
+    pub(crate) fn sheets(self, sheets: &[Sheet]) -> Result<PeopleList, String> {
         let options = self.options;
         let has_people = |sheet: &&Sheet| sheet.rows.iter().any(row_has_address);
         let mut lists: Vec<&Sheet> = sheets.iter().filter(has_people).collect();
@@ -106,7 +106,7 @@ impl ListReader<'_> {
             None => lists.first().copied().or(sheets.first()).ok_or("the workbook is empty")?,
         };
         let is_one_column = sheet.rows.iter().all(|row| row.filled().count() == 1);
-        let ListPreview { mut list, choices } = if is_one_column {
+        let mut list = if is_one_column {
             self.text(&delimited::text_of(&sheet.rows, single_cell))?
         } else {
             self.read(sheet.rows.clone(), sheet.rows.iter().map(tabbed))?
@@ -118,7 +118,7 @@ impl ListReader<'_> {
             list.questions
                 .push(wrong("sheet", format!("{names} have addresses; choose one sheet")));
         }
-        Ok(ListPreview { list, choices })
+        Ok(list)
     }
 
     /// Reads `rows` as a table, or `lines` one by one if they form none.
@@ -126,7 +126,7 @@ impl ListReader<'_> {
         self,
         mut rows: Vec<Row>,
         lines: impl Iterator<Item = (usize, String)>,
-    ) -> Result<ListPreview, String> {
+    ) -> Result<PeopleList, String> {
         let options = self.options;
         // Rules such as `-----` count as blank.
         let is_content = |text: &str| text.contains(|c: char| c.is_alphanumeric() || c == '@');
@@ -138,16 +138,15 @@ impl ListReader<'_> {
         let is_bulleted = |row: &Row| lines::without_bullet(row.cell(0)) != row.cell(0);
         let is_table = columns::is_regular(&rows) && !rows.iter().any(is_bulleted);
         let mut list = PeopleList::default();
-        let mut choices = ListChoices::default();
         if header.is_some() || is_table || options.columns.is_some() {
-            choices.column_choice = list.read_table(&rows, header, self)?;
+            list.column_choice = list.read_table(&rows, header, self)?;
         } else {
             for (line, text) in lines::unfolded(lines).filter(|(_, text)| is_content(text)) {
                 list.read_line(line, &text, self)?;
             }
         }
         list.warn_of_damage();
-        Ok(ListPreview { list, choices })
+        Ok(list)
     }
 
     fn check_count(self, people: usize) -> Result<(), String> {

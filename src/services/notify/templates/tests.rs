@@ -14,7 +14,7 @@ const OLA: u128 = 4;
 fn person(id: u128, name: &str) -> Person {
     Person {
         id: PersonId(Uuid::from_u128(id)),
-        email: Email::parse("email", &format!("{name}@example.org")).unwrap(),
+        email: Email::new("email", &format!("{name}@example.org")).unwrap(),
         display_name: name.to_owned(),
         role: Role::Interviewer,
         disabled: false,

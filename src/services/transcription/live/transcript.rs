@@ -207,7 +207,7 @@ async fn propose(
         words: words.map(<[TimedWord]>::to_vec),
         spoken: Some(spoken),
     };
-    let command = Command::Act { interview: speaker.interview, act: Box::new(act) };
+    let command = Command::Room { interview: speaker.interview, act: Box::new(act) };
     let mut backoff = SpeechBackoff::default();
     loop {
         let envelope = Envelope {

@@ -4,8 +4,9 @@
 use std::collections::BTreeMap;
 
 use greenroom_domain::booking::BookingCommand;
-use greenroom_domain::coaching::CoachingCommand;
-use greenroom_domain::command::{Command, Envelope, HiringCommand, RecruitingCommand};
+use greenroom_domain::command::{
+    AccountCommand, Command, CvCommand, Envelope, InterviewCommand, ScoringCommand,
+};
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::job_ad::JobAdCommand;
 use greenroom_domain::quote::QuoteCommand;
@@ -77,41 +78,33 @@ impl Record {
             Some(Record { interview: interview.to_string(), ..of(envelope.by?, query)? })
         };
         Ok(match &envelope.command {
-            Command::SaveNotebook(save) => own(save.interview, NOTEBOOK),
-            Command::GiveFeedback { interview, .. } => own(*interview, FEEDBACK),
-            Command::SetContext { person, .. } | Command::KeepCv { person, .. } => {
-                of(*person, CONTEXT)
+            Command::Interview(InterviewCommand::SaveNotebook(save)) => {
+                own(save.interview, NOTEBOOK)
             }
-            Command::TellCareer(update) => of(update.person, CONTEXT),
-            Command::ChangePerson { person, .. } | Command::AcceptInvite { person, .. } => {
-                of(*person, ACCOUNT)
+            Command::Scoring(ScoringCommand::RateReport { interview, .. }) => {
+                own(*interview, FEEDBACK)
             }
-            Command::Coaching(step) => match &**step {
-                CoachingCommand::Question(step) if step.change.keeps_answer() => {
-                    of(step.person, KEPT_ANSWERS)
-                }
-                CoachingCommand::Question(step) => of(step.person, QUESTIONS),
-                _ => None,
-            },
-            Command::JobAd(step) => match **step {
-                JobAdCommand::Rename { person, .. } => of(person, JOB_ADS),
-                _ => None,
-            },
-            Command::Hire(step) => match **step {
-                HiringCommand::Rate { interview, .. } => own(interview, SCORECARD),
-                HiringCommand::Visit { .. } => envelope.by.and_then(|by| of(by, REQUESTS)),
-                _ => None,
-            },
-            Command::Recruit(step) => match &**step {
-                RecruitingCommand::Quote(QuoteCommand::Remove { interview, .. }) => {
-                    own(*interview, QUOTES)
-                }
-                RecruitingCommand::PadDraft(draft) => own(draft.interview, PAD_DRAFTS),
-                RecruitingCommand::Booking(
-                    BookingCommand::Adjust { link, .. } | BookingCommand::RequestTimes { link, .. },
-                ) => query::booking::by_id(db, *link)?.and_then(|link| of(link.person, REQUESTS)),
-                _ => None,
-            },
+            Command::Cv(CvCommand::SetContext { person, .. })
+            | Command::Cv(CvCommand::FinishUpload { person, .. }) => of(*person, CONTEXT),
+            Command::Cv(CvCommand::SetCareer(update)) => of(update.person, CONTEXT),
+            Command::Account(AccountCommand::Update { person, .. })
+            | Command::Account(AccountCommand::AcceptInvite { person, .. }) => of(*person, ACCOUNT),
+            Command::Question(step) if step.change.keeps_answer() => of(step.person, KEPT_ANSWERS),
+            Command::Question(step) => of(step.person, QUESTIONS),
+            Command::JobAd(JobAdCommand::Rename { person, .. }) => of(*person, JOB_ADS),
+            Command::Interview(InterviewCommand::Scorecard { interview, .. }) => {
+                own(*interview, SCORECARD)
+            }
+            Command::Interview(InterviewCommand::CandidateRequest { .. }) => {
+                envelope.by.and_then(|by| of(by, REQUESTS))
+            }
+            Command::Interview(InterviewCommand::SavePadDraft(draft)) => {
+                own(draft.interview, PAD_DRAFTS)
+            }
+            Command::Quote(QuoteCommand::Remove { interview, .. }) => own(*interview, QUOTES),
+            Command::Booking(
+                BookingCommand::Adjust { link, .. } | BookingCommand::RequestTimes { link, .. },
+            ) => query::booking::by_id(db, *link)?.and_then(|link| of(link.person, REQUESTS)),
             _ => None,
         })
     }

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use greenroom_domain::command::Command;
+use greenroom_domain::command::{AccountCommand, ClusterCommand, Command, PrivacyCommand};
 use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::id::{FeedbackId, InterviewId};
 use greenroom_domain::legacy_import::NO_ADDRESS;
@@ -22,7 +22,7 @@ fn uuid(n: u128) -> Uuid {
 
 fn open(dir: &Path) -> Store {
     let store = Store::open(&dir.join("state.db")).unwrap();
-    apply_at(&store, 0, Command::RaiseLevel { to: NEWEST });
+    apply_at(&store, 0, ClusterCommand::Upgrade { to: NEWEST }.into());
     store
 }
 
@@ -33,14 +33,14 @@ fn apply_at(store: &Store, at: i64, command: Command) -> CommandOutcome {
 }
 
 fn import(store: &Store, import: Import) -> CommandOutcome {
-    apply_at(store, 9 * DAY_MS, Command::Import(Box::new(import)))
+    apply_at(store, 9 * DAY_MS, Command::LegacyImport(import))
 }
 
 /// A legacy user named `old-N`, with this email address.
 fn imported_person(n: u128, email: &str) -> ImportedPerson {
     let person = NewPerson {
         id: PersonId(uuid(n)),
-        email: Email::parse("email", email).unwrap(),
+        email: Email::new("email", email).unwrap(),
         display_name: format!("{NO_NAME} ({n})"),
         role: Role::Candidate,
         password_hash: None,
@@ -118,7 +118,7 @@ fn import_is_idempotent_and_does_not_restore_an_erased_owner() {
         }
         assert_eq!(count(&store, "feedback"), 1, "nobody judges what is another's");
     }
-    let erase = Command::Erase { person: PersonId(uuid(1)), receipt: uuid(90) };
+    let erase = PrivacyCommand::Erase { person: PersonId(uuid(1)), receipt: uuid(90) }.into();
     assert!(matches!(apply_at(&store, 10 * DAY_MS, erase), CommandOutcome::Erased { .. }));
     take(&store, vec![without_email(1), without_email(2)], everything());
     take(&store, vec![without_email(1)], vec![session(25, Some(1))]);
@@ -164,7 +164,7 @@ fn external_identity_is_linked_only_to_an_account_created_for_it() {
         known.map(|known| known.person)
     };
     let admin = NewPerson { role: Role::Admin, ..imported_person(9, "boss@example.org").person };
-    apply_at(&store, 0, Command::AddPerson { person: Box::new(admin) });
+    apply_at(&store, 0, AccountCommand::Create { person: Box::new(admin) }.into());
     // A legacy user had entered the admin's email address.
     for _ in 0..2 {
         let people = vec![with_issuer(1, "boss@example.org"), with_issuer(2, "ada@example.org")];
@@ -179,7 +179,10 @@ fn import_repeated_after_a_schema_downgrade_creates_no_duplicates() {
     let store = open(dir.path());
     let everything = || take(&store, vec![without_email(1)], vec![session(20, Some(1))]);
     everything();
-    for command in [Command::LowerLevel { to: NEWEST - 1 }, Command::RaiseLevel { to: NEWEST }] {
+    for command in [
+        ClusterCommand::Downgrade { to: NEWEST - 1 }.into(),
+        ClusterCommand::Upgrade { to: NEWEST }.into(),
+    ] {
         assert_eq!(apply_at(&store, 9 * DAY_MS, command), CommandOutcome::Done);
     }
     everything();
@@ -196,13 +199,17 @@ fn unowned_record_is_held_and_erased_with_its_probable_owner() {
     take(&store, vec![without_email(1)], vec![session(20, Some(1))]);
     take(&store, Vec::new(), vec![hinted(30, "old-1"), hinted(31, "old-2")]);
     let (hold, subject) = (uuid(91), HoldSubject::Person(PersonId(uuid(1))));
-    apply_at(&store, 9 * DAY_MS, Command::Hold { hold, subject, reason: "case 7".to_owned() });
+    apply_at(
+        &store,
+        9 * DAY_MS,
+        PrivacyCommand::PlaceHold { hold, subject, reason: "case 7".to_owned() }.into(),
+    );
     let discard = || import(&store, Import::Discard { item: uuid(30) });
     assert!(matches!(discard(), CommandOutcome::Refused { .. }));
     let due = |db: &Connection| query::legacy_import::due(db, Time(9 * DAY_MS), 9);
     assert_eq!(store.read(due).unwrap(), [uuid(31)]);
-    apply_at(&store, 9 * DAY_MS, Command::Release { hold });
-    let erase = Command::Erase { person: PersonId(uuid(1)), receipt: uuid(90) };
+    apply_at(&store, 9 * DAY_MS, PrivacyCommand::ReleaseHold { hold }.into());
+    let erase = PrivacyCommand::Erase { person: PersonId(uuid(1)), receipt: uuid(90) }.into();
     assert!(matches!(apply_at(&store, 10 * DAY_MS, erase), CommandOutcome::Erased { .. }));
     assert_eq!(count(&store, "imported"), 1, "only the other's is left");
 }
@@ -226,16 +233,20 @@ fn unowned_record_stays_until_assigned_discarded_or_expired() {
     take(&store, Vec::new(), vec![unowned(31)]);
     assert_eq!(left(), 2, "what nobody needs does not come back");
     let rules = vec![RetentionRule { kind: RetentionKind::Practice, days: 30 }];
-    apply_at(&store, 9 * DAY_MS, Command::SetRetention { rules });
+    apply_at(&store, 9 * DAY_MS, PrivacyCommand::SetRetention { rules }.into());
     let (hold, subject) = (uuid(91), HoldSubject::Person(PersonId(uuid(1))));
-    apply_at(&store, 9 * DAY_MS, Command::Hold { hold, subject, reason: "case 7".to_owned() });
+    apply_at(
+        &store,
+        9 * DAY_MS,
+        PrivacyCommand::PlaceHold { hold, subject, reason: "case 7".to_owned() }.into(),
+    );
     let expire = |at| {
         let (interviews, contexts, positions) = (Vec::new(), Vec::new(), Vec::new());
         let receipt = uuid(at as u128);
         apply_at(
             &store,
             at,
-            Command::Expire(ExpiredData { receipt, interviews, contexts, positions }),
+            PrivacyCommand::Expire(ExpiredData { receipt, interviews, contexts, positions }).into(),
         )
     };
     assert!(

@@ -52,7 +52,7 @@ pub(in crate::apply) fn settle(db: &Connection, envelope: &Envelope) -> ApplyRes
 /// Cancelling, erasing and the server's own emails always go through: the rows that cause them
 /// bound their number. So do room commands, which have no savepoint to roll back to.
 fn may_refuse(Envelope { by, command, .. }: &Envelope) -> bool {
-    by.is_some() && !command.is_vital() && !matches!(command, Command::Act { .. })
+    by.is_some() && !command.policy().is_vital && !matches!(command, Command::Room { .. })
 }
 
 fn refusal(exhausted: Exhausted) -> Refusal {

@@ -119,7 +119,10 @@ fn ids(db: &Connection, sql: &str, key: &str) -> ApplyResult<Vec<PersonId>> {
 #[cfg(test)]
 mod tests {
     use greenroom_domain::appointment::Appointment;
-    use greenroom_domain::command::{Command, CommandOutcome, Envelope, HiringCommand, NewPerson};
+    use greenroom_domain::command::{
+        AccountCommand, ClusterCommand, Command, CommandOutcome, Envelope, InterviewCommand,
+        NewPerson, PositionCommand, PrivacyCommand,
+    };
     use greenroom_domain::id::InterviewId;
     use greenroom_domain::interview::{InterviewKind, InterviewPlan, Member, MemberRole};
     use greenroom_domain::person::{BY_INTERVIEW, Role};
@@ -148,17 +151,17 @@ mod tests {
     fn add(state: &StateDb, n: u128, role: Role) {
         let person = NewPerson {
             id: id(n),
-            email: Email::parse("email", &format!("p{n}@example.org")).unwrap(),
+            email: Email::new("email", &format!("p{n}@example.org")).unwrap(),
             display_name: format!("P{n}"),
             role,
             password_hash: None,
             invite_expires_at: Some(BY_INTERVIEW),
         };
-        apply_at(state, 0, Command::AddPerson { person: Box::new(person) });
+        apply_at(state, 0, AccountCommand::Create { person: Box::new(person) }.into());
     }
 
-    fn hire(state: &StateDb, at: i64, step: HiringCommand) {
-        let outcome = apply_at(state, at, Command::Hire(Box::new(step)));
+    fn hire(state: &StateDb, at: i64, step: impl Into<Command>) {
+        let outcome = apply_at(state, at, step.into());
         assert!(!matches!(outcome, CommandOutcome::Refused { .. }), "{outcome:?}");
     }
 
@@ -166,7 +169,7 @@ mod tests {
     fn opened(candidates: u128) -> (tempfile::TempDir, StateDb) {
         let dir = tempfile::tempdir().unwrap();
         let state = StateDb::open(&dir.path().join("state.db")).unwrap();
-        apply_at(&state, 0, Command::RaiseLevel { to: NEWEST });
+        apply_at(&state, 0, ClusterCommand::Upgrade { to: NEWEST }.into());
         add(&state, 1, Role::Manager);
         let people: Vec<PersonId> = (10..10 + candidates).map(id).collect();
         people.iter().for_each(|person| add(&state, person.0.as_u128(), Role::Candidate));
@@ -185,19 +188,19 @@ mod tests {
             retention_days: Some(9),
             asks_demographics: false,
         };
-        hire(&state, 0, HiringCommand::Keep { position, kit: None });
-        hire(&state, 0, HiringCommand::Enter { position: POSITION, people });
+        hire(&state, 0, PositionCommand::Save { position, kit: None });
+        hire(&state, 0, PositionCommand::AddCandidates { position: POSITION, people });
         (dir, state)
     }
 
     /// Closes the position after a day, and returns what is left ten days later.
     fn left(state: &StateDb) -> (usize, Option<String>) {
-        hire(state, DAY_MS, HiringCommand::Close { position: POSITION });
+        hire(state, DAY_MS, PositionCommand::Close { position: POSITION });
         let expire = |at| {
             let (interviews, contexts) = (Vec::new(), Vec::new());
             let receipt = Uuid::from_u128(99);
             let expired = ExpiredData { receipt, interviews, contexts, positions: vec![POSITION] };
-            apply_at(state, at, Command::Expire(expired))
+            apply_at(state, at, PrivacyCommand::Expire(expired).into())
         };
         assert!(
             matches!(expire(10 * DAY_MS - 1), CommandOutcome::Refused { .. }),
@@ -239,7 +242,11 @@ mod tests {
         let members =
             vec![member(id(1), MemberRole::Interviewer), member(guest, MemberRole::Candidate)];
         let (plan, questions) = (Box::new(plan), Vec::new());
-        apply_at(&state, 0, Command::CreateInterview { plan, members, questions, kit: None });
+        apply_at(
+            &state,
+            0,
+            InterviewCommand::Create { plan, members, questions, kit: None }.into(),
+        );
         let appointment = Appointment {
             interview,
             starts_at: Time(DAY_MS),
@@ -249,8 +256,8 @@ mod tests {
             position: Some(POSITION),
             round: Some("r".to_owned()),
         };
-        hire(&state, 0, HiringCommand::Appoint { appointment, tell: Vec::new() });
-        hire(&state, 0, HiringCommand::Withdraw { position: POSITION, person: guest });
+        hire(&state, 0, InterviewCommand::Schedule { appointment, deliveries: Vec::new() });
+        hire(&state, 0, PositionCommand::RemoveCandidate { position: POSITION, person: guest });
         assert_eq!(left(&state), (1, None));
         let room = state.read(|db| query::room::load(db, interview)).unwrap();
         assert!(room.is_none(), "what was said there goes with them");

@@ -7,7 +7,7 @@
 //! **Invariant:** a command that changes none of these facts queues nothing.
 
 use greenroom_domain::appointment::invitation::{EmailKind, Invitation, InvitationDetails};
-use greenroom_domain::command::{Command, Delivery, Envelope, HiringCommand};
+use greenroom_domain::command::{Command, CvCommand, Delivery, Envelope, InterviewCommand};
 use greenroom_domain::id::InterviewId;
 use greenroom_domain::interview::{InterviewKind, InterviewState};
 use greenroom_domain::room::RoomCommand;
@@ -67,8 +67,8 @@ fn send(db: &Connection, notices: &[Notice], now: Time) -> ApplyResult<()> {
 /// Records the author of a command that schedules an interview.
 fn record_scheduler(db: &Connection, envelope: &Envelope) -> ApplyResult<()> {
     for command in envelope.command.parts() {
-        if let (Command::Hire(step), Some(by)) = (command, envelope.by)
-            && let HiringCommand::Appoint { appointment, .. } = &**step
+        if let Command::Interview(InterviewCommand::Schedule { appointment, .. }) = command
+            && let Some(by) = envelope.by
         {
             mail::set_scheduler(db, appointment.interview, by)?;
         }
@@ -80,10 +80,10 @@ fn record_scheduler(db: &Connection, envelope: &Envelope) -> ApplyResult<()> {
 fn is_unrelated(command: &Command) -> bool {
     use RoomCommand::{Answer, Ask, Note, Say};
     match command {
-        Command::Act { act: room_command, .. } => {
+        Command::Room { act: room_command, .. } => {
             matches!(**room_command, Ask { .. } | Say { .. } | Answer { .. } | Note { .. })
         }
-        command => matches!(command, Command::Pad(_) | Command::SetContext { .. }),
+        command => matches!(command, Command::Pad(_) | Command::Cv(CvCommand::SetContext { .. })),
     }
 }
 

@@ -1,0 +1,80 @@
+//! The released queries that take or return frozen types.
+
+use greenroom_domain::compat::{CandidateDetails, Freeze, Person, Refusal};
+use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::{command::KitPrecondition, room::Room, search::SearchQuery};
+use greenroom_store::Fault;
+use greenroom_store::query::candidate_access::{self, CandidateAccess, Viewer};
+use greenroom_store::query::{
+    Connection, candidate_profile, kit_tag, person, quota_checks, search, speech,
+};
+
+pub fn may_correct(db: &Connection, viewer: &Person, person: &Person) -> Result<bool, Fault> {
+    candidate_access::may_correct(db, &viewer.clone().into(), &person.clone().into())
+}
+
+pub fn details(db: &Connection, person: PersonId) -> Result<CandidateDetails, Fault> {
+    Ok(candidate_profile::details(db, person)?.freeze())
+}
+
+pub fn check(db: &Connection, condition: &KitPrecondition) -> Result<Option<Refusal>, Fault> {
+    Ok(kit_tag::check(db, condition)?.freeze())
+}
+
+pub fn by_id(db: &Connection, id: PersonId) -> Result<Option<Person>, Fault> {
+    Ok(person::by_id(db, id)?.freeze())
+}
+
+pub fn by_email(db: &Connection, email: &str) -> Result<Option<(Person, Option<String>)>, Fault> {
+    Ok(person::by_email(db, email)?.freeze())
+}
+
+pub fn list(
+    db: &Connection,
+    after: Option<PersonId>,
+    items_max: usize,
+) -> Result<Vec<Person>, Fault> {
+    Ok(person::list(db, after, items_max)?.freeze())
+}
+
+pub fn staff(db: &Connection) -> Result<Vec<Person>, Fault> {
+    Ok(person::staff(db)?.freeze())
+}
+
+pub fn is_last_admin(db: &Connection, person: &Person) -> Result<bool, Fault> {
+    person::is_last_admin(db, &person.clone().into())
+}
+
+pub fn of_organisation(db: &Connection, new: usize) -> Result<Option<Refusal>, Fault> {
+    Ok(quota_checks::of_organisation(db, new)?.freeze())
+}
+
+pub fn of_position(
+    db: &Connection,
+    id: PositionId,
+    people: &[PersonId],
+) -> Result<Option<Refusal>, Fault> {
+    Ok(quota_checks::of_position(db, id, people)?.freeze())
+}
+
+pub fn candidates(
+    db: &Connection,
+    viewer: &Viewer,
+    query: &SearchQuery,
+    items_max: usize,
+) -> Result<Vec<(Person, CandidateAccess)>, Fault> {
+    Ok(search::candidates(db, viewer, query, items_max)?.freeze())
+}
+
+pub fn account_page(
+    db: &Connection,
+    query: &SearchQuery,
+    after: Option<PersonId>,
+    items_max: usize,
+) -> Result<Vec<Person>, Fault> {
+    Ok(search::account_page(db, query, after, items_max)?.freeze())
+}
+
+pub fn may_import(db: &Connection, room: &Room) -> Result<Result<(), Refusal>, Fault> {
+    Ok(speech::may_import(db, room)?.freeze())
+}
