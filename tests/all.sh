@@ -14,6 +14,7 @@
 #   browser     the pages in Chromium
 #   realtime    calls, speech and the code runner in Chromium
 # --full adds those tests, and:
+#   supply      licences, bans and sources of the Rust dependencies (cargo-deny)
 #   eval        determinism and exactness of the scoring engine (tests/eval)
 #   content     a few long answers with the real content model
 #   schema      requests generated from the OpenAPI document
@@ -41,7 +42,8 @@ export CARGO_TARGET_DIR=$PWD/target
 unset RELEASE_BINARY
 
 default_steps=(format lint clippy web rust browser realtime)
-full_steps=(eval content schema handbook packages gates)
+binary_steps=(eval content schema handbook packages gates)
+full_steps=(supply "${binary_steps[@]}")
 binary=$PWD/target/debug/greenroom
 logs=target/steps
 full=""
@@ -86,6 +88,7 @@ step_install() {
     install_pip target/smtp tests/browser/requirements.txt
   fi
   install_system_tools
+  if wanted supply; then install_conda cargo-deny cargo-deny; fi
   if wanted schema; then install_pip target/venv tests/schema/requirements.txt; fi
   if [ -n "$full" ] && wanted realtime; then install_speech base; fi
 }
@@ -154,6 +157,8 @@ step_browser() { browser_tests browser; }
 
 step_realtime() { browser_tests realtime; }
 
+step_supply() { bash tests/supply.sh; }
+
 step_eval() {
   GREENROOM_BIN=$binary python3 -m unittest discover --start-directory tests/eval
   python3 tests/eval/exactness.py --cmd "'$binary' score"
@@ -200,7 +205,7 @@ done
 check_selection "${default_steps[@]}" "${full_steps[@]}"
 if [ "${#selected[@]}" = 0 ]; then selected=("${default_steps[@]}" ${full:+"${full_steps[@]}"}); fi
 selected+=(install)
-if wanted clippy rust browser realtime "${full_steps[@]}"; then selected+=(build); fi
+if wanted clippy rust browser realtime "${binary_steps[@]}"; then selected+=(build); fi
 if wanted clippy rust; then selected+=(build-tests); fi
 
 require rust rust_lints compiler node python chromium_setting ${full:+root}
@@ -218,7 +223,7 @@ rm -rf target/gates
 mkdir -p target/gates
 list_left_out
 
-side_by_side "format build" "install lint" 3>&2
+side_by_side "format build" "install lint supply" 3>&2
 stop_if_failed build
 if [ -n "$full" ]; then stop_if_failed install; fi
 # The build comes last in its lane, because it can use the cores that the browser leaves.

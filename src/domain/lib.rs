@@ -3,9 +3,13 @@
 //! **Invariant:** nothing here uses a disk, socket, clock or random source. Times and ids are
 //! passed in, so the same journal produces the same state on every node.
 
+#![cfg_attr(not(test), warn(clippy::disallowed_methods, clippy::float_arithmetic))]
+#![cfg_attr(not(test), warn(clippy::disallowed_types))]
+
 pub mod budget;
 pub mod limit;
 
+#[expect(clippy::float_arithmetic, reason = "converts to and from JSON numbers")]
 pub mod fixed_point;
 pub mod id;
 pub mod time;

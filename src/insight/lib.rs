@@ -15,6 +15,8 @@
 //! clock, randomness or hash map order. Floating point is used only in `stats`, whose results are
 //! not stored. `DESIGN.md` defines each signal.
 
+#![cfg_attr(not(test), warn(clippy::disallowed_methods, clippy::float_arithmetic))]
+
 pub mod calibration;
 pub mod calibration_drift;
 pub mod coach;
@@ -28,6 +30,7 @@ pub mod interviewer;
 pub mod reports;
 mod score_command_io;
 pub mod scoring;
+#[expect(clippy::float_arithmetic, reason = "computed on request and never stored")]
 pub mod stats;
 mod text;
 mod work_budget;

@@ -2,6 +2,7 @@
 //!
 //! `DESIGN.md` beside this file gives the reasons. Raft's own data is stored as opaque bytes.
 
+#[cfg_attr(not(test), warn(clippy::disallowed_methods))]
 pub mod audit;
 
 pub mod data_dir;
@@ -10,6 +11,7 @@ pub mod schema;
 pub mod benchmark_control;
 pub mod journal;
 
+#[cfg_attr(not(test), warn(clippy::disallowed_methods))]
 mod apply;
 pub mod backup;
 pub mod chunked_write;

@@ -1,10 +1,7 @@
 //! Repository file access for the rules, and the `Violation` type.
 
-use std::collections::BTreeSet;
 use std::fmt;
 use std::path::{Path, PathBuf};
-
-use super::code::Code;
 
 /// A violation of a rule.
 #[derive(Debug)]
@@ -36,58 +33,13 @@ impl fmt::Display for Violation {
 /// Folders that are generated, third-party or too large to walk.
 const SKIPPED: [&str; 4] = ["target", "node_modules", ".git", "shots"];
 
-/// The repository has a few hundred files, so more than this means that the walk went wrong.
-const FILES_MAX: usize = 20_000;
-
-/// Every Rust file of the repository, with test-only files marked.
-pub(crate) fn sources() -> &'static [Code] {
-    static SOURCES: std::sync::LazyLock<Vec<Code>> = std::sync::LazyLock::new(read_sources);
-    &SOURCES
-}
-
-fn read_sources() -> Vec<Code> {
-    let mut all: Vec<Code> = ["src", "tests", "build.rs"]
-        .iter()
-        .flat_map(|top| files(top))
-        .filter(|path| path.ends_with(".rs"))
-        .map(|path| Code::new(&path, &read(&path)))
-        .collect();
-    assert!(all.len() > 50, "the walk found the sources");
-    mark_test_files(&mut all);
-    all
-}
-
-/// A file is test code if it is included by a `#[cfg(test)]` module or by another test file.
-pub(crate) fn mark_test_files(all: &mut [Code]) {
-    let mut modules: BTreeSet<Vec<String>> = BTreeSet::new();
-    for code in all.iter() {
-        modules.extend(code.test_modules());
-    }
-    for code in all.iter_mut() {
-        let module = code.module();
-        let under = (1..=module.len()).any(|n| modules.contains(&module[..n]));
-        if under || code.path.starts_with("tests/") {
-            code.test.iter_mut().for_each(|line| *line = true);
-        }
-    }
-}
-
 /// The sorted paths of the files under a folder, or the file itself. Empty if it does not exist.
 pub(crate) fn files(top: &str) -> Vec<String> {
-    let mut found = Vec::new();
-    let mut waiting = vec![top.to_owned()];
-    while let Some(path) = waiting.pop() {
-        assert!(found.len() < FILES_MAX, "more than {FILES_MAX} files in {top}");
-        let full = root().join(&path);
-        if full.is_file() {
-            found.push(path);
-        } else if full.is_dir() {
-            let inside = entries(&path);
-            waiting.extend(inside.iter().map(|name| format!("{path}/{name}")));
-        }
+    let full = root().join(top);
+    if full.is_dir() {
+        return entries(top).iter().flat_map(|name| files(&format!("{top}/{name}"))).collect();
     }
-    found.sort();
-    found
+    Vec::from_iter(full.is_file().then(|| top.to_owned()))
 }
 
 /// The sorted names in a folder, without the skipped ones.

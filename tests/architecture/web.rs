@@ -1,13 +1,10 @@
 //! Rule: the built page loads nothing from elsewhere, and its first file needs no exception from
-//! the content security policy. Opening any page with an empty cache loads at most 200 kB. The
-//! code editor and the runtimes load on demand, and have limits of their own.
+//! the content security policy. The code editor and the runtimes load on demand, and have size
+//! limits. The gate `page_kilobytes` limits the first load of a page.
 
 use std::collections::BTreeSet;
 
 use super::tree::{self, Violation};
-
-/// Compressed bytes of the shell, the font, a page and one part: under two seconds at 1 Mbit/s.
-const FIRST_LOAD_BYTES_MAX: u64 = 200_000;
 
 /// The components that contain the code editor. A page is usable before they arrive.
 const EDITORS: [&str; 3] = ["CodePad-", "CodeReview-", "CodeView-"];
@@ -21,14 +18,6 @@ const RUNTIME_BYTES_MAX: [(&str, u64); 3] =
 
 /// The sandboxed page that runs code. Its own policy allows one inline script, by its hash.
 const RUNNER: &str = "assets/web/dist/runner.html";
-
-/// Components that load together, beyond a page and one part. A lobby may show a CV, the staff's
-/// room prefetches the scorecard, and the navigation counts tasks.
-const LOADED_TOGETHER: [&[&str]; 3] = [
-    &["Room", "CandidateRoom", "OwnCv"],
-    &["Room", "StaffRoom", "ScorecardPanel", "RoomCv"],
-    &["Home", "TaskCount"],
-];
 
 /// Where the build writes the app.
 const DIST: &str = "assets/web/dist";
@@ -164,22 +153,6 @@ fn is_editor(name: &str) -> bool {
     EDITORS.iter().any(|editor| name.starts_with(editor))
 }
 
-/// The assets of each first load: the shell, alone or with one page, and with each of that page's
-/// lazily loaded parts in turn, except the editor.
-fn first_loads(html: &str, read: &impl Fn(&str) -> String) -> Vec<BTreeSet<String>> {
-    let shell = with_imports(names_after(html, &["=\"/assets/"]), read);
-    let lazy = |name: &String| names_after(&read(name), &["import(`./", "import(\"./"]);
-    let with_shell =
-        |more: Vec<String>| with_imports(shell.iter().cloned().chain(more).collect(), read);
-    let mut loads = vec![shell.clone()];
-    for page in shell.iter().flat_map(lazy) {
-        loads.push(with_shell(vec![page.clone()]));
-        let parts = lazy(&page).into_iter().filter(|part| !is_editor(part));
-        loads.extend(parts.map(|part| with_shell(vec![page.clone(), part])));
-    }
-    loads
-}
-
 /// What an editor adds to the shell: alone, and with each of the languages that it loads on demand.
 fn editor_loads(html: &str, editor: &str, read: &impl Fn(&str) -> String) -> Vec<BTreeSet<String>> {
     let shell = with_imports(names_after(html, &["=\"/assets/"]), read);
@@ -192,26 +165,13 @@ fn editor_loads(html: &str, editor: &str, read: &impl Fn(&str) -> String) -> Vec
     loads
 }
 
-/// The assets of the shell and these lazily loaded components.
-fn loaded_with(html: &str, components: &[&str], read: &impl Fn(&str) -> String) -> Vec<String> {
-    let mut assets = with_imports(names_after(html, &["=\"/assets/"]), read);
-    for component in components {
-        let lazy = |name: &String| names_after(&read(name), &["import(`./", "import(\"./"]);
-        let mut offered = assets.iter().flat_map(lazy);
-        let script = offered.find(|name| name.starts_with(&format!("{component}-")));
-        let script = script.unwrap_or_else(|| panic!("{component} is not loaded on demand"));
-        assets.extend(with_imports(vec![script], read));
-    }
-    assets.into_iter().collect()
-}
-
-/// Adds the font and each script's style sheet, which the build names after the script.
+/// Adds each script's style sheet, which the build names after the script.
 fn with_styles(mut assets: BTreeSet<String>) -> BTreeSet<String> {
     let stem = |name: &str| name.split('-').next().unwrap_or_default().to_owned();
     let stems: BTreeSet<String> = assets.iter().map(|name| stem(name)).collect();
     let names = built_assets().into_iter();
     let is_style = |name: &str| name.ends_with(".css") && stems.contains(&stem(name));
-    assets.extend(names.filter(|name| name.ends_with(".woff2") || is_style(name.as_str())));
+    assets.extend(names.filter(|name| is_style(name)));
     assets
 }
 
@@ -234,31 +194,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_first_load_is_within_the_limit() {
-        let html = tree::read(&format!("{DIST}/index.html"));
-        let read = |name: &str| tree::read(&format!("{DIST}/assets/{name}"));
-        let mut loads = first_loads(&html, &read);
-        // A build with `GREENROOM_UI=skip` has no scripts.
-        assert!(loads.len() > 1 || !html.contains("<script"), "no lazily loaded page was found");
-        for components in LOADED_TOGETHER.iter().filter(|_| html.contains("<script")) {
-            loads.push(loaded_with(&html, components, &read).into_iter().collect());
-        }
-        for assets in loads.into_iter().map(with_styles) {
-            let sizes = assets.iter().map(|name| served_bytes(&format!("assets/{name}")));
-            let bytes = served_bytes("index.html") + sizes.sum::<u64>();
-            assert!(bytes <= FIRST_LOAD_BYTES_MAX, "{bytes} bytes; load less at once: {assets:?}");
-        }
-    }
-
-    #[test]
     fn the_editor_with_one_language_is_within_its_limit() {
         let html = tree::read(&format!("{DIST}/index.html"));
         let read = |name: &str| tree::read(&format!("{DIST}/assets/{name}"));
         let built = built_assets();
         let editors = built.iter().filter(|name| is_editor(name) && name.ends_with(".js"));
         for assets in editors.flat_map(|editor| editor_loads(&html, editor, &read)) {
-            let assets = with_styles(assets).into_iter().filter(|name| !name.ends_with(".woff2"));
-            let assets: Vec<String> = assets.collect();
+            let assets = with_styles(assets);
             let bytes: u64 =
                 assets.iter().map(|name| served_bytes(&format!("assets/{name}"))).sum();
             assert!(bytes <= EDITOR_BYTES_MAX, "{bytes} bytes; load less at once: {assets:?}");
@@ -281,18 +223,13 @@ mod tests {
     }
 
     #[test]
-    fn an_editor_counts_for_a_first_load_unless_it_loads_on_demand() {
+    fn an_editor_is_measured_with_each_language_and_without_the_shell() {
         let read = |name: &str| match name {
-            "shell.js" => "import(`./a.js`);import(`./b.js`)".to_owned(),
-            "a.js" => "import(`./CodePad-1.js`)".to_owned(),
-            "b.js" => "import{x}from\"./CodePad-1.js\"".to_owned(),
             "CodePad-1.js" => "import\"./shell.js\";import(`./sql.js`)".to_owned(),
             _ => String::new(),
         };
         let html = "<script src=\"/assets/shell.js\"></script>";
         let names = |load: BTreeSet<String>| Vec::from_iter(load).join(" ");
-        let first: Vec<String> = first_loads(html, &read).into_iter().map(names).collect();
-        assert_eq!(first, ["shell.js", "a.js shell.js", "CodePad-1.js b.js shell.js"]);
         let editor = editor_loads(html, "CodePad-1.js", &read).into_iter().map(names);
         assert_eq!(editor.collect::<Vec<_>>(), ["CodePad-1.js sql.js", "CodePad-1.js"]);
     }
@@ -305,20 +242,6 @@ mod tests {
         assert_eq!(check(RUNNER, &format!("{page}<script>c</script>")).len(), 1);
         assert_eq!(check(RUNNER, &format!("{page}<style>p{{}}</style>")).len(), 1);
         assert_eq!(check(RUNNER, "<script>fetch('https://example.org')</script>").len(), 1);
-    }
-
-    #[test]
-    fn a_first_load_has_the_shell_and_one_page_with_its_imports() {
-        let read = |name: &str| match name {
-            "shell.js" => "import(`./a.js`);import(`./b.js`)".to_owned(),
-            "a.js" => "import{x}from\"./part.js\";import(`./later.js`)".to_owned(),
-            _ => String::new(),
-        };
-        let loads = first_loads("<script src=\"/assets/shell.js\"></script>", &read);
-        let loads: Vec<Vec<String>> = loads.into_iter().map(Vec::from_iter).collect();
-        assert_eq!(loads[1], ["a.js", "part.js", "shell.js"]);
-        assert_eq!(loads[2], ["a.js", "later.js", "part.js", "shell.js"]);
-        assert_eq!(loads[3], ["b.js", "shell.js"]);
     }
 
     #[test]

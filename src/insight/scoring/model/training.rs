@@ -4,6 +4,7 @@
 mod augmentation;
 mod data;
 mod embeddings;
+#[expect(clippy::float_arithmetic, reason = "the weights are rounded before they are stored")]
 mod ridge_regression;
 mod stacking;
 mod thresholds;
