@@ -37,7 +37,7 @@ fn released_migrations_never_change() {
         .map(|path| (path.clone(), migrations::sum(&tree::read(path))))
         .collect();
     assert!(!present.is_empty(), "there is a migration at least");
-    if std::env::var_os("BLESS").is_some() {
+    if std::env::var_os("PIN_MIGRATIONS").is_some() {
         tree::write(migrations::LIST, &migrations::list(&present));
     }
     let listed = tree::read_if_there(migrations::LIST).unwrap_or_default();

@@ -1,7 +1,5 @@
 //! Rule: a released migration never changes, because existing databases were created by it.
 
-use std::collections::BTreeMap;
-
 use sha2::{Digest, Sha256};
 
 use super::tree::Violation;
@@ -17,40 +15,21 @@ pub(crate) fn sum(text: &str) -> String {
 
 /// Formats the list, with one migration's path and checksum per line.
 pub(crate) fn list(present: &[(String, String)]) -> String {
-    let head = "# Migrations with the SHA-256 of their text. A line that was in a release stays\n\
-        # as it is: a change of the schema is a new file.\n\
-        # Written by: BLESS=1 cargo test --test architecture\n";
+    let head = "# Released migrations with the SHA-256 of their text. No line ever changes.\n\
+        # Written at a release by: PIN_MIGRATIONS=1 cargo test --test architecture\n";
     let lines = present.iter().map(|(path, sum)| format!("{path} {sum}\n"));
     head.to_owned() + &lines.collect::<String>()
 }
 
-/// Finds the differences between the list and the files.
+/// Finds the listed migrations that were changed or removed. An unreleased one is not listed.
 pub(crate) fn check(listed: &str, present: &[(String, String)]) -> Vec<Violation> {
     let lines = listed.lines().filter(|line| !line.starts_with('#'));
-    let listed: BTreeMap<&str, &str> = lines.filter_map(|line| line.split_once(' ')).collect();
-    let mut found = Vec::new();
-    for (path, sum) in present {
-        match listed.get(path.as_str()) {
-            Some(known) if known == sum => {}
-            Some(_) => found.push(Violation::new(
-                path,
-                0,
-                "was changed; if it was ever released, undo that and write a new migration, else \
-                 run `BLESS=1 cargo test --test architecture`",
-            )),
-            None => found.push(Violation::new(
-                path,
-                0,
-                format!("is new; run `BLESS=1 cargo test --test architecture` to add it to {LIST}"),
-            )),
-        }
-    }
-    let there = |path: &str| present.iter().any(|(known, _)| known == path);
-    for path in listed.keys().filter(|path| !there(path)) {
-        let text = "is listed but missing; existing databases still need it, so restore it";
-        found.push(Violation::new(path, 0, text));
-    }
-    found
+    let advice = "was released, so existing databases need it; restore it and add a new migration";
+    lines
+        .filter_map(|line| line.split_once(' '))
+        .filter(|(path, sum)| !present.iter().any(|file| file.0 == *path && file.1 == *sum))
+        .map(|(path, _)| Violation::new(path, 0, advice))
+        .collect()
 }
 
 #[cfg(test)]
@@ -58,7 +37,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn changed_added_and_removed_migrations_are_reported() {
+    fn changed_and_removed_migrations_are_reported_but_new_ones_are_not() {
         let file = |name: &str, text: &str| (name.to_owned(), sum(text));
         let before = [file("a.sql", "one"), file("b.sql", "two")];
         let kept = list(&before);
@@ -66,8 +45,7 @@ mod tests {
         let after = [file("a.sql", "one!"), file("c.sql", "three")];
         let found = check(&kept, &after);
         let paths: Vec<&str> = found.iter().map(|found| found.path.as_str()).collect();
-        assert_eq!(paths, ["a.sql", "c.sql", "b.sql"]);
-        assert_eq!(check("", &before).len(), 2);
+        assert_eq!(paths, ["a.sql", "b.sql"]);
     }
 
     #[test]

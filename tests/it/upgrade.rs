@@ -15,7 +15,6 @@ use serde_json::{Value, json};
 use crate::api::{Api, items, text};
 use crate::deadline::{TIMEOUT, until};
 use crate::fixtures;
-use crate::http::cv::upload;
 use crate::node::{Node, run};
 use crate::operations::stored_files;
 
@@ -148,29 +147,13 @@ fn stored_version(db: &Connection) -> u32 {
 
 /// `BLESS_DATA=1` writes the newest directory by upgrading and using an earlier version's data.
 fn bless(version: u32) {
-    // Beyond schema version 11, the full history would be too large for the repository.
-    let mut node = node_of(if version <= 11 { version - 1 } else { 8 });
+    // The full history of a later directory would be too large for the repository.
+    let mut node = node_of(8);
     node.restart();
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
     runtime.block_on(async {
         let candidate = sign_in(&node, CANDIDATE).await;
-        if version <= 11 {
-            fixtures::reported(&candidate).await;
-            upload(&candidate, "cv.md", "text/markdown", b"# Baker\n\n2019 to 2024\n")
-                .send()
-                .await
-                .ok(200);
-            let practice = fixtures::started(&candidate).await;
-            let skip = json!({"question_id": fixtures::question(&practice, 0)});
-            candidate.post(&fixtures::path(&practice, "/skip"), skip).await.ok(200);
-        }
         let admin = sign_in(&node, ADMIN).await;
-        if version <= 5 {
-            let body = json!({"version": "house-1", "toml": fixtures::calibration("house-1")});
-            admin.post("/api/v1/calibrations", body).await.ok(201);
-            let path = "/api/v1/calibrations/house-1/activate";
-            admin.post(path, json!({})).await.ok(200);
-        }
         let rule = json!({"class": "upload", "tier": "admin", "requests": 777,
             "window_seconds": 60});
         admin.put("/api/v1/admin/limits", json!({"policies": [rule]})).await.ok(200);
@@ -194,9 +177,7 @@ fn bless(version: u32) {
                 "anchors": ["1", "2", "3", "4", "5"]}],
             "questions": [{"id": "q1", "text": "How do you knead?", "competency": "dough",
                 "asks": "habit", "red_flags": ["I skip the rest 4713."]}]});
-        if version != 11 {
-            admin.post("/api/v1/kits", kit).await.ok(201);
-        }
+        admin.post("/api/v1/kits", kit).await.ok(201);
         // Its CV leaves the database.
         let is_moved = async || (!stored_files(&node).is_empty()).then_some(());
         until("a file beside the database", is_moved).await;
