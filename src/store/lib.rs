@@ -7,6 +7,7 @@ pub mod audit;
 
 pub mod data_dir;
 pub mod schema;
+pub mod tables;
 
 pub mod benchmark_control;
 pub mod journal;

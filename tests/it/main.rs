@@ -35,6 +35,7 @@ mod privacy;
 mod releases;
 mod rooms;
 mod scale;
+mod schema_page;
 mod service_manager;
 mod speech;
 mod store;

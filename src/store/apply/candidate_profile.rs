@@ -14,11 +14,12 @@ use greenroom_domain::file::NewFile;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::privacy::DeletionCounts;
 use greenroom_domain::refusal::Refusal;
-use rusqlite::{Connection, params};
+use rusqlite::{Connection, params, params_from_iter};
 
 use super::{ApplyResult, erase, people, uploaded_files};
 use crate::query::candidate_profile::{APPLICATION_CV, as_json, cv_in, details_in, in_scope};
 use crate::query::{self, position_access};
+use crate::tables::candidate_details;
 
 /// One candidate's profile, within the scopes of a command.
 struct Profile<'a> {
@@ -146,23 +147,25 @@ impl<'a> Profile<'a> {
             }
             differ = true;
             self.touch()?;
-            db.prepare_cached(&format!(
-                "UPDATE candidate_profile
-                 SET phone = ?3, source = ?4, location = ?5, links = ?6, other = ?7
-                 WHERE person = ?1 AND {}",
-                in_scope(db)?
-            ))?
-            .execute(params![
-                self.person.to_string(),
-                scope.to_string(),
-                details.phone,
-                details.source,
-                details.location,
-                serde_json::to_string(&details.links)?,
-                serde_json::to_string(&details.other)?
-            ])?;
+            self.write(*scope, details)?;
         }
         Ok(differ)
+    }
+
+    fn write(&self, scope: ProfileScope, details: CandidateDetails) -> ApplyResult<()> {
+        let links = serde_json::to_string(&details.links)?;
+        let other = serde_json::to_string(&details.other)?;
+        let version = query::schema_version::current(self.db)?;
+        let (columns, lines) = candidate_details::lines(details, version);
+        let set: Vec<_> = (5..).zip(columns).map(|(n, name)| format!("{name} = ?{n}")).collect();
+        let sql = format!(
+            "UPDATE candidate_profile SET links = ?3, other = ?4, {} WHERE person = ?1 AND {}",
+            set.join(", "),
+            in_scope(self.db)?
+        );
+        let values = [self.person.to_string(), scope.to_string(), links, other].map(Some);
+        self.db.prepare_cached(&sql)?.execute(params_from_iter(values.iter().chain(&lines)))?;
+        Ok(())
     }
 
     /// Creates the profile if there is none, and restarts its retention period.

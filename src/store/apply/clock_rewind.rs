@@ -2,27 +2,16 @@
 //! clock would stay valid for too long.
 
 use greenroom_domain::command::{CommandOutcome, Envelope};
-use greenroom_domain::limit;
 use greenroom_domain::person::BY_INTERVIEW;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
-use super::{ApplyResult, erase};
+use super::ApplyResult;
 use crate::audit;
+use crate::tables::{self, Clock, Table};
 
-/// Tables with a start and an expiry. A future start moves to now, and the lifetime is kept.
-const EXPIRING_TABLES: [&str; 3] = ["session", "share", "join_token"];
-
-/// Timestamps that must not be in the future. Interview times stay as their events record them.
-const TIMESTAMP_COLUMNS: [(&str, &str); 6] = [
-    ("signing_key_age", "made_at"),
-    ("next_key", "made_at"),
-    ("upload", "begun_at"),
-    ("cluster", "founded_at"),
-    ("context", "updated_at"),
-    // Otherwise a removed person could not return with a new token until that time.
-    ("removed_identity", "removed_at"),
-];
+const KEEP_LIFETIME: &str =
+    "expires_at = expires_at - (created_at - ?1), created_at = ?1 WHERE created_at > ?1";
 
 /// The length of one TOTP time step.
 const FACTOR_STEP_MS: i64 = 30_000;
@@ -36,43 +25,19 @@ pub(super) fn rewind_clock(
     if to >= envelope.at {
         return Ok(CommandOutcome::Done);
     }
-    for table in EXPIRING_TABLES {
-        let sql = format!(
-            "UPDATE {table} SET expires_at = expires_at - (created_at - ?1), created_at = ?1
-             WHERE created_at > ?1"
-        );
-        db.execute(&sql, [to.0])?;
-    }
-    for (table, column) in TIMESTAMP_COLUMNS {
-        db.execute(&format!("UPDATE {table} SET {column} = ?1 WHERE {column} > ?1"), [to.0])?;
-    }
-    if erase::has(db, "saved_question")? {
-        db.execute("UPDATE saved_question SET updated_at = ?1 WHERE updated_at > ?1", [to.0])?;
-    }
-    if erase::has(db, "job_ad")? {
-        db.execute("UPDATE job_ad SET updated_at = ?1 WHERE updated_at > ?1", [to.0])?;
-    }
-    if erase::has(db, "candidate_profile")? {
-        db.execute("UPDATE candidate_profile SET updated_at = ?1 WHERE updated_at > ?1", [to.0])?;
-        for table in ["candidate_cv", "candidate_comment", "candidate_change"] {
-            db.execute(&format!("UPDATE {table} SET at = ?1 WHERE at > ?1"), [to.0])?;
+    for Table { name, clock, .. } in tables::all() {
+        let (change, latest) = match clock {
+            Some(Clock::Past(column)) => (format!("{column} = ?1 WHERE {column} > ?1"), to),
+            Some(Clock::Lifetime) => (KEEP_LIFETIME.to_owned(), to),
+            Some(Clock::Expiry(end, longest)) => {
+                let never = BY_INTERVIEW.0;
+                (format!("{end} = ?1 WHERE {end} > ?1 AND {end} <> {never}"), to.plus_ms(*longest))
+            }
+            Some(Clock::Custom(_)) | None => continue,
+        };
+        if tables::has(db, name)? {
+            db.execute(&format!("UPDATE {name} SET {change}"), [latest.0])?;
         }
-    }
-    for table in ["applicant_status", "application_event", "fairness_cutoff"] {
-        if erase::has(db, table)? {
-            db.execute(&format!("UPDATE {table} SET at = ?1 WHERE at > ?1"), [to.0])?;
-        }
-    }
-    super::schedule::rewind(db, to)?;
-    // Expiries without a start time are capped at the longest lifetime from now.
-    let ends = [
-        ("person", "invite_expires_at", limit::INVITE_SECONDS * 1_000),
-        ("once", "expires_at", limit::IDEMPOTENCY_MS),
-        ("former_key", "until", 2 * limit::ACCESS_TOKEN_SECONDS * 1_000),
-    ];
-    for (table, end, longest) in ends {
-        let sql = format!("UPDATE {table} SET {end} = ?1 WHERE {end} > ?1 AND {end} <> ?2");
-        db.execute(&sql, [to.plus_ms(longest).0, BY_INTERVIEW.0])?;
     }
     db.execute("UPDATE api_token SET last_used_on = ?1 WHERE last_used_on > ?1", [to.day().0])?;
     // A future step would block all codes until then. Accept current codes again, except the oldest

@@ -7,7 +7,8 @@ use rusqlite::{Connection, params};
 
 use super::super::Fault;
 use super::super::query;
-use super::{ApplyResult, erase};
+use super::ApplyResult;
+use crate::tables;
 
 pub(super) fn update_career(
     db: &Connection,
@@ -32,7 +33,7 @@ pub(super) fn clear_if_cv_changed(
     cv_text: &str,
 ) -> ApplyResult<()> {
     let before = query::person::context(db, person)?;
-    if before.is_some_and(|before| before.cv_text != cv_text) && erase::has(db, "career")? {
+    if before.is_some_and(|before| before.cv_text != cv_text) && tables::has(db, "career")? {
         db.prepare_cached("DELETE FROM career WHERE person = ?1")?.execute([person.to_string()])?;
     }
     Ok(())

@@ -1,11 +1,11 @@
-//! Erasure: deletes a person's data, or whole interviews, from every table.
+//! Erasure: deletes a person's data, or whole interviews, as `tables` declares.
 //!
 //! Rows about the person are deleted. In rows that others still need, the text is replaced by
 //! [`ERASED_TEXT`]. Rows that hold only an id stay: the audit log, who asked a question, who wrote
 //! a kit. Submitted scorecards and decisions stay too (`anonymise`).
 //!
 //! **Invariant:** it works on every schema version, because it also scrubs older backups
-//! (`backup::shelf`).
+//! (`backup::directory`).
 
 pub(crate) mod anonymise;
 pub(super) mod code;
@@ -18,10 +18,11 @@ use greenroom_domain::id::PersonId;
 use greenroom_domain::privacy::{DeletionCounts, ERASED_TEXT};
 use greenroom_domain::schema_version::ACCESS;
 use greenroom_domain::time::Time;
-use rusqlite::{Connection, OptionalExtension, params};
+use rusqlite::{Connection, params};
 
 use super::super::Fault;
 use super::super::query::{self, candidate_profile::APPLICATION_CV, privacy::NOBODY};
+use crate::tables::{self, Erasure, Owner, has};
 
 /// The interviews that the person `?1` was ever in. Their words are searched by interview, because
 /// an index on the speaker would slow every transcript write.
@@ -29,108 +30,6 @@ const JOINED: &str = "SELECT id FROM interview WHERE owner = ?1
     UNION SELECT interview FROM member WHERE person = ?1
     UNION SELECT interview FROM event WHERE kind = 'member.added'
           AND json_extract(data, '$.person_id') = ?1";
-
-/// Tables with rows of one interview, in an order that satisfies the foreign keys.
-const INTERVIEW_TABLES: [&str; 44] = [
-    "outline",
-    "outline_correction",
-    "scorecard_quote",
-    "chosen_rubric",
-    "practice_retry",
-    "conflict_dismissal",
-    "unfinished_recording",
-    "email_log",
-    "interview_scheduler",
-    "pad",
-    "pad_author",
-    "room_usage",
-    "held_version",
-    "pad_draft",
-    "pad_edit",
-    "pad_solution",
-    "notebook",
-    "point_claim",
-    "practice_style",
-    "scorecard_reminder",
-    "decision_email",
-    "job_practice",
-    "content_check",
-    "stale_report",
-    "guest_link",
-    "consent",
-    "hold",
-    "feedback",
-    "share",
-    "report",
-    "note",
-    "reading",
-    "answer",
-    "question",
-    "event",
-    "interview_kit",
-    "appointment",
-    "scorecard",
-    "amendment",
-    "early_look",
-    "decision",
-    "adjustment",
-    "contest",
-    "delivery",
-];
-
-/// Tables with rows of exactly one person, and the column that names them.
-const PERSON_TABLES: &[(&str, &str)] = &[
-    ("notebook", "person"),
-    ("ended_link", "person"),
-    ("pad_draft", "by"),
-    ("pad_author", "person"),
-    ("room_usage", "person"),
-    ("held_version", "person"),
-    ("unfinished_recording", "person"),
-    ("application_event", "person"),
-    ("position_team", "person"),
-    ("former_owner", "person"),
-    ("fairness_cutoff", "person"),
-    ("candidate_comment", "by"),
-    ("invitation", "person"),
-    ("scorecard_reminder", "person"),
-    ("decision_email", "person"),
-    ("job_ad", "person"),
-    ("saved_question", "person"),
-    ("cv_question", "person"),
-    ("guest_link", "person"),
-    ("api_token", "person"),
-    ("totp", "person"),
-    ("consent", "person"),
-    ("hold", "person"),
-    ("feedback", "person"),
-    ("share", "by"),
-    ("note", "by"),
-    ("context", "person"),
-    ("career", "person"),
-    ("session", "person"),
-    ("outside_identity", "person"),
-    ("applicant", "person"),
-    ("scorecard", "person"),
-    ("scorecard_quote", "person"),
-    ("amendment", "person"),
-    ("early_look", "person"),
-    ("adjustment", "person"),
-    ("contest", "person"),
-    ("demographics", "person"),
-    ("calendar_feed", "person"),
-    ("availability", "person"),
-    ("external_calendar", "person"),
-    ("busy_time", "person"),
-    ("email_log", "person"),
-    ("email_log", "candidate"),
-    ("interview_scheduler", "person"),
-    ("approved_invitation", "person"),
-    ("person_zone", "person"),
-    ("delivery", "person"),
-    ("imported", "person"),
-    ("imported_person", "person"),
-];
 
 /// Deletes a person and all their data; does nothing if they do not exist. Without `at`, as in a
 /// backup, the removal time of an external identity is that of its latest token.
@@ -166,8 +65,10 @@ pub(crate) fn person(
     if has(db, "decision_email")? && (at.is_none() || has(db, "application_event")?) {
         anonymise::redact_mentions(db, person)?;
     }
-    for &(table, column) in PERSON_TABLES {
-        delete(db, table, column, &id, &mut counts)?;
+    for table in tables::in_deletion_order() {
+        for column in table.person_columns() {
+            delete(db, table.name, column, &id, &mut counts)?;
+        }
     }
     delete(db, "member", "person", &id, &mut counts)?;
     reassign_owned_rows(db, &id)?;
@@ -183,9 +84,7 @@ pub(crate) fn interview_rows(
     interview: &str,
     counts: &mut DeletionCounts,
 ) -> Result<(), Fault> {
-    for table in INTERVIEW_TABLES {
-        delete(db, table, "interview", interview, counts)?;
-    }
+    delete_owned(db, Owner::Interview, "interview", interview, counts)?;
     hiring::of_interview(db, interview)?;
     delete(db, "member", "interview", interview, &mut DeletionCounts::new())?;
     // The idempotency records of all frames in this room.
@@ -308,19 +207,24 @@ fn reassign_owned_rows(db: &Connection, person: &str) -> Result<(), Fault> {
                 AND m.part = 'interviewer' ORDER BY m.person LIMIT 1";
     let sql = format!("UPDATE interview SET owner = coalesce(({successor}), ?2) WHERE owner = ?1");
     db.execute(&sql, [person, NOBODY])?;
-    db.execute("UPDATE kit SET by = ?2 WHERE by = ?1", [person, NOBODY])?;
+    for table in tables::all() {
+        for erasure in table.erasure {
+            let (column, successor) = match erasure {
+                Erasure::Reassign(column) => (column, Some(NOBODY)),
+                Erasure::Clear(column) => (column, None),
+                _ => continue,
+            };
+            if has(db, table.name)? {
+                let sql = format!("UPDATE {} SET {column} = ?2 WHERE {column} = ?1", table.name);
+                db.execute(&sql, params![person, successor])?;
+            }
+        }
+    }
     if has(db, "decision")? {
-        db.execute("UPDATE kit_draft SET by = ?2 WHERE by = ?1", [person, NOBODY])?;
-        db.execute("UPDATE position SET owner = ?2 WHERE owner = ?1", [person, NOBODY])?;
         // Only below `ACCESS` are any left: the outcome stays, without its reason.
         let decided = "UPDATE decision SET by = ?2, reason = ?3,
                        anyway = CASE WHEN anyway IS NOT NULL THEN ?3 END WHERE by = ?1";
         db.execute(decided, [person, NOBODY, ERASED_TEXT])?;
-    }
-    for table in ["calibration", "calibration_in_force", "outline_correction"] {
-        if has(db, table)? {
-            db.execute(&format!("UPDATE {table} SET by = NULL WHERE by = ?1"), [person])?;
-        }
     }
     Ok(())
 }
@@ -367,6 +271,18 @@ fn delete_idempotency_records(db: &Connection, scope: &str, person: &str) -> Res
     Ok(())
 }
 
+/// Deletes from every table that declares this owner.
+fn delete_owned(
+    db: &Connection,
+    owner: Owner,
+    column: &str,
+    id: &str,
+    counts: &mut DeletionCounts,
+) -> Result<(), Fault> {
+    let mut owned = tables::in_deletion_order().into_iter().filter(|it| it.owners.contains(&owner));
+    owned.try_for_each(|table| delete(db, table.name, column, id, counts))
+}
+
 fn delete(
     db: &Connection,
     table: &str,
@@ -380,15 +296,6 @@ fn delete(
         add_count(counts, table, db.prepare_cached(&sql)?.execute(params![id])?);
     }
     Ok(())
-}
-
-/// Whether the table exists in this schema version.
-pub(super) fn has(db: &Connection, table: &str) -> Result<bool, Fault> {
-    let found: Option<i64> = db
-        .prepare_cached("SELECT 1 FROM sqlite_schema WHERE type = 'table' AND name = ?1")?
-        .query_row([table], |row| row.get(0))
-        .optional()?;
-    Ok(found.is_some())
 }
 
 fn add_count(counts: &mut DeletionCounts, what: &str, rows: usize) {

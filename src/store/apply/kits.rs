@@ -11,8 +11,9 @@ use rusqlite::{Connection, params};
 
 use super::super::query;
 use super::hiring::{author, over_quota};
-use super::{ApplyResult, erase, people};
+use super::{ApplyResult, people};
 use crate::audit;
+use crate::tables;
 
 pub(super) fn apply(
     db: &Connection,
@@ -91,7 +92,7 @@ fn put(db: &Connection, envelope: &Envelope, kit: &Kit) -> ApplyResult<CommandOu
         envelope.at.0
     ])?;
     // Publishing replaces the draft.
-    if erase::has(db, "kit_draft")? {
+    if tables::has(db, "kit_draft")? {
         db.prepare_cached("DELETE FROM kit_draft WHERE id = ?1")?.execute([&kit.id])?;
     }
     Ok(CommandOutcome::Kit { id: kit.id, version: kit.version })

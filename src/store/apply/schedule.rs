@@ -6,11 +6,9 @@ mod panel;
 mod untold;
 
 use greenroom_domain::command::{CommandOutcome, Envelope, ScheduleCommand};
-use greenroom_domain::time::Time;
 use rusqlite::Connection;
 
 use super::{ApplyResult, RoomCache};
-use crate::query::appointment::invitation;
 
 pub(super) fn apply(
     db: &Connection,
@@ -39,16 +37,4 @@ pub(super) fn apply(
         }
     }
     Ok(CommandOutcome::Done)
-}
-
-/// Rewinds the timestamps that a fast clock wrote.
-pub(super) fn rewind(db: &Connection, to: Time) -> ApplyResult<()> {
-    if invitation::is_tracked(db)? {
-        db.execute("UPDATE invitation SET changed_at = ?1 WHERE changed_at > ?1", [to.0])?;
-        db.execute("UPDATE decision_email SET at = ?1 WHERE at > ?1", [to.0])?;
-    }
-    if crate::query::mail::known(db)? {
-        db.execute("UPDATE email_log SET at = ?1 WHERE at > ?1", [to.0])?;
-    }
-    Ok(())
 }

@@ -8,12 +8,6 @@ use rusqlite::{Connection, OptionalExtension};
 
 use super::{Fault, optional_id, schema_version, time, word};
 
-/// The statuses of person `?1`, for the export of their personal data.
-pub(super) const PERSONAL_STATUSES: &str =
-    "SELECT p.body ->> 'title' AS position, s.status, s.reason, s.at
-     FROM applicant_status AS s JOIN position AS p ON p.id = s.position
-     WHERE s.person = ?1 ORDER BY s.at";
-
 /// A candidate's status.
 #[derive(Clone, Debug)]
 pub struct StoredStatus {

@@ -25,13 +25,6 @@ use uuid::Uuid;
 use super::{Fault, id, optional_id, optional_time, time, word};
 use crate::query;
 
-/// The links of person `?1`, for the export of their personal data.
-pub(super) const PERSONAL_LINKS: &str =
-    "SELECT p.body ->> 'title' AS position, l.round, l.sent_at, l.expires_at, l.booked_at, l.moves,
-         l.no_time_at, l.no_time_note, l.withdrawn_at
-     FROM booking_link AS l JOIN position AS p ON p.id = l.position
-     WHERE l.person = ?1 ORDER BY l.sent_at";
-
 /// The sendings, to any candidate, that are searched for a link's senders: far more than an
 /// organisation makes while one link is in use.
 const SENDINGS_MAX: usize = 100_000;

@@ -11,6 +11,7 @@ use uuid::Uuid;
 
 use super::uploaded_file::{self, StoredFile};
 use super::{Fault, id, optional_id, position_access, schema_version, time, word};
+use crate::tables::candidate_details;
 
 /// The purpose of the file that staff may read. The practice CV has another, and stays private.
 pub const APPLICATION_CV: &str = "application_cv";
@@ -75,7 +76,8 @@ pub fn details_in(
     person: PersonId,
     scope: Option<ProfileScope>,
 ) -> Result<CandidateDetails, Fault> {
-    if !known(db)? {
+    let version = schema_version::current(db)?;
+    if version < RECRUITING {
         return Ok(CandidateDetails::default());
     }
     let mut statement = db.prepare_cached(&format!(
@@ -84,13 +86,7 @@ pub fn details_in(
     ))?;
     let mut rows = statement.query(params![person.to_string(), scope.map(|s| s.to_string())])?;
     let Some(row) = rows.next()? else { return Ok(CandidateDetails::default()) };
-    Ok(CandidateDetails {
-        phone: row.get("phone")?,
-        location: row.get("location")?,
-        source: row.get("source")?,
-        links: serde_json::from_str(&row.get::<_, String>("links")?)?,
-        other: serde_json::from_str(&row.get::<_, String>("other")?)?,
-    })
+    candidate_details::of_row(row, version)
 }
 
 /// A candidate's newest CV, whoever may see it.

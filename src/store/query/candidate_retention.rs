@@ -37,15 +37,7 @@ const OLD_CVS: &str = "candidate_cv AS c WHERE at <= ?1 AND NOT EXISTS (
     WHERE m.person = c.person AND m.part = 'candidate' AND i.kind = 'live'
     AND i.state IN ('scheduled', 'lobby', 'live'))";
 
-/// The columns in which staff write to or about the candidate in the column `person`.
-pub(crate) const STAFF_TEXTS: [(&str, &str); 4] = [
-    ("decision_email", "subject"),
-    ("decision_email", "text"),
-    ("applicant_status", "reason"),
-    ("application_event", "reason"),
-];
-
-/// The rows `c` in which such a text names the person `?1`. In a colleague's text only the address
+/// The rows `c` in which staff text names the person `?1`. In a colleague's text only the address
 /// or full name of a member of staff counts, and not if the candidate has the same name.
 pub(crate) fn mentions(table: &str, column: &str) -> String {
     format!(
@@ -143,7 +135,7 @@ pub fn is_unused(db: &Connection, person: PersonId) -> Result<bool, Fault> {
 /// Whether erasing a person would delete a comment on a held candidate, or one by a held author, or
 /// would change a text about a held candidate.
 pub fn blocks_erasure(db: &Connection, person: PersonId) -> Result<bool, Fault> {
-    for (table, column) in STAFF_TEXTS {
+    for (table, column) in crate::tables::staff_texts() {
         let sql = format!("SELECT EXISTS (SELECT 1 {} AND {IS_HELD})", mentions(table, column));
         if position_access::known(db)? && exists(db, &sql, &person.to_string())? {
             return Ok(true);

@@ -13,6 +13,7 @@ use serde_json::{Value, json};
 
 use super::{Fault, appointment, candidate_profile, kit_tag, person, position};
 use super::{position_access, schema_version};
+use crate::tables::candidate_details;
 
 /// A record's entity tag, without quotes. `None` if the record does not exist.
 pub fn tag(db: &Connection, record: TaggedRecord) -> Result<Option<String>, Fault> {
@@ -81,7 +82,7 @@ fn candidate_content(
     let Some(account) = person::by_id(db, id)? else { return Ok(None) };
     let details = candidate_profile::details_in(db, id, Some(scope))?;
     let other: Vec<_> = details.other.iter().map(|field| [&field.label, &field.value]).collect();
-    let lines = [details.phone, details.location, details.source];
+    let (_, lines) = candidate_details::lines(details.clone(), schema_version::current(db)?);
     Ok(Some(json!([account.display_name, account.email, lines, details.links, other])))
 }
 

@@ -1,23 +1,25 @@
 //! Counts what lowering the schema version would delete.
 
-use greenroom_domain::schema_version::{BOOKING, CODE_PAD, RUBRICS};
+use greenroom_domain::schema_version::{BOOKING, CODE_PAD, PLAN_CHANGES, RUBRICS};
 use rusqlite::Connection;
 
 use super::{DowngradeLoss, Fault, STATE, columns, current_version, opened, raise_state};
+use crate::tables::{self, Export};
 
-/// The prefixes of `table.column` for derived data and counters, with which nothing is lost.
-const DERIVED: &[&str] = &[
-    "pipeline_",
-    "funnel_",
-    "search_",
-    "open_member",
-    "pad_author",
-    "practice_change",
-    "practice_revision",
-    "retried_answer",
-    "room_usage",
-    "delivery.sender",
+/// New values in older columns, which comparing columns does not find: the schema version that
+/// added each, its table, its name and its rows.
+const VALUES: &[(u32, &str, &str, &str)] = &[
+    (RUBRICS, "kit", "rubrics", HAS_RUBRICS),
+    (CODE_PAD, "event", "chat.message", "kind = 'chat.message'"),
+    (CODE_PAD, "event", "code.ran", "kind = 'code.ran'"),
+    (BOOKING, "applicant_status", "new", "status = 'new'"),
+    (BOOKING, "applicant_status", "hired", "status = 'hired'"),
+    (BOOKING, "applicant_status", "offer_declined", "status = 'offer_declined'"),
+    (PLAN_CHANGES, "alert", "declined", "kind = 'declined' AND NOT done"),
 ];
+
+const HAS_RUBRICS: &str = r#"instr(body, '"follow_ups":') OR instr(body, '"example":')
+    OR instr(body, '"reference":') OR instr(body, '"red_flags":')"#;
 
 /// The data that a lower schema version cannot store, and that a downgrade would delete.
 pub(crate) fn losses(db: &Connection, to: u32) -> Result<Vec<DowngradeLoss>, Fault> {
@@ -31,35 +33,14 @@ pub(crate) fn losses(db: &Connection, to: u32) -> Result<Vec<DowngradeLoss>, Fau
         losses.push(DowngradeLoss { what, rows });
         Ok(())
     };
-    if (to + 1..=current_version(db)?).contains(&RUBRICS) {
-        // Rubrics are fields of a JSON document, so comparing columns does not find them.
-        let fields = ["follow_ups", "example", "reference", "red_flags"];
-        let has = fields.map(|field| format!("instr(body, '\"{field}\":')")).join(" OR ");
-        add("kit.rubrics".to_owned(), format!("SELECT count(*) FROM kit WHERE {has}"))?;
-    }
-    if (to + 1..=current_version(db)?).contains(&CODE_PAD) {
-        for kind in ["chat.message", "code.ran"] {
-            add(
-                format!("event.{kind}"),
-                format!("SELECT count(*) FROM event WHERE kind = '{kind}'"),
-            )?;
-        }
-    }
-    if (to + 1..=current_version(db)?).contains(&BOOKING) {
-        for status in ["new", "hired", "offer_declined"] {
-            let count = format!("SELECT count(*) FROM applicant_status WHERE status = '{status}'");
-            add(format!("applicant_status.{status}"), count)?;
-        }
-    }
-    if (to + 1..=current_version(db)?).contains(&greenroom_domain::schema_version::PLAN_CHANGES) {
-        let count = "SELECT count(*) FROM alert WHERE kind = 'declined' AND NOT done";
-        add("alert.declined".to_owned(), count.to_owned())?;
+    let undone = to + 1..=current_version(db)?;
+    for (_, table, what, filter) in VALUES.iter().filter(|(since, ..)| undone.contains(since)) {
+        add(format!("{table}.{what}"), format!("SELECT count(*) FROM {table} WHERE {filter}"))?;
     }
     let mut gone: Option<String> = None;
-    // An outline's matching is derived too, but its corrections are not.
     let is_source = |(table, column): &(String, String)| {
-        let name = format!("{table}.{column}");
-        table != "outline" && !DERIVED.iter().any(|prefix| name.starts_with(prefix))
+        let is_derived = tables::all().any(|it| it.name == table && it.export == Export::Derived);
+        !(is_derived || (table == "delivery" && column == "sender"))
     };
     for (table, column) in columns(db)?.into_iter().filter(is_source) {
         if !kept.iter().any(|(known, _)| *known == table) {

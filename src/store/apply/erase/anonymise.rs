@@ -9,7 +9,7 @@ use serde_json::Value;
 
 use super::ERASED_TEXT;
 use crate::Fault;
-use crate::query::candidate_retention::{STAFF_TEXTS, mentions};
+use crate::query::candidate_retention::mentions;
 use crate::query::person::LAST_PLACEHOLDER;
 
 /// The JSON fields of scorecards and amendments that hold free text.
@@ -61,7 +61,7 @@ pub(super) fn redact_mentions(db: &Connection, person: PersonId) -> Result<(), F
     let account = "SELECT email, display_name FROM person WHERE id = ?1";
     let (email, name): (String, String) =
         db.query_row(account, [person.to_string()], |row| Ok((row.get(0)?, row.get(1)?)))?;
-    for (table, column) in STAFF_TEXTS {
+    for (table, column) in crate::tables::staff_texts() {
         if !super::has(db, table)? {
             continue;
         }

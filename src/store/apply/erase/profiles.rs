@@ -4,13 +4,10 @@ use greenroom_domain::id::PersonId;
 use greenroom_domain::privacy::DeletionCounts;
 use rusqlite::{Connection, params};
 
-use super::{add_count, delete, has};
+use super::{add_count, delete_owned};
 use crate::Fault;
 use crate::query::candidate_profile::APPLICATION_CV;
-
-/// Tables with the profile of the candidate in their column `person`.
-pub(super) const TABLES: [&str; 4] =
-    ["candidate_change", "candidate_comment", "candidate_cv", "candidate_profile"];
+use crate::tables::{Owner, has};
 
 /// Whether details and CVs have scopes. A backup is asked by its tables.
 fn is_scoped(db: &Connection) -> Result<bool, Fault> {
@@ -24,8 +21,7 @@ pub(in crate::apply) fn whole(
     counts: &mut DeletionCounts,
 ) -> Result<(), Fault> {
     cv(db, person, None, counts)?;
-    let id = person.to_string();
-    TABLES.into_iter().try_for_each(|table| delete(db, table, "person", &id, counts))
+    delete_owned(db, Owner::Profile, "person", &person.to_string(), counts)
 }
 
 /// Deletes a candidate's CV in one scope, or in all, as text and as a file.
@@ -84,9 +80,7 @@ pub(in crate::apply) fn of_position(
     position: &str,
     counts: &mut DeletionCounts,
 ) -> Result<(), Fault> {
-    for table in ["candidate_comment", "application_event", "fairness_cutoff"] {
-        delete(db, table, "position", position, counts)?;
-    }
+    delete_owned(db, Owner::Position, "position", position, counts)?;
     if is_scoped(db)? {
         let people: Vec<String> = db
             .prepare_cached("SELECT person FROM candidate_profile WHERE scope = ?1 ORDER BY 1")?

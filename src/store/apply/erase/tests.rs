@@ -1,52 +1,6 @@
-//! Tests that erasure covers every table and leaves nothing in the file.
-
-use std::collections::BTreeSet;
+//! Tests that erasure leaves nothing in the file.
 
 use super::*;
-use crate::schema;
-
-/// Tables that refer to people or interviews and have their own statements above.
-const BY_NAME: [&str; 10] = [
-    "member",
-    "interview",
-    "kit",
-    "calibration",
-    "calibration_in_force",
-    "file",
-    "upload",
-    "kit_draft",
-    "position",
-    "decision",
-];
-
-/// Erasure must handle every new table that refers to a person. Otherwise the table would keep
-/// erased data, or its foreign key would block the erasure.
-#[test]
-fn erasure_covers_every_table_that_refers_to_people() {
-    let mut db = Connection::open_in_memory().unwrap();
-    schema::migrate(&mut db, schema::STATE).unwrap();
-    let mut known: BTreeSet<&str> = INTERVIEW_TABLES.into_iter().chain(BY_NAME).collect();
-    known.extend(PERSON_TABLES.iter().map(|(table, _)| *table));
-    known.extend(profiles::TABLES);
-    let referring: Vec<(String, String)> = db
-        .prepare(
-            "SELECT DISTINCT t.name, f.\"table\" FROM sqlite_schema AS t,
-             pragma_foreign_key_list(t.name) AS f
-             WHERE t.type = 'table' AND f.\"table\" IN ('person', 'interview', 'question')",
-        )
-        .unwrap()
-        .query_map([], |row| Ok((row.get(0)?, row.get(1)?)))
-        .unwrap()
-        .map(Result::unwrap)
-        .collect();
-    assert!(referring.len() > 15, "{referring:?}");
-    for (table, parent) in &referring {
-        assert!(known.contains(table.as_str()), "{table} refers to {parent}");
-        if parent == "interview" && table != "member" {
-            assert!(INTERVIEW_TABLES.contains(&table.as_str()), "{table} refers to an interview");
-        }
-    }
-}
 
 #[test]
 fn scrubbed_state_file_contains_no_erased_data() {

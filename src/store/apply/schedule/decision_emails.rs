@@ -8,7 +8,8 @@ use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, params};
 use uuid::Uuid;
 
-use crate::apply::{ApplyResult, erase, outbox};
+use crate::apply::{ApplyResult, outbox};
+use crate::tables;
 use crate::{audit, query};
 
 /// Emails to one candidate about one position: one for each of many rounds, and corrections.
@@ -68,7 +69,7 @@ pub(in crate::apply) fn expire(
     counts: &mut DeletionCounts,
 ) -> ApplyResult<()> {
     for (table, candidate) in [("decision_email", "person"), ("email_log", "candidate")] {
-        if !erase::has(db, table)? {
+        if !tables::has(db, table)? {
             continue;
         }
         // A hold on a person who was removed from the position does not stop its retention.

@@ -1,0 +1,206 @@
+//! Declares each table of the state: its owners, and what erasure, legal holds, retention, the
+//! personal export and a clock correction do to it. `docs/reference/schema.md` shows the result.
+//!
+//! Declare a table after those that it refers to, because rows are deleted in reverse order.
+//!
+//! **Invariant:** a declaration applies at every schema version that has the table. Changing what
+//! it deletes or updates in a released table would make nodes of two releases diverge.
+
+pub(crate) mod candidate_details;
+mod hiring;
+mod interviews;
+mod operations;
+mod people;
+#[cfg(test)]
+mod tests;
+
+use rusqlite::Connection;
+
+use crate::Fault;
+
+/// All tables, by subject.
+pub const SUBJECTS: &[(&str, &[Table])] = &[
+    ("Accounts", people::ACCOUNTS),
+    ("Preparation", people::PREPARATION),
+    ("Files and imports", people::FILES),
+    ("Kits and calibrations", interviews::KITS),
+    ("Interviews", interviews::INTERVIEWS),
+    ("Practice", interviews::PRACTICE),
+    ("Positions", hiring::POSITIONS),
+    ("Candidates", hiring::CANDIDATES),
+    ("Scheduling", hiring::SCHEDULING),
+    ("Scorecards and decisions", hiring::EVALUATION),
+    ("Email and tasks", operations::EMAIL),
+    ("Privacy", operations::PRIVACY),
+    ("Cluster", operations::CLUSTER),
+];
+
+/// One table's declaration.
+#[derive(Clone, Copy, Debug)]
+pub struct Table {
+    /// Its name in SQL.
+    pub name: &'static str,
+    /// A row is deleted with any of these. The organisation's own tables have none.
+    pub owners: &'static [Owner],
+    /// What erasing a person does to the rows that stay.
+    pub erasure: &'static [Erasure],
+    /// Whether its rows are records that no command may delete under a legal hold.
+    pub is_held: bool,
+    /// What ends a row's life, if that differs from its first owner's.
+    pub retention: Option<Retention>,
+    /// Where the personal export has it.
+    pub export: Export,
+    /// What a clock correction does to it.
+    pub clock: Option<Clock>,
+}
+
+/// What a row belongs to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Owner {
+    /// The person in this column.
+    Person(&'static str),
+    /// The profile of the candidate in `person`, which may expire before their account.
+    Profile,
+    /// The interview in `interview`.
+    Interview,
+    /// The position in `position`, until retention deletes its candidates.
+    Position,
+    /// A row of this table. A trigger or a function in `apply` must do the deleting.
+    Via(&'static str),
+}
+
+const PERSON: Owner = Owner::Person("person");
+
+/// What happens to a row that names an erased person, but that others still need.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Erasure {
+    /// Their id in this column becomes NULL.
+    Clear(&'static str),
+    /// Their id in this column becomes the placeholder account's.
+    Reassign(&'static str),
+    /// Their name and address leave this column, in which staff write about the row's `person`.
+    Redact(&'static str),
+    /// The row does not identify them, or a function in `apply/erase` sees to that.
+    Anonymised,
+    /// Their bare id stays.
+    IdStays,
+}
+
+/// Describes what ends a row's life.
+#[derive(Clone, Copy, Debug)]
+pub enum Retention {
+    /// The retention rule for interviews.
+    InterviewRule,
+    /// The retention period of a closed position.
+    PositionRule,
+    /// The retention rule for CVs.
+    CvRule,
+    /// The erasure of the account.
+    Account,
+    /// It expires by itself.
+    Temporary,
+}
+
+/// A table's file in the personal export, named without `.json`, or why it has none.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Export {
+    /// A file with the person's whole rows, and the columns to sort by, if any.
+    Rows(&'static str, &'static str),
+    /// The same in each interview's folder. If no person owns the rows, every member gets all.
+    RoomRows(&'static str, &'static str),
+    /// A file with the result of a query for person `?1`.
+    Query(&'static str, &'static str),
+    /// A file in each interview's folder, with a query for interview `?1` and person `?2`.
+    RoomQuery(&'static str, &'static str),
+    /// This file, which is written elsewhere, covers it.
+    CoveredBy(&'static str),
+    /// Working notes of staff.
+    Staff,
+    /// Credentials.
+    Secret,
+    /// Bookkeeping.
+    Internal,
+    /// Computed from other tables, so a downgrade that drops it loses nothing either.
+    Derived,
+    /// The organisation's data. This is the default, and only for a table without owners.
+    Impersonal,
+}
+
+/// How to correct the times that were written by a clock that ran ahead.
+#[derive(Clone, Copy, Debug)]
+pub enum Clock {
+    /// This column must not be in the future.
+    Past(&'static str),
+    /// A future `created_at` moves to now, and `expires_at` moves by as much.
+    Lifetime,
+    /// This column is at most so many milliseconds ahead.
+    Expiry(&'static str, i64),
+    /// `apply/clock_rewind` has a statement for this column.
+    Custom(&'static str),
+}
+
+/// A table of records, which a legal hold keeps.
+const fn record(name: &'static str, owners: &'static [Owner]) -> Table {
+    Table { is_held: true, ..table(name, owners) }
+}
+
+/// A table whose rows may be deleted under a legal hold.
+const fn table(name: &'static str, owners: &'static [Owner]) -> Table {
+    let export = Export::Impersonal;
+    Table { name, owners, erasure: &[], is_held: false, retention: None, export, clock: None }
+}
+
+impl Table {
+    const fn erasure(self, erasure: &'static [Erasure]) -> Table {
+        Table { erasure, ..self }
+    }
+
+    const fn retention(self, retention: Retention) -> Table {
+        Table { retention: Some(retention), ..self }
+    }
+
+    const fn export(self, export: Export) -> Table {
+        Table { export, ..self }
+    }
+
+    const fn clock(self, clock: Clock) -> Table {
+        Table { clock: Some(clock), ..self }
+    }
+
+    /// The columns that name a person who owns the row.
+    pub(crate) fn person_columns(&self) -> impl Iterator<Item = &'static str> {
+        self.owners.iter().filter_map(|owner| match owner {
+            Owner::Person(column) => Some(*column),
+            _ => None,
+        })
+    }
+}
+
+/// Every table of the newest schema version.
+pub fn all() -> impl DoubleEndedIterator<Item = &'static Table> {
+    SUBJECTS.iter().flat_map(|(_, tables)| *tables)
+}
+
+/// Every table, in the order for deleting. The outbox is last, because what follows from deleting
+/// an email depends on the holds and invitations that are left.
+pub(crate) fn in_deletion_order() -> Vec<&'static Table> {
+    let mut tables: Vec<_> = all().rev().collect();
+    tables.sort_by_key(|table| ["email_log", "delivery"].iter().position(|it| *it == table.name));
+    tables
+}
+
+/// Each table and column that is declared with [`Erasure::Redact`].
+pub(crate) fn staff_texts() -> impl Iterator<Item = (&'static str, &'static str)> {
+    all().flat_map(|table| {
+        table.erasure.iter().filter_map(|erasure| match erasure {
+            Erasure::Redact(column) => Some((table.name, *column)),
+            _ => None,
+        })
+    })
+}
+
+/// Whether the table exists in this schema version.
+pub(crate) fn has(db: &Connection, table: &str) -> Result<bool, Fault> {
+    let sql = "SELECT 1 FROM sqlite_schema WHERE type = 'table' AND name = ?1";
+    Ok(db.prepare_cached(sql)?.exists([table])?)
+}

@@ -1,0 +1,113 @@
+//! Generates `docs/reference/schema.md`. A new column changes the page, so its author and reviewer
+//! see what erasure and the export will do with it.
+
+use greenroom_store::tables::{self, Clock, Erasure, Export, Owner, Retention, Table};
+use rusqlite::Connection;
+
+use crate::golden::same_as_golden;
+
+const INTRODUCTION: &str = "# Database schema
+
+These are the tables of `state.db` at the newest schema version. They are not a stable interface.
+`BLESS=1 cargo test --test it schema_page` generates this page from the migrations and the
+declarations in `src/store/tables`.
+
+Erasure and retention delete a row with any of its owners. Erasing a person also deletes the
+interviews that are about them alone. The export is a person's download of their own data, which
+omits password hashes and other secrets. A clock correction follows a clock that ran ahead.
+";
+
+/// The Markdown rows for the columns of table `?1`.
+const COLUMNS: &str = "SELECT group_concat(format('| `%s` | %s%s | %s |', name, type,
+        CASE WHEN pk THEN ', primary key' WHEN NOT [notnull] THEN ', nullable' END,
+        (SELECT format('`%s`', [table]) FROM pragma_foreign_key_list(?1) WHERE [from] = c.name)
+    ), char(10)) FROM pragma_table_info(?1) AS c";
+
+/// A table's file in the personal export, or why it has none.
+pub(crate) fn export_file(table: &Table) -> Result<String, &'static str> {
+    match table.export {
+        Export::Rows(file, _)
+        | Export::RoomRows(file, _)
+        | Export::Query(file, _)
+        | Export::RoomQuery(file, _)
+        | Export::CoveredBy(file) => Ok(format!("{file}.json")),
+        Export::Staff => Err("no: working notes of staff"),
+        Export::Secret => Err("no: secret"),
+        Export::Internal => Err("no: bookkeeping"),
+        Export::Derived => Err("no: derived"),
+        Export::Impersonal => Err("no"),
+    }
+}
+
+fn retention(table: &Table) -> &'static str {
+    match (table.retention, table.owners.first()) {
+        (Some(Retention::InterviewRule), _) | (None, Some(Owner::Interview)) => "interview rule",
+        (Some(Retention::PositionRule), _) | (None, Some(Owner::Position | Owner::Profile)) => {
+            "position's period"
+        }
+        (Some(Retention::CvRule), _) => "CV rule",
+        (Some(Retention::Account), _) | (None, Some(Owner::Person(_))) => "as long as the account",
+        (Some(Retention::Temporary), _) => "expires by itself",
+        (None, Some(Owner::Via(name))) => {
+            retention(tables::all().find(|it| it.name == *name).unwrap())
+        }
+        (None, None) => "forever",
+    }
+}
+
+fn list(items: impl Iterator<Item = String>, if_empty: &str) -> String {
+    items.reduce(|list, item| format!("{list}, {item}")).unwrap_or_else(|| if_empty.to_owned())
+}
+
+fn section(db: &Connection, table: &Table) -> String {
+    let owners = table.owners.iter().map(|owner| match owner {
+        Owner::Person(column) => format!("person in `{column}`"),
+        Owner::Via(parent) => format!("row of `{parent}`"),
+        other => format!("{other:?}").to_lowercase(),
+    });
+    let deleted = table.owners.first().map(|_| "deleted with its owner".to_owned());
+    let erasure = table.erasure.iter().map(|erasure| match erasure {
+        Erasure::Clear(column) => format!("`{column}` is cleared"),
+        Erasure::Reassign(column) => format!("`{column}` becomes a placeholder"),
+        Erasure::Redact(column) => format!("a staff member's name is removed from `{column}`"),
+        Erasure::Anonymised => "what others need stays without the person".to_owned(),
+        Erasure::IdStays => "a bare id may stay".to_owned(),
+    });
+    let cells = [
+        list(owners, "organisation"),
+        list(deleted.into_iter().chain(erasure), "no effect"),
+        if table.is_held { "kept" } else { "no effect" }.to_owned(),
+        retention(table).to_owned(),
+        export_file(table).map_or_else(str::to_owned, |file| format!("`{file}`")),
+        match table.clock {
+            Some(Clock::Past(column) | Clock::Custom(column)) => format!("rewinds `{column}`"),
+            Some(Clock::Expiry(column, _)) => format!("caps `{column}`"),
+            Some(Clock::Lifetime) => "rewinds `created_at` and `expires_at`".to_owned(),
+            None => "no effect".to_owned(),
+        },
+    ];
+    let (name, cells) = (table.name, cells.join(" | "));
+    let columns: String = db.query_row(COLUMNS, [name], |row| row.get(0)).expect(name);
+    format!(
+        "\n### `{name}`\n\n\
+         | Owner | Erasure | Legal hold | Retention | Export | Clock correction |\n\
+         |---|---|---|---|---|---|\n| {cells} |\n\n\
+         | Column | Type | References |\n|---|---|---|\n{columns}\n"
+    )
+}
+
+#[tokio::test]
+async fn every_table_is_declared_and_the_page_is_current() {
+    let db = Connection::open(crate::org::shared().await.node.data_dir().join("state.db")).unwrap();
+    let mut names = db.prepare("SELECT name FROM sqlite_schema WHERE type = 'table'").unwrap();
+    for name in names.query_map([], |row| row.get::<_, String>(0)).unwrap().map(Result::unwrap) {
+        let declarations = tables::all().filter(|table| table.name == name).count();
+        assert_eq!(declarations, 1, "declare {name} once in src/store/tables");
+    }
+    let mut page = INTRODUCTION.to_owned();
+    for (subject, tables) in tables::SUBJECTS {
+        page += &format!("\n## {subject}\n");
+        page.extend(tables.iter().map(|table| section(&db, table)));
+    }
+    same_as_golden("../../docs/reference/schema.md", &page);
+}
