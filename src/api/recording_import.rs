@@ -27,7 +27,7 @@ use greenroom_services::app::recording_imports::{ImportKey, ImportPhase, Recordi
 use greenroom_services::transcription::recording_import;
 use greenroom_store::query;
 use serde::{Deserialize, Serialize};
-pub(crate) use upload::{StartRecordingBody, add_part, start};
+pub(crate) use upload::{add_part, start};
 use utoipa::ToSchema;
 
 use crate::interview_context::{interview_id, room_for};

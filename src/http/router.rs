@@ -1,6 +1,8 @@
 //! Route definitions (permission, rate limit class, forwarding) and the router built from them. The
 //! route table is in `api::routes`.
 
+pub mod body;
+pub mod query;
 pub mod reply;
 
 use std::pin::Pin;
@@ -13,12 +15,14 @@ use axum::http::Method;
 use axum::middleware::from_fn_with_state;
 use axum::response::Response;
 use axum::routing::{MethodFilter, MethodRouter, on};
+use body::{Form, JsonSchema, LastArgument};
 use greenroom_domain::limit;
 use greenroom_domain::permission::Permission;
 use greenroom_domain::rate_policy::RateClass;
 use greenroom_services::app::SharedApp;
 use greenroom_services::app::idempotency::IdempotencyMode;
-use reply::{Documented, DocumentedHandler, Success};
+use query::Parameter;
+use reply::{Documented, Success};
 
 use super::auth::caller::GuardConfig;
 use super::middleware::authorize::guard;
@@ -45,25 +49,29 @@ pub struct Route {
     pub(crate) node_local: bool,
     /// One line for the OpenAPI document.
     pub summary: &'static str,
-    /// The name of the body's schema in the OpenAPI document.
-    pub body: Option<&'static str>,
+    /// The query parameters.
+    pub query: Vec<Parameter>,
+    /// The schema of the body, if it can be JSON.
+    pub json: Option<JsonSchema>,
+    /// The form, if the body can be one.
+    pub form: Option<Form>,
+    /// Whether the document marks the body as required.
+    pub requires_body: bool,
     /// The success responses that the handler's return type declares.
     pub successes: fn() -> Vec<Success>,
-    /// Whether the body is a form with a file.
-    pub form: bool,
+    /// The responses other than JSON, as statuses with their media types.
+    pub other_responses: Vec<(u16, &'static [&'static str])>,
     /// How a POST handles idempotency keys.
     pub keyed: IdempotencyMode,
     /// Whether the route may use the pools' reserved capacity.
     vital: bool,
-    /// The body size limit.
-    body_bytes_max: usize,
     handler: MethodRouter<SharedApp>,
 }
 
 /// The application's router.
 pub type Routes = Router;
 
-/// Builds the router from a route table, with `otherwise` as the fallback.
+/// Builds the router from a route table, with `fallback` for all other paths.
 pub fn router<H, T>(app: &SharedApp, table: Vec<Route>, fallback: H) -> Routes
 where
     H: Handler<T, SharedApp>,
@@ -73,9 +81,10 @@ where
     let peers = Arc::new(PeerPool::new());
     for route in table {
         // Public routes accept only small bodies, except for an applicant's CV.
-        let body_bytes_max = match route.permission {
-            Permission::Public if !route.form => limit::BODY_OF_STRANGER_BYTES_MAX,
-            _ => route.body_bytes_max,
+        let body_bytes_max = match (route.form, route.permission) {
+            (Some(form), _) => form.file_bytes_max + limit::FORM_BYTES_MAX,
+            (None, Permission::Public) => limit::BODY_OF_STRANGER_BYTES_MAX,
+            (None, _) => limit::BODY_BYTES_MAX,
         };
         let guard_config = GuardConfig {
             app: app.clone(),
@@ -118,7 +127,8 @@ impl Route {
         path: &'static str,
         permission: Permission,
         handler: MethodRouter<SharedApp>,
-        summary: &'static str,
+        (json, form): (Option<JsonSchema>, Option<Form>),
+        successes: fn() -> Vec<Success>,
     ) -> Route {
         Route {
             path,
@@ -126,15 +136,17 @@ impl Route {
             before_setup: false,
             in_person: false,
             has_own_credentials: false,
-            class: class_of(&method, path),
+            class: if form.is_some() { Some(RateClass::Upload) } else { class_of(&method, path) },
             node_local: false,
-            summary,
-            body: None,
-            successes: Vec::new,
-            form: false,
+            summary: "",
+            query: Vec::new(),
+            json,
+            form,
+            requires_body: true,
+            successes,
+            other_responses: Vec::new(),
             keyed: IdempotencyMode::Stored,
             vital: is_vital(&method, path),
-            body_bytes_max: limit::BODY_BYTES_MAX,
             handler,
             method,
         }
@@ -176,22 +188,48 @@ impl Route {
         self
     }
 
-    /// Accepts a multipart form with a file of at most `bytes_max` bytes.
-    pub fn takes_file(mut self, bytes_max: usize) -> Route {
-        self.form = true;
-        self.class = Some(RateClass::Upload);
-        self.body_bytes_max = bytes_max + limit::FORM_BYTES_MAX;
+    /// Sets the rate limit class, which otherwise follows from the method, path and body.
+    pub fn rate_class(mut self, class: RateClass) -> Route {
+        self.class = Some(class);
         self
     }
 
-    /// Also accepts a multipart form with a file, in the same rate limit class.
-    pub fn or_file(self, bytes_max: usize) -> Route {
-        Route { class: self.class, ..self.takes_file(bytes_max) }
+    /// Sets the size limit of the file in a `JsonOrFile`, which is otherwise that of a CV.
+    pub fn file_bytes_max(self, file_bytes_max: usize) -> Route {
+        Route { form: self.form.map(|form| Form { file_bytes_max, ..form }), ..self }
     }
 
-    /// Names the schema of the body.
-    pub fn takes(mut self, schema: &'static str) -> Route {
-        self.body = Some(schema);
+    /// Documents the media type of the form's file.
+    pub fn file_type(self, media_type: &'static str) -> Route {
+        Route { form: self.form.map(|form| Form { media_type, ..form }), ..self }
+    }
+
+    /// Documents the form's optional text fields, by name and description.
+    pub fn form_fields(self, optional: &'static [(&'static str, &'static str)]) -> Route {
+        Route { form: self.form.map(|form| Form { optional, ..form }), ..self }
+    }
+
+    /// Documents the body as optional, for a route that was released without one.
+    pub fn optional_body(mut self) -> Route {
+        self.requires_body = false;
+        self
+    }
+
+    /// Documents what the route does. Every route needs a summary.
+    pub fn summary(mut self, summary: &'static str) -> Route {
+        self.summary = summary;
+        self
+    }
+
+    /// Documents more query parameters.
+    pub fn query(mut self, parameters: &[Parameter]) -> Route {
+        self.query.extend(parameters);
+        self
+    }
+
+    /// Documents a response other than JSON.
+    pub fn responds(mut self, status: u16, media_types: &'static [&'static str]) -> Route {
+        self.other_responses.push((status, media_types));
         self
     }
 }
@@ -239,15 +277,40 @@ impl Handler<(), SharedApp> for BoxedHandler {
     }
 }
 
+/// A handler whose types describe its body and responses. `Args` is the type parameter of axum's
+/// `Handler`.
+pub trait DocumentedHandler<Args> {
+    /// The type of the handler's last argument.
+    type Last: LastArgument;
+    /// The handler's return type.
+    type Returns: Documented;
+}
+
+impl<H: FnOnce() -> Fut, Fut: Future<Output: Documented>> DocumentedHandler<((),)> for H {
+    type Last = ();
+    type Returns = Fut::Output;
+}
+
+macro_rules! handlers {
+    ($(($($argument:ident)*))*) => {$(
+        impl<H, Fut, Marker, $($argument,)* L> DocumentedHandler<(Marker, $($argument,)* L)> for H
+        where
+            H: FnOnce($($argument,)* L) -> Fut,
+            L: LastArgument,
+            Fut: Future<Output: Documented>,
+        {
+            type Last = L;
+            type Returns = Fut::Output;
+        }
+    )*};
+}
+
+handlers! { () (A) (A B) (A B C) (A B C D) (A B C D E) (A B C D E F) }
+
 macro_rules! methods {
     ($($name:ident $method:ident;)*) => {$(
         /// Defines a route for this method.
-        pub fn $name<H, T>(
-            path: &'static str,
-            permission: Permission,
-            handler: H,
-            summary: &'static str,
-        ) -> Route
+        pub fn $name<H, T>(path: &'static str, permission: Permission, handler: H) -> Route
         where
             H: Handler<T, SharedApp, Future = ResponseFuture> + DocumentedHandler<T>,
             T: 'static,
@@ -255,7 +318,7 @@ macro_rules! methods {
             let handler = Arc::new(move |request, app| handler.clone().call(request, app));
             let handler = BoxedHandler(handler).on(MethodFilter::$method);
             let successes = <H::Returns as Documented>::successes;
-            Route { successes, ..Route::new(Method::$method, path, permission, handler, summary) }
+            Route::new(Method::$method, path, permission, handler, H::Last::BODY, successes)
         }
     )*};
 }

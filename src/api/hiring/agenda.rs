@@ -19,7 +19,6 @@ use greenroom_store::Fault;
 use greenroom_store::query::agenda::AgendaScope;
 use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
-use serde_json::{Value, json};
 use utoipa::ToSchema;
 
 use crate::interview_context::scorecards::names;
@@ -135,16 +134,4 @@ fn entry(
         interviewers: members(MemberRole::Interviewer)?,
         part: room.part(viewer),
     }))
-}
-
-/// The query parameters, for the OpenAPI document.
-pub(crate) fn query_parameters() -> Vec<(&'static str, &'static str, Value)> {
-    let time = || json!({"type": "string", "format": "date-time"});
-    vec![
-        ("from", "The earliest start. Defaults to now", time()),
-        ("until", "The end of the period, exclusive. Defaults to a week after `from`", time()),
-        ("scope", "Defaults to `mine`", json!({"type": "string", "enum": ["mine", "all"]})),
-        ("limit", "The maximum number of items", json!({"type": "integer", "minimum": 1})),
-        ("cursor", "The `next` value of the previous page", json!({"type": "string"})),
-    ]
 }

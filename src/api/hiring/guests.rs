@@ -36,6 +36,7 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 use utoipa::ToSchema;
 
+use super::bodies::{AdjustmentsBody, DemographicsBody};
 use crate::interview_context::scorecards::{card_access, names};
 use crate::interview_context::{interview_id, room_for};
 
@@ -145,10 +146,10 @@ async fn view(
 pub(crate) async fn adjust(
     State(app): State<SharedApp>,
     Path(id): Path<String>,
-    write: WriteRequest<Adjustments>,
+    write: WriteRequest<AdjustmentsBody>,
 ) -> Result<Reply<CandidateGuideResponse>, ApiError> {
-    let adjustments = write.body.clone();
-    adjustments.validate().map_err(Refusal::fields)?;
+    let adjustments = write.body.0.clone();
+    adjustments.check().map_err(Refusal::fields)?;
     let (interview, done) =
         run_candidate_command(&app, &id, &write, CandidateCommand::Adjust { adjustments }).await?;
     let person = write.caller.person()?.id;
@@ -256,7 +257,7 @@ pub(crate) async fn demographics(
 pub(crate) async fn submit_demographics(
     State(app): State<SharedApp>,
     Path(id): Path<String>,
-    write: WriteRequest<Demographics>,
+    write: WriteRequest<DemographicsBody>,
 ) -> Result<Reply<DemographicsFormResponse>, ApiError> {
     let person = write.caller.person()?.id;
     let room = room_for(&app, interview_id(&id)?, person, RoomPermission::SpeakForSelf).await?;
@@ -265,7 +266,7 @@ pub(crate) async fn submit_demographics(
         let detail = "this interview does not collect demographics, so nothing was stored";
         return Err(Refusal::conflict(detail).into());
     }
-    let demographics = write.body;
+    let demographics = write.body.0;
     let done = match write.caller.guest_session() {
         Some(session) if app.has_schema(ACCESS).await? => {
             let step = InterviewCommand::GuestDemographics { interview, demographics, session };

@@ -5,6 +5,7 @@ pub(super) mod agreement;
 pub(super) mod answer_evidence;
 mod appointment_view;
 pub(super) mod appointments;
+mod bodies;
 pub(super) mod calendar_feed;
 pub(super) mod candidate_profile;
 pub(super) mod candidate_record;

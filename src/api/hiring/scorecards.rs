@@ -25,6 +25,7 @@ use greenroom_store::query::scorecard::StoredCard;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use super::bodies::CardPatchBody;
 use super::notification_log;
 use crate::interview_context::interview_id;
 use crate::interview_context::quotes::{self, ScorecardQuote};
@@ -114,13 +115,13 @@ pub(crate) async fn own(
 pub(crate) async fn draft(
     State(app): State<SharedApp>,
     Path(id): Path<String>,
-    write: WriteRequest<CardPatch>,
+    write: WriteRequest<CardPatchBody>,
 ) -> Result<Reply<OwnScorecardResponse>, ApiError> {
     let interview = interview_id(&id)?;
     let person = write.caller.person()?;
     let access = card_access(&app, interview, person, CardPermission::Rate).await?;
-    write.body.validate(access.competencies()).map_err(Refusal::fields)?;
-    let patch = write.body.clone();
+    let patch = write.body.0.clone();
+    patch.check(access.competencies()).map_err(Refusal::fields)?;
     let done = rate(&app, &write, interview, ScorecardCommand::Draft { patch }).await?;
     Ok(done.reply(own_view(&app, interview, person.id).await?))
 }

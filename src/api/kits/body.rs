@@ -7,8 +7,9 @@ use greenroom_domain::kit::{Competency, Kit, KitQuestion};
 use greenroom_domain::limit;
 use greenroom_domain::refusal::FieldError;
 use greenroom_domain::text_validation::wrong;
+use greenroom_http::router::body::{JsonSchema, RequestBody};
 use serde::Deserialize;
-use serde_json::Value;
+use serde_json::{Value, json};
 
 /// A kit in a request: either as `GET` returned it, or just its questions and competencies.
 #[derive(Deserialize)]
@@ -133,4 +134,49 @@ impl QuestionBody {
             asks: self.asks,
         }
     }
+}
+
+impl RequestBody for KitBody {
+    const JSON: Option<JsonSchema> = Some(JsonSchema::Written("Kit", kit_schema));
+}
+
+fn kit_schema() -> Value {
+    let text = json!({"type": "string"});
+    let texts = json!({"type": "array", "items": {"type": "string"}});
+    let kinds: Vec<Option<QuestionType>> =
+        QuestionType::ALL.into_iter().map(Some).chain([None]).collect();
+    json!({
+        "type": "object",
+        "required": ["competencies", "questions"],
+        "properties": {
+            "built_in": {"type": "boolean", "description": "Ignored in requests"},
+            "id": text, "version": {"type": "integer", "minimum": 0}, "title": text, "role": text,
+            "description": text,
+            "practice": {"type": "boolean", "default": false,
+                "description": "Whether candidates may see it and practise with it"},
+            "competencies": {"type": "array", "items": {
+                "type": "object",
+                "required": ["id", "name", "about", "anchors"],
+                "properties": {"id": text, "name": text, "about": text, "anchors": texts},
+            }},
+            "questions": {"type": "array", "items": {
+                "type": "object",
+                "required": ["id", "text", "competency"],
+                "properties": {"id": text, "text": text, "competency": text,
+                    "looks_for": texts, "focus": texts, "probes": texts,
+                    "code": {
+                        "type": "object", "description": "Starter code by language",
+                        "additionalProperties": {"$ref": "#/components/schemas/CodeTemplate"},
+                    },
+                    "follow_ups": texts, "red_flags": texts,
+                    "essential": {"type": ["array", "null"], "items": text, "description":
+                        "The texts of the essential key points. If absent, a PUT keeps the marks"},
+                    "example": {"type": ["string", "null"]},
+                    "reference": {"type": ["string", "null"]},
+                    "minutes": {"type": ["integer", "null"], "minimum": 1},
+                    "asks": {"type": ["string", "null"], "enum": kinds,
+                        "description": "The question type. If null, it is inferred from the text"}},
+            }},
+        },
+    })
 }

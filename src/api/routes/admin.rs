@@ -1,153 +1,256 @@
-//! The routes for admins and operators: the cluster, backups, retention, imports and upgrades.
+//! Routes for admins and operators.
 
 use greenroom_domain::permission::Permission::{Operate, Public};
+use greenroom_http::router::query::{CURSOR, LIMIT, PAGED, STALE, custom, flag, text};
 use greenroom_http::router::{Route, delete, get, post, put};
+use serde_json::json;
 
 use crate::admin::{
-    audit, backups, calibrations, certificate, cluster, config_warnings, doctor, features,
-    legacy_import, metrics_history, overview, purpose, rate_limits, retention, signing_keys, stats,
-    upgrade,
+    audit, backups, calibrations, certificate, cluster, config_warnings, damaged_files, doctor,
+    ended_links, features, health, legacy_import, metrics_history, offsite, overview, purpose,
+    rate_limits, retention, signing_keys, stats, upgrade,
 };
+use crate::hiring::notification_log;
+use crate::mail::server;
+use crate::services::{retry, self_test};
+use crate::{docs, models, services};
 
 pub(super) fn table() -> Vec<Route> {
-    let mut table = operator_routes();
-    table.extend(privacy_routes());
-    table.extend(import_routes());
-    table.extend(calibration_routes());
-    table.extend(upgrade_routes());
-    table
+    [monitoring(), nodes(), settings(), recovery(), records()].into_iter().flatten().collect()
 }
 
-fn operator_routes() -> Vec<Route> {
+fn monitoring() -> Vec<Route> {
     vec![
-        get("/api/v1/admin/cluster", Operate, cluster::show, "Get the cluster status")
+        get("/livez", Public, health::livez)
+            .summary("Check liveness")
+            .responds(200, &["text/plain"])
+            .allow_before_setup()
+            .node_local(),
+        get("/readyz", Public, health::readyz)
+            .summary("Check readiness")
+            .responds(200, &["text/plain"])
+            .responds(503, &["text/plain"])
+            .allow_before_setup()
+            .node_local(),
+        get("/metrics", Public, health::metrics)
+            .summary("Get Prometheus metrics")
+            .responds(200, &["application/openmetrics-text"])
+            .allow_before_setup()
+            .node_local(),
+        get("/.well-known/jwks.json", Public, health::jwks)
+            .summary("Get the public signing keys")
+            .allow_before_setup()
+            .node_local(),
+        get("/api/openapi.json", Public, docs::show)
+            .summary("Get the OpenAPI document")
+            .allow_before_setup()
+            .node_local(),
+        get("/api/docs", Public, docs::viewer)
+            .summary("View the API reference")
+            .responds(200, &["text/html"])
+            .allow_before_setup()
+            .node_local(),
+        get("/api/docs/viewer.js", Public, docs::viewer_js)
+            .summary("Get the API viewer's script")
+            .responds(200, &["text/javascript"])
+            .allow_before_setup()
+            .node_local(),
+        get("/api/docs/viewer.css", Public, docs::viewer_css)
+            .summary("Get the API viewer's stylesheet")
+            .responds(200, &["text/css"])
+            .allow_before_setup()
+            .node_local(),
+        get("/api/v1/way/{token}", Public, doctor::connection_info)
+            .summary("Get connection diagnostics"),
+        get("/api/v1/admin/doctor", Operate, doctor::show)
+            .summary("Get node diagnostics")
+            .allow_before_setup()
+            .node_local(),
+        get("/api/v1/admin/overview", Operate, overview::show)
+            .summary("Get the system status")
+            .query(&[STALE])
             .allow_before_setup(),
-        post("/api/v1/admin/cluster/tokens", Operate, cluster::token, "Create a join token")
+        get("/api/v1/admin/features", Operate, features::show).summary("Get which features are on"),
+        get("/api/v1/admin/history", Operate, metrics_history::show)
+            .summary("Get the metrics history")
+            .query(&[STALE]),
+        get("/api/v1/admin/stats", Operate, stats::show).summary("Get usage statistics"),
+        get("/api/v1/admin/notices", Operate, config_warnings::show)
+            .summary("List configuration problems")
+            .query(PAGED)
+            .node_local(),
+    ]
+}
+
+fn nodes() -> Vec<Route> {
+    vec![
+        get("/api/v1/admin/cluster", Operate, cluster::show)
+            .summary("Get the cluster status")
+            .allow_before_setup(),
+        post("/api/v1/admin/cluster/tokens", Operate, cluster::token)
+            .summary("Create a join token")
             .allow_before_setup()
             .in_person(),
-        post("/api/v1/admin/cluster/stepdown", Operate, cluster::step_down, "Transfer leadership")
+        post("/api/v1/admin/cluster/stepdown", Operate, cluster::step_down)
+            .summary("Transfer leadership")
             .allow_before_setup()
-            .takes("StepDownBody")
             .unkeyed("who leads is no part of what is stored"),
-        delete("/api/v1/admin/cluster/nodes/{id}", Operate, cluster::remove, "Remove a node")
+        delete("/api/v1/admin/cluster/nodes/{id}", Operate, cluster::remove)
+            .summary("Remove a node")
             .allow_before_setup(),
-        post("/api/v1/cluster/join", Public, cluster::join, "Join the cluster")
+        post("/api/v1/cluster/join", Public, cluster::join)
+            .summary("Join the cluster")
             .allow_before_setup()
-            .takes("JoinBody")
             .unkeyed("its token lets one machine in, as the same node each time"),
-        get("/api/v1/admin/doctor", Operate, doctor::show, "Get node diagnostics")
-            .allow_before_setup()
-            .node_local(),
-        get("/api/v1/admin/keys", Operate, signing_keys::show, "Get the signing key status"),
-        post("/api/v1/admin/keys/rotate", Operate, signing_keys::rotate, "Rotate the signing key")
-            .takes("RotateBody")
+        get("/api/v1/admin/keys", Operate, signing_keys::show)
+            .summary("Get the signing key status"),
+        post("/api/v1/admin/keys/rotate", Operate, signing_keys::rotate)
+            .summary("Rotate the signing key")
             .in_person(),
-        get("/api/v1/admin/overview", Operate, overview::show, "Get the system status")
-            .allow_before_setup(),
-        post("/api/v1/admin/certificate/retry", Operate, certificate::retry, "Retry an ACME order")
+        post("/api/v1/admin/certificate/retry", Operate, certificate::retry)
+            .summary("Retry an ACME order")
             .unkeyed("it only ends the wait after a failed order"),
-        get("/api/v1/admin/features", Operate, features::show, "Get which features are on"),
-        get("/api/v1/admin/history", Operate, metrics_history::show, "Get the metrics history"),
-        get("/api/v1/admin/stats", Operate, stats::show, "Get usage statistics"),
-        get("/api/v1/admin/notices", Operate, config_warnings::show, "List configuration problems")
-            .node_local(),
-        get("/api/v1/admin/limits", Operate, rate_limits::show, "Get the rate limits"),
-        put("/api/v1/admin/limits", Operate, rate_limits::replace, "Update the rate limits")
-            .takes("LimitsBody"),
-        put("/api/v1/admin/purpose", Operate, purpose::replace, "Choose practice, hiring or both")
-            .takes("PurposeBody"),
-        get("/api/v1/admin/backup", Operate, backups::download, "Download a backup")
+        get("/api/v1/admin/upgrade", Operate, upgrade::show)
+            .summary("Get the schema upgrade status")
+            .allow_before_setup(),
+        post("/api/v1/admin/upgrade/finalize", Operate, upgrade::finalize)
+            .summary("Finalise a schema upgrade")
+            .allow_before_setup(),
+        post("/api/v1/admin/upgrade/undo", Operate, upgrade::undo)
+            .summary("Roll back a schema upgrade")
+            .allow_before_setup()
+            .in_person(),
+    ]
+}
+
+fn settings() -> Vec<Route> {
+    vec![
+        get("/api/v1/admin/models", Operate, models::list).summary("List the models on every node"),
+        post("/api/v1/admin/models/{kind}/install", Operate, models::install)
+            .summary("Download a pinned `content` or `speech` model")
+            .optional_body()
+            .unkeyed("a download that is running is not started again"),
+        get("/api/v1/admin/deliveries", Operate, notification_log::log)
+            .summary("List email and webhook deliveries")
+            .query(&[LIMIT, CURSOR, flag("unsent", "`true` lists only those that can be retried")]),
+        get("/api/v1/admin/mail", Operate, server::show).summary("Get the email settings"),
+        put("/api/v1/admin/mail", Operate, server::save)
+            .summary("Set up the mail server")
+            .in_person(),
+        delete("/api/v1/admin/mail", Operate, server::remove)
+            .summary("Remove the stored mail server")
+            .in_person(),
+        post("/api/v1/admin/mail/test", Operate, server::test)
+            .summary("Test unsaved email settings")
+            .unkeyed("it writes nothing")
+            .in_person(),
+        get("/api/v1/admin/services", Operate, services::list)
+            .summary("List the external services"),
+        post("/api/v1/admin/services/test", Operate, self_test::run)
+            .summary("Test an external service")
+            .unkeyed("it writes nothing"),
+        post("/api/v1/admin/deliveries/{id}/retry", Operate, retry::run)
+            .summary("Retry a failed delivery"),
+        get("/api/v1/admin/limits", Operate, rate_limits::show).summary("Get the rate limits"),
+        put("/api/v1/admin/limits", Operate, rate_limits::replace)
+            .summary("Update the rate limits"),
+        put("/api/v1/admin/purpose", Operate, purpose::replace)
+            .summary("Choose practice, hiring or both"),
+        get("/api/v1/calibrations", Operate, calibrations::list)
+            .summary("List calibrations")
+            .query(PAGED),
+        post("/api/v1/calibrations", Operate, calibrations::create).summary("Add a calibration"),
+        get("/api/v1/calibrations/{version}", Operate, calibrations::show)
+            .summary("Get a calibration"),
+        post("/api/v1/calibrations/{version}/activate", Operate, calibrations::activate)
+            .summary("Activate a calibration"),
+        get("/api/v1/calibrations/{version}/drift", Operate, calibrations::drift)
+            .summary("Compare two calibrations")
+            .query(&[text("against", "The version to compare with"), STALE]),
+    ]
+}
+
+fn recovery() -> Vec<Route> {
+    vec![
+        get("/api/v1/admin/offsite", Operate, offsite::show)
+            .summary("Get the state of off-site copies"),
+        put("/api/v1/admin/offsite", Operate, offsite::save)
+            .summary("Set up off-site copies")
+            .in_person(),
+        delete("/api/v1/admin/offsite", Operate, offsite::remove)
+            .summary("Stop off-site copies")
+            .in_person(),
+        post("/api/v1/admin/offsite/key", Operate, offsite::generate_key)
+            .summary("Generate a recovery key")
+            .unkeyed("it writes nothing")
+            .in_person(),
+        post("/api/v1/admin/offsite/copy", Operate, offsite::copy)
+            .summary("Start an off-site copy")
+            .unkeyed("it only starts a job, of which one runs at a time"),
+        delete("/api/v1/admin/damaged-files/{id}", Operate, damaged_files::remove)
+            .summary("Delete a lost file")
+            .in_person(),
+        get("/api/v1/admin/ended-links", Operate, ended_links::list)
+            .summary("List links a restore ended")
+            .query(PAGED),
+        post("/api/v1/admin/ended-links/send", Operate, ended_links::send)
+            .summary("Email new links")
+            .in_person(),
+        delete("/api/v1/admin/ended-links", Operate, ended_links::dismiss)
+            .summary("Dismiss ended links"),
+        get("/api/v1/admin/backup", Operate, backups::download)
+            .summary("Download a backup")
+            .responds(200, &["application/octet-stream"])
             .node_local()
             .in_person(),
-        get("/api/v1/admin/backups", Operate, backups::list, "List this node's backups")
+        get("/api/v1/admin/backups", Operate, backups::list)
+            .summary("List this node's backups")
+            .query(PAGED)
             .node_local(),
-        post("/api/v1/admin/backups", Operate, backups::create, "Create a backup")
+        post("/api/v1/admin/backups", Operate, backups::create)
+            .summary("Create a backup")
             .node_local()
             .idempotent_on_node("A retry on this node within 24 hours returns the same backup."),
     ]
 }
 
-fn privacy_routes() -> Vec<Route> {
+fn records() -> Vec<Route> {
+    let integer = || json!({"type": "integer"});
     vec![
-        get("/api/v1/admin/audit", Operate, audit::show, "List audit log entries"),
-        get("/api/v1/admin/retention", Operate, retention::show, "Get the retention rules"),
-        put("/api/v1/admin/retention", Operate, retention::replace, "Update the retention rules")
-            .takes("RetentionBody")
-            .in_person(),
-        get("/api/v1/admin/holds", Operate, retention::holds, "List legal holds"),
-        post("/api/v1/admin/holds", Operate, retention::hold, "Place a legal hold")
-            .takes("HoldBody"),
-        delete("/api/v1/admin/holds/{id}", Operate, retention::release, "Release a legal hold"),
-        get("/api/v1/admin/erasures", Operate, retention::erasures, "List erasure receipts"),
-    ]
-}
-
-/// What comes over from the system that this one replaces.
-fn import_routes() -> Vec<Route> {
-    vec![
-        get(
-            "/api/v1/admin/imports",
-            Operate,
-            legacy_import::list,
-            "List imported records without an owner",
+        get("/api/v1/admin/audit", Operate, audit::show).summary("List audit log entries").query(
+            &[
+                LIMIT,
+                custom("cursor", "The `next` value of the previous page", integer),
+                custom("after", "Return entries after this `seq`, oldest first", integer),
+                text("action", "Filter by action. Ignored with `after`"),
+                STALE,
+            ],
         ),
-        post("/api/v1/admin/imports", Operate, legacy_import::take, "Import records")
-            .takes("ImportBody")
+        get("/api/v1/admin/retention", Operate, retention::show).summary("Get the retention rules"),
+        put("/api/v1/admin/retention", Operate, retention::replace)
+            .summary("Update the retention rules")
+            .in_person(),
+        get("/api/v1/admin/holds", Operate, retention::holds)
+            .summary("List legal holds")
+            .query(PAGED),
+        post("/api/v1/admin/holds", Operate, retention::hold).summary("Place a legal hold"),
+        delete("/api/v1/admin/holds/{id}", Operate, retention::release)
+            .summary("Release a legal hold"),
+        get("/api/v1/admin/erasures", Operate, retention::erasures)
+            .summary("List erasure receipts")
+            .query(PAGED),
+        get("/api/v1/admin/imports", Operate, legacy_import::list)
+            .summary("List imported records without an owner")
+            .query(PAGED),
+        post("/api/v1/admin/imports", Operate, legacy_import::take)
+            .summary("Import records")
             .unkeyed("what came over before does not come again")
             .in_person(),
-        put(
-            "/api/v1/admin/imports/{id}/owner",
-            Operate,
-            legacy_import::assign,
-            "Assign an imported record to a person",
-        )
-        .takes("OwnerBody")
-        .in_person(),
-        delete(
-            "/api/v1/admin/imports/{id}",
-            Operate,
-            legacy_import::discard,
-            "Delete an imported record",
-        )
-        .in_person(),
-    ]
-}
-
-fn calibration_routes() -> Vec<Route> {
-    vec![
-        get("/api/v1/calibrations", Operate, calibrations::list, "List calibrations"),
-        post("/api/v1/calibrations", Operate, calibrations::create, "Add a calibration")
-            .takes("CalibrationBody"),
-        get("/api/v1/calibrations/{version}", Operate, calibrations::show, "Get a calibration"),
-        post(
-            "/api/v1/calibrations/{version}/activate",
-            Operate,
-            calibrations::activate,
-            "Activate a calibration",
-        ),
-        get(
-            "/api/v1/calibrations/{version}/drift",
-            Operate,
-            calibrations::drift,
-            "Compare two calibrations",
-        ),
-    ]
-}
-
-fn upgrade_routes() -> Vec<Route> {
-    vec![
-        get("/api/v1/admin/upgrade", Operate, upgrade::show, "Get the schema upgrade status")
-            .allow_before_setup(),
-        post(
-            "/api/v1/admin/upgrade/finalize",
-            Operate,
-            upgrade::finalize,
-            "Finalise a schema upgrade",
-        )
-        .allow_before_setup(),
-        post("/api/v1/admin/upgrade/undo", Operate, upgrade::undo, "Roll back a schema upgrade")
-            .allow_before_setup()
-            .takes("UndoBody")
+        put("/api/v1/admin/imports/{id}/owner", Operate, legacy_import::assign)
+            .summary("Assign an imported record to a person")
+            .in_person(),
+        delete("/api/v1/admin/imports/{id}", Operate, legacy_import::discard)
+            .summary("Delete an imported record")
             .in_person(),
     ]
 }

@@ -1,50 +1,153 @@
-//! Routes for candidate profiles and search.
+//! Routes for candidates: their profiles, their applications and their side of an interview.
 
-use greenroom_domain::candidate_profile::CandidateDetailsPatch;
-use greenroom_domain::limit;
-use greenroom_domain::permission::Permission::{ManageHiring, Person, Visit};
-use greenroom_http::router::reply::{AddSchema, add_schema};
+use greenroom_domain::permission::Permission::{ManageHiring, Operate, Person, Public, Visit};
+use greenroom_domain::rate_policy::RateClass;
+use greenroom_formats::documents::file_format::MEDIA_TYPES;
+use greenroom_formats::tables;
+use greenroom_http::router::query::{
+    CURSOR, LIMIT, PAGED, Parameter, SEARCH, STALE, flag, id, text,
+};
 use greenroom_http::router::{Route, delete, get, patch, post, put};
 
-use crate::hiring::candidate_profile::{self, comments, cv};
-use crate::people::search;
+use crate::hiring::candidate_profile::{comments, cv};
+use crate::hiring::{candidate_profile, candidate_record, candidates, guest_links, guests};
+use crate::intake::{applications, candidate_list, careers_page, cv_import, openings, page};
+use crate::people_list;
 
-/// The request bodies of these routes.
-pub(super) const BODIES: &[AddSchema] =
-    &[add_schema::<CandidateDetailsPatch>, add_schema::<comments::CandidateCommentBody>];
+const APPLICATION_PAGE: &str = "/api/v1/positions/{id}/application-page";
+const LOGO: &str = "/api/v1/admin/organisation/logo";
+const APPLICATION: Parameter = id(
+    "position_id",
+    "The application. Defaults to the oldest open one with a CV or details; \
+     uploading and deleting a CV default to all that the caller manages",
+);
 
 pub(super) fn table() -> Vec<Route> {
+    [profiles(), intake(), guest_pages()].into_iter().flatten().collect()
+}
+
+fn profiles() -> Vec<Route> {
     vec![
-        get("/api/v1/search", Person, search::search, "Search candidates, positions and people"),
-        get("/api/v1/candidates/{id}", Person, candidate_profile::show, "Get a candidate"),
-        patch(
-            "/api/v1/candidates/{id}",
-            ManageHiring,
-            candidate_profile::update,
-            "Update a candidate's details",
-        )
-        .takes("CandidateDetailsPatch"),
-        get("/api/v1/candidates/{id}/cv", Person, cv::download, "Download a candidate's CV"),
-        put("/api/v1/candidates/{id}/cv", ManageHiring, cv::upload, "Upload a candidate's CV")
-            .takes_file(limit::CV_FILE_BYTES_MAX),
-        delete("/api/v1/candidates/{id}/cv", ManageHiring, cv::remove, "Delete a candidate's CV")
+        post("/api/v1/positions/{id}/candidates", ManageHiring, candidates::add)
+            .summary("Add candidates to a position")
+            .file_bytes_max(tables::FILE_BYTES_MAX)
+            .rate_class(RateClass::Write),
+        delete("/api/v1/positions/{id}/candidates/{person}", ManageHiring, candidates::remove)
+            .summary("Remove a candidate from a position")
             .in_person(),
-        post("/api/v1/candidates/{id}/comments", ManageHiring, comments::add, "Add a comment")
-            .takes("CandidateCommentBody"),
-        delete(
-            "/api/v1/candidates/{id}/comments/{comment}",
+        get(
+            "/api/v1/positions/{id}/candidates/{person}/record",
             ManageHiring,
-            comments::remove,
-            "Delete a comment",
+            candidate_record::show,
         )
-        .in_person(),
-        get("/api/v1/interviews/{id}/cv", Visit, cv::in_interview, "Read the candidate's CV"),
-        put(
-            "/api/v1/interviews/{id}/cv",
-            Visit,
-            cv::upload_own,
-            "Send your CV to the interviewers",
-        )
-        .takes_file(limit::CV_FILE_BYTES_MAX),
+        .summary("Export a candidate's record")
+        .query(&[text("format", "Defaults to `json`").one_of(&["json", "csv", "html"]), STALE])
+        .responds(200, &["text/csv", "text/html"]),
+        get("/api/v1/candidates/{id}", Person, candidate_profile::show)
+            .summary("Get a candidate")
+            .query(&[APPLICATION]),
+        patch("/api/v1/candidates/{id}", ManageHiring, candidate_profile::update)
+            .summary("Update a candidate's details")
+            .query(&[APPLICATION]),
+        get("/api/v1/candidates/{id}/cv", Person, cv::download)
+            .summary("Download a candidate's CV")
+            .query(&[
+                APPLICATION,
+                id("interview_id", "The CV that this interview shows"),
+                flag("inline", "`true` shows a PDF in a frame"),
+            ])
+            .responds(200, &MEDIA_TYPES),
+        put("/api/v1/candidates/{id}/cv", ManageHiring, cv::upload)
+            .summary("Upload a candidate's CV")
+            .query(&[APPLICATION]),
+        delete("/api/v1/candidates/{id}/cv", ManageHiring, cv::remove)
+            .summary("Delete a candidate's CV")
+            .query(&[APPLICATION])
+            .in_person(),
+        post("/api/v1/candidates/{id}/comments", ManageHiring, comments::add)
+            .summary("Add a comment"),
+        delete("/api/v1/candidates/{id}/comments/{comment}", ManageHiring, comments::remove)
+            .summary("Delete a comment")
+            .in_person(),
+        get("/api/v1/interviews/{id}/cv", Visit, cv::in_interview)
+            .summary("Read the candidate's CV"),
+        put("/api/v1/interviews/{id}/cv", Visit, cv::upload_own)
+            .summary("Send your CV to the interviewers"),
+        post("/api/v1/lists/read", ManageHiring, people_list::preview)
+            .summary("Preview a list of people")
+            .file_bytes_max(tables::FILE_BYTES_MAX)
+            .rate_class(RateClass::Write)
+            .unkeyed("it writes nothing"),
+    ]
+}
+
+fn intake() -> Vec<Route> {
+    vec![
+        get(APPLICATION_PAGE, ManageHiring, page::show)
+            .summary("Get a position's application page"),
+        put(APPLICATION_PAGE, ManageHiring, page::save)
+            .summary("Publish or change a position's application page"),
+        get("/api/v1/positions/{id}/candidates/{person}/forms", ManageHiring, page::forms)
+            .summary("List an applicant's answers"),
+        post("/api/v1/positions/{id}/cvs", ManageHiring, cv_import::add)
+            .summary("Add a candidate by CV"),
+        post("/api/v1/positions/{id}/cvs/preview", ManageHiring, cv_import::preview)
+            .summary("Read a CV")
+            .unkeyed("it writes nothing"),
+        get("/api/v1/candidates", ManageHiring, candidate_list::list)
+            .summary("List or search candidates")
+            .query(&[SEARCH, id("position_id", "Only this position"), CURSOR, LIMIT]),
+        get("/api/v1/openings", Public, openings::list)
+            .summary("List positions that take applications")
+            .query(PAGED),
+        get("/api/v1/openings/{id}", Public, openings::show).summary("Get a published position"),
+        get("/api/v1/organisation", Public, careers_page::show)
+            .summary("Get the public name and logo"),
+        get("/api/v1/organisation/openings", Public, careers_page::list)
+            .summary("List the careers page")
+            .query(PAGED),
+        get(careers_page::LOGO_PATH, Public, careers_page::logo)
+            .summary("Download the logo")
+            .responds(200, &["image/*"]),
+        put("/api/v1/admin/organisation", Operate, careers_page::rename)
+            .summary("Rename the organisation"),
+        put(LOGO, Operate, careers_page::set_logo)
+            .summary("Upload the logo")
+            .file_type("image/png"),
+        delete(LOGO, Operate, careers_page::remove_logo).summary("Remove the logo"),
+        post("/api/v1/applications", Public, applications::start)
+            .summary("Request a link to apply")
+            .has_own_credentials()
+            .unkeyed("it writes nothing"),
+        post("/api/v1/applications/link", Public, applications::read_link)
+            .summary("Check a link to apply")
+            .has_own_credentials()
+            .unkeyed("it writes nothing"),
+        post("/api/v1/applications/confirm", Public, applications::confirm)
+            .summary("Send an application")
+            .query(&[text("time_zone", "For emails (IANA)")]),
+    ]
+}
+
+fn guest_pages() -> Vec<Route> {
+    vec![
+        get("/api/v1/interviews/{id}/contests", Visit, guests::contests)
+            .summary("List contested passages"),
+        get("/api/v1/interviews/{id}/guide", Visit, guests::guide)
+            .summary("Get the candidate guide"),
+        put("/api/v1/interviews/{id}/adjustments", Visit, guests::adjust)
+            .summary("Request adjustments"),
+        get("/api/v1/interviews/{id}/kept", Visit, guests::own_transcript)
+            .summary("Get your own transcript")
+            .query(&[LIMIT, CURSOR]),
+        post("/api/v1/interviews/{id}/contests", Visit, guests::contest)
+            .summary("Contest a passage"),
+        get("/api/v1/interviews/{id}/demographics", Visit, guests::demographics)
+            .summary("Get the demographics form"),
+        put("/api/v1/interviews/{id}/demographics", Visit, guests::submit_demographics)
+            .summary("Submit the demographics form"),
+        post("/api/v1/interviews/{id}/members/{person}/link", Person, guest_links::reissue)
+            .summary("Replace a guest's link")
+            .in_person(),
     ]
 }

@@ -55,14 +55,8 @@ pub trait Documented {
     fn successes() -> Vec<Success>;
 }
 
-/// A handler with a [`Documented`] return type. `Args` is the type parameter of axum's `Handler`.
-pub trait DocumentedHandler<Args> {
-    /// The handler's return type.
-    type Returns: Documented;
-}
-
 /// The [`AddSchema`] of `T`.
-pub fn add_schema<T: ToSchema>(schemas: &mut Schemas) -> String {
+pub(super) fn add_schema<T: ToSchema>(schemas: &mut Schemas) -> String {
     let name = T::name().into_owned();
     schemas.push((name.clone(), T::schema()));
     T::schemas(schemas);
@@ -158,8 +152,7 @@ impl<T: Documented, E> Documented for Result<T, E> {
     }
 }
 
-/// Files, redirects and upgrades. `api::openapi::operation_details` lists their statuses and media
-/// types.
+/// Files, redirects and upgrades. The route lists their statuses and media types with `responds`.
 impl Documented for Response {
     fn successes() -> Vec<Success> {
         Vec::new()
@@ -169,17 +162,3 @@ impl Documented for Response {
 fn only(status: u16, schema: Option<AddSchema>) -> Vec<Success> {
     vec![Success { status, schema }]
 }
-
-macro_rules! handlers {
-    ($(($($argument:ident)*))*) => {$(
-        impl<H, Fut, Marker, $($argument),*> DocumentedHandler<(Marker, $($argument,)*)> for H
-        where
-            H: FnOnce($($argument),*) -> Fut,
-            Fut: Future<Output: Documented>,
-        {
-            type Returns = Fut::Output;
-        }
-    )*};
-}
-
-handlers! { () (A) (A B) (A B C) (A B C D) (A B C D E) (A B C D E F) (A B C D E F G) }

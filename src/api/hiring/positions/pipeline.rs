@@ -21,7 +21,6 @@ use greenroom_store::query::pipeline_index::{
 };
 use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
-use serde_json::{Value, json};
 use utoipa::ToSchema;
 
 use super::responses::{PositionCandidate, StageCount};
@@ -260,38 +259,4 @@ pub(super) fn candidate(
             email: found.email,
         },
     }))
-}
-
-/// The query parameters of the routes below a position, for the OpenAPI document.
-pub(crate) fn query_parameters(
-    method: &str,
-    path: &str,
-) -> Vec<(&'static str, &'static str, Value)> {
-    let text = || json!({"type": "string"});
-    let one_of = |values: Value| json!({"type": "string", "enum": values});
-    let sorts = json!(["stage", "name", "added", "interview", "active", "waiting"]);
-    let mut filter = vec![
-        ("group", "Defaults to both", one_of(json!(["active", "archived"]))),
-        ("stage", "Only candidates in this stage", one_of(json!(PipelineStage::ALL))),
-        ("round", "Only candidates in the round with this id", text()),
-        ("q", "Words in the name or email address; case and accents are ignored", text()),
-        ("people", "Only these candidates: ids, separated by commas", text()),
-        ("sort", "Defaults to `stage`", one_of(sorts)),
-        ("order", "Defaults to `asc`", one_of(json!(["asc", "desc"]))),
-    ];
-    match (method, path.strip_prefix("/api/v1/positions")) {
-        ("GET", Some("/{id}/pipeline")) => filter.extend([
-            ("limit", "The maximum number of items", json!({"type": "integer", "minimum": 1})),
-            ("cursor", "The `next` value of the previous page", text()),
-        ]),
-        ("GET", Some("/{id}/export")) => {
-            filter.push(("format", "Defaults to `xlsx`", one_of(json!(["xlsx", "csv"]))));
-        }
-        ("GET" | "PUT", Some("/{id}" | "/{id}/kits/{kit}"))
-        | ("POST", Some("" | "/{id}/close" | "/{id}/reopen")) => {
-            return vec![("people", "`false` leaves `people` empty", json!({"type": "boolean"}))];
-        }
-        _ => return Vec::new(),
-    }
-    filter
 }

@@ -12,7 +12,6 @@ use greenroom_services::app::SharedApp;
 use greenroom_services::question_index::library::{Entry, Library};
 use greenroom_store::query;
 use serde::Deserialize;
-use serde_json::{Value, json};
 
 use super::refresh;
 
@@ -84,32 +83,4 @@ pub(crate) fn question_in<'a>(library: &'a Library, id: &str) -> Result<&'a Entr
 pub(crate) fn job_in<'a>(library: &'a Library, id: &str) -> Result<&'a JobPlan, Refusal> {
     let found = library.jobs.iter().find(|job| id.parse().ok() == Some(job.id));
     found.ok_or_else(|| Refusal::not_found("job ad"))
-}
-
-/// The query parameters of the routes that take a job, for the OpenAPI document.
-pub(crate) fn query_parameters(path: &str) -> Vec<(&'static str, &'static str, Value)> {
-    let text = || json!({"type": "string"});
-    let mut all = vec![
-        ("job", "A job ad's id, or `none`. Defaults to the job with the next interview", text()),
-        ("time_zone", "Decides which day it is (IANA). Defaults to the last one reported", text()),
-    ];
-    if path.ends_with("/attempts") {
-        let about = "For a question about the employer: only the attempts for this job ad";
-        let stale = ("stale", "`ok` allows a possibly stale read from this node", text());
-        all = vec![("job", about, text()), stale];
-    }
-    if path.ends_with("/attempts")
-        || matches!(path, "/api/v1/me/questions" | "/api/v1/me/answer-sheet")
-    {
-        let number = json!({"type": "integer", "minimum": 1});
-        all.push(("limit", "The maximum number of items", number));
-        all.push(("cursor", "The `next` value of the previous page", text()));
-    }
-    if path == "/api/v1/me/questions" {
-        let views = json!({"type": "string", "enum": ["all", "job", "answered", "own"]});
-        all.push(("q", "Words that must all occur in a question, its answers or notes", text()));
-        all.push(("view", "Defaults to `all`", views));
-        all.push(("kit", "Only the questions of the kit with this id", text()));
-    }
-    all
 }

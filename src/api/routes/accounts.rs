@@ -1,0 +1,156 @@
+//! Routes for signing in, a person's own account, and managing people.
+
+use greenroom_domain::permission::Permission::{ManageHiring, ManagePeople, Person, Public, Visit};
+use greenroom_http::router::query::{CURSOR, LIMIT, PAGED, SEARCH, STALE, flag};
+use greenroom_http::router::{Route, delete, get, patch, post, put};
+
+use crate::auth::{account_security, invite, oidc, setup, sign_in};
+use crate::mail::{password_reset, time_zone};
+use crate::me::{account, parsed_cv};
+use crate::people::{accounts, api_tokens, privacy, search};
+
+pub(super) fn table() -> Vec<Route> {
+    [authentication(), own_account(), people()].into_iter().flatten().collect()
+}
+
+fn authentication() -> Vec<Route> {
+    vec![
+        get("/api/v1/setup", Public, setup::show)
+            .summary("Check whether setup is needed")
+            .allow_before_setup(),
+        post("/api/v1/setup", Public, setup::create)
+            .summary("Create the organisation and first admin")
+            .allow_before_setup()
+            .has_own_credentials(),
+        post("/api/v1/auth/login", Public, sign_in::login)
+            .summary("Sign in")
+            .unkeyed("signing in proves itself each time")
+            .has_own_credentials(),
+        post("/api/v1/auth/refresh", Public, sign_in::refresh)
+            .summary("Refresh an access token")
+            .has_own_credentials(),
+        post("/api/v1/auth/logout", Public, sign_in::logout).summary("Sign out"),
+        post("/api/v1/auth/invite", Public, invite::show)
+            .summary("Look up an invitation")
+            .unkeyed("it only reads")
+            .has_own_credentials(),
+        post("/api/v1/auth/accept", Public, invite::accept)
+            .summary("Accept an invitation or reset link")
+            .has_own_credentials(),
+        get("/api/v1/auth/oidc", Public, oidc::list)
+            .summary("List single sign-on providers")
+            .query(PAGED),
+        get("/api/v1/auth/oidc/{name}/start", Public, oidc::start)
+            .summary("Start single sign-on")
+            .responds(303, &[]),
+        get("/api/v1/auth/oidc/{name}/callback", Public, oidc::callback)
+            .summary("Complete single sign-on")
+            .responds(303, &[]),
+        post("/api/v1/auth/forgot-password", Public, password_reset::forgot)
+            .summary("Email a reset link")
+            .unkeyed("the caller is unknown, and emails to one account are limited")
+            .has_own_credentials(),
+        post("/api/v1/auth/reset-password/check", Public, password_reset::check)
+            .summary("Look up a reset")
+            .unkeyed("it only reads")
+            .has_own_credentials(),
+        post("/api/v1/auth/reset-password", Public, password_reset::reset)
+            .summary("Reset a password")
+            .unkeyed("the link works once; sign in with the new password")
+            .has_own_credentials(),
+    ]
+}
+
+fn own_account() -> Vec<Route> {
+    vec![
+        get("/api/v1/me", Visit, account::show).summary("Get your account"),
+        patch("/api/v1/me", Person, account::change).summary("Update your account"),
+        get("/api/v1/me/context", Person, account::context).summary("Get your practice settings"),
+        put("/api/v1/me/context", Person, account::set_context)
+            .summary("Update your practice settings"),
+        get("/api/v1/me/profile", Person, parsed_cv::profile)
+            .summary("Get your parsed CV and job description"),
+        put("/api/v1/me/profile", Person, parsed_cv::correct).summary("Correct your parsed CV"),
+        get("/api/v1/me/sessions", Person, account_security::sessions)
+            .summary("List your sessions")
+            .query(PAGED)
+            .in_person(),
+        delete("/api/v1/me/sessions", Person, account_security::end_others)
+            .summary("Revoke your other sessions")
+            .in_person(),
+        delete("/api/v1/me/sessions/{id}", Person, account_security::end_session)
+            .summary("Revoke a session")
+            .in_person(),
+        post("/api/v1/me/password", Person, account_security::change_password)
+            .summary("Change your password")
+            .in_person(),
+        post("/api/v1/me/totp", Person, account_security::begin_totp)
+            .summary("Start two-factor setup")
+            .unkeyed("a secret that was shown once is not kept to be shown again")
+            .in_person(),
+        post("/api/v1/me/totp/confirm", Person, account_security::confirm_totp)
+            .summary("Confirm two-factor setup")
+            .unkeyed("recovery codes that were shown once are not kept to be shown again")
+            .in_person(),
+        delete("/api/v1/me/totp", Person, account_security::remove_totp)
+            .summary("Turn off two-factor authentication")
+            .in_person(),
+        delete("/api/v1/people/{id}/totp", ManagePeople, account_security::reset_totp)
+            .summary("Reset a person's two-factor authentication")
+            .in_person(),
+        put("/api/v1/me/time-zone", Visit, time_zone::report)
+            .summary("Set the time zone of your emails"),
+    ]
+}
+
+fn people() -> Vec<Route> {
+    vec![
+        get("/api/v1/me/export", Person, privacy::export)
+            .summary("Export your data as a ZIP file")
+            .responds(200, &["application/zip"])
+            .in_person(),
+        delete("/api/v1/me", Person, privacy::erase_me)
+            .summary("Erase your account and its data")
+            .in_person(),
+        get("/api/v1/people", ManagePeople, accounts::list).summary("List people").query(&[
+            LIMIT,
+            CURSOR,
+            SEARCH,
+            flag("staff", "`true` leaves out the role `candidate`, and `false` all other roles"),
+            STALE,
+        ]),
+        post("/api/v1/people", ManagePeople, accounts::create).summary("Add a person"),
+        get("/api/v1/people/{id}", ManagePeople, accounts::show).summary("Get a person"),
+        patch("/api/v1/people/{id}", ManageHiring, accounts::change).summary("Update a person"),
+        delete("/api/v1/people/{id}", ManagePeople, privacy::erase_person)
+            .summary("Erase a person")
+            .in_person(),
+        post("/api/v1/people/{id}/invite", ManagePeople, accounts::invite)
+            .summary("Create an invitation or password reset link")
+            .optional_body()
+            .in_person(),
+        get("/api/v1/me/tokens", Person, api_tokens::own)
+            .summary("List your API tokens")
+            .query(PAGED)
+            .in_person(),
+        post("/api/v1/me/tokens", Person, api_tokens::create_own)
+            .summary("Create an API token")
+            .in_person(),
+        delete("/api/v1/me/tokens/{token}", Person, api_tokens::remove_own)
+            .summary("Revoke an API token")
+            .in_person(),
+        get("/api/v1/people/{id}/tokens", ManagePeople, api_tokens::list)
+            .summary("List an account's API tokens")
+            .query(PAGED)
+            .in_person(),
+        post("/api/v1/people/{id}/tokens", ManagePeople, api_tokens::create)
+            .summary("Create an API token for a service account")
+            .in_person(),
+        delete("/api/v1/people/{id}/tokens/{token}", ManagePeople, api_tokens::remove)
+            .summary("Revoke an account's API token")
+            .in_person(),
+        get("/api/v1/search", Person, search::search)
+            .summary("Search candidates, positions and people")
+            .query(&[SEARCH, LIMIT, STALE]),
+    ]
+}

@@ -1,0 +1,191 @@
+//! Routes for an interview, its room, and its reports and transcripts.
+
+use greenroom_domain::limit::RECORDING_SPEAKERS_MAX;
+use greenroom_domain::permission::Permission::{Person, Public, Visit};
+use greenroom_http::router::query::{LIMIT, PAGED, Parameter, STALE, custom, index, text};
+use greenroom_http::router::{Route, delete, get, post, put};
+use serde_json::{Value, json};
+
+use crate::interviews::{
+    chat, consent, crud, held, interviewer_feedback, members, notebook, observers, reports,
+    room_commands, share_links, transcription,
+};
+use crate::outline::key_points;
+use crate::pad::{questions, runs, tasks};
+use crate::transcript_import::removal;
+use crate::{calls, outline, pad, recording_import, speech, transcript_import, ws};
+
+const SPEAKERS: &str = "A JSON object from speaker label to person id, or to null to leave it out";
+const RECORDING: &str = "/api/v1/interviews/{id}/recording";
+const AFTER_ALIAS: Parameter = index("cursor", "An alias of `after`");
+const AFTER_IN_PAD: Parameter = index("after", "A version of the pad, or a run's `seq`");
+const VOICES: Parameter = custom(
+    "speakers",
+    "The number of voices. Defaults to the members who can speak",
+    voices_schema,
+);
+
+pub(super) fn table() -> Vec<Route> {
+    [lifecycle(), room(), sharing(), transcripts()].into_iter().flatten().collect()
+}
+
+fn lifecycle() -> Vec<Route> {
+    vec![
+        get("/api/v1/interviews", Visit, crud::list).summary("List your interviews").query(PAGED),
+        post("/api/v1/interviews", Person, crud::create).summary("Create an interview"),
+        get("/api/v1/interviews/{id}", Visit, crud::show).summary("Get an interview"),
+        post("/api/v1/interviews/{id}/start", Visit, room_commands::start)
+            .summary("Start an interview"),
+        post("/api/v1/interviews/{id}/finish", Visit, room_commands::finish)
+            .summary("Finish an interview"),
+        post("/api/v1/interviews/{id}/cancel", Visit, room_commands::cancel)
+            .summary("Cancel an interview"),
+        post("/api/v1/interviews/{id}/questions", Visit, room_commands::ask)
+            .summary("Ask a question"),
+        post("/api/v1/interviews/{id}/questions/check", Visit, interviewer_feedback::check)
+            .summary("Check a question for unlawful wording")
+            .unkeyed("it writes nothing"),
+        post("/api/v1/interviews/{id}/answers", Visit, room_commands::answer)
+            .summary("Submit an answer"),
+        post("/api/v1/interviews/{id}/skip", Visit, room_commands::skip).summary("Skip a question"),
+        get("/api/v1/interviews/{id}/events", Visit, room_commands::events)
+            .summary("List an interview's events")
+            .query(&[index("after", "Return events after this `seq`"), AFTER_ALIAS, LIMIT, STALE]),
+        get("/api/v1/interviews/{id}/interviewer", Visit, interviewer_feedback::show)
+            .summary("Get interviewer statistics"),
+        get("/api/v1/interviews/{id}/notes", Visit, room_commands::notes)
+            .summary("List interviewers' notes")
+            .query(PAGED),
+        post("/api/v1/interviews/{id}/ticket", Visit, room_commands::ticket)
+            .summary("Create a WebSocket ticket")
+            .idempotent_on_node(
+                "A retry with the same key within 30 seconds returns the same ticket.",
+            ),
+        post("/api/v1/interviews/{id}/members", Visit, members::add).summary("Add a participant"),
+        delete("/api/v1/interviews/{id}/members/{person}", Visit, members::remove)
+            .summary("Remove a participant"),
+        get("/api/v1/interviews/{id}/consent", Visit, consent::show)
+            .summary("Get the consent status"),
+        post("/api/v1/interviews/{id}/consent", Visit, consent::answer)
+            .summary("Give or refuse consent"),
+        delete("/api/v1/interviews/{id}/start", Visit, room_commands::undo_start)
+            .summary("Undo a start"),
+        post("/api/v1/interviews/{id}/held", Visit, held::mark)
+            .summary("Mark an interview as held"),
+        post("/api/v1/interviews/{id}/observe", Visit, observers::join)
+            .summary("Join as an observer"),
+    ]
+}
+
+fn room() -> Vec<Route> {
+    vec![
+        // The handler reaches the leader itself, because a WebSocket cannot be forwarded as a
+        // request.
+        get("/api/v1/rooms/{id}/socket", Public, ws::open)
+            .summary("Open an interview's WebSocket")
+            .responds(101, &[])
+            .node_local(),
+        get("/api/v1/speech", Visit, speech::show)
+            .summary("Get the speech-to-text status")
+            .query(&[STALE]),
+        // Not forwarded, because each node has its own model and CPUs.
+        post("/api/v1/speech", Person, speech::read)
+            .summary("Transcribe a recording")
+            .file_type("audio/wav")
+            .node_local()
+            .unkeyed("it writes nothing"),
+        post("/api/v1/interviews/{id}/messages", Visit, chat::send).summary("Send a chat message"),
+        get("/api/v1/interviews/{id}/messages/delivery", Visit, chat::delivery)
+            .summary("Get what became of your last message before the interview"),
+        get("/api/v1/interviews/{id}/transcription", Visit, transcription::show)
+            .summary("Get the spoken language, and whether speech can be stored"),
+        put("/api/v1/interviews/{id}/spoken-language", Visit, transcription::set_language)
+            .summary("Set the spoken language"),
+        get("/api/v1/interviews/{id}/notebook", Visit, notebook::list)
+            .summary("List notes and ticks"),
+        put("/api/v1/interviews/{id}/notebook/{question_id}", Visit, notebook::save)
+            .summary("Save your notes on a question, or on the whole interview as `general`"),
+        get("/api/v1/interviews/{id}/pad", Visit, pad::show).summary("Get the code pad"),
+        put("/api/v1/interviews/{id}/pad", Visit, pad::replace).summary("Replace the pad's text"),
+        get("/api/v1/interviews/{id}/pad/edits", Visit, pad::edits)
+            .summary("List the pad's edits")
+            .query(&[AFTER_IN_PAD, AFTER_ALIAS, LIMIT, STALE]),
+        get("/api/v1/interviews/{id}/pad/solutions", Visit, pad::solutions)
+            .summary("List the final code"),
+        get("/api/v1/interviews/{id}/pad/questions", Visit, questions::list)
+            .summary("List the code"),
+        post("/api/v1/interviews/{id}/pad/drafts", Visit, questions::keep)
+            .summary("Keep unsaved code"),
+        get("/api/v1/interviews/{id}/pad/runs", Visit, runs::list)
+            .summary("List runs of the code")
+            .query(&[AFTER_IN_PAD, AFTER_ALIAS, LIMIT, STALE]),
+        post("/api/v1/interviews/{id}/pad/runs", Visit, runs::record)
+            .summary("Record a run of the code"),
+        get("/api/v1/interviews/{id}/code-tasks", Visit, tasks::list)
+            .summary("List the starter code"),
+        get("/api/v1/interviews/{id}/call", Visit, calls::show).summary("Get an interview's call"),
+        put("/api/v1/interviews/{id}/call/me", Visit, calls::join)
+            .summary("Join the call with a WebRTC offer, replacing your earlier connection"),
+    ]
+}
+
+fn sharing() -> Vec<Route> {
+    vec![
+        get("/api/v1/shared/{token}", Public, share_links::shared).summary("Get a shared report"),
+        get("/api/v1/interviews/{id}/report", Visit, reports::show).summary("Get a report"),
+        get("/api/v1/interviews/{id}/export", Visit, reports::download)
+            .summary("Export a report")
+            .query(&[
+                text("format", "Defaults to `json`").one_of(&["json", "csv", "md", "html"]),
+                STALE,
+            ])
+            .responds(200, &["text/csv", "text/html", "text/markdown"]),
+        post("/api/v1/interviews/{id}/feedback", Visit, reports::feedback)
+            .summary("Give feedback on a report"),
+        get("/api/v1/interviews/{id}/shares", Visit, share_links::list)
+            .summary("List share links")
+            .query(PAGED),
+        post("/api/v1/interviews/{id}/shares", Visit, share_links::create)
+            .summary("Create a share link"),
+        delete("/api/v1/interviews/{id}/shares/{share}", Visit, share_links::revoke)
+            .summary("Revoke a share link"),
+        get("/api/v1/shared/{token}/review", Public, share_links::shared_review)
+            .summary("Get the feedback on a shared practice"),
+        get("/api/v1/interviews/{id}/share-preview", Visit, share_links::preview)
+            .summary("Preview what a share link would show"),
+    ]
+}
+
+fn transcripts() -> Vec<Route> {
+    vec![
+        get("/api/v1/interviews/{id}/outline", Person, outline::show)
+            .summary("Get the sections of a transcript, by question"),
+        post("/api/v1/interviews/{id}/outline/corrections", Person, outline::correct)
+            .summary("Change, split or join a section of a transcript"),
+        get("/api/v1/interviews/{id}/outline/sections/{seq}/key-points", Person, key_points::show)
+            .summary("Find the key points in a spoken answer"),
+        post("/api/v1/interviews/{id}/transcript", Person, transcript_import::import)
+            .summary("Import a transcript (WebVTT, SRT or DOCX)")
+            .form_fields(&[("speakers", SPEAKERS)]),
+        post("/api/v1/interviews/{id}/transcript/preview", Person, transcript_import::preview)
+            .summary("List the speakers and the skipped text of a transcript file")
+            .unkeyed("it writes nothing"),
+        get("/api/v1/interviews/{id}/transcript/imports", Person, removal::list)
+            .summary("List the imported transcripts and recordings"),
+        delete("/api/v1/interviews/{id}/transcript/imports/{import}", Person, removal::remove)
+            .summary("Remove an imported transcript or recording"),
+        put(RECORDING, Person, recording_import::start).summary("Start the upload of a recording"),
+        put("/api/v1/interviews/{id}/recording/parts/{offset}", Person, recording_import::add_part)
+            .summary("Upload the part of a recording that starts at this byte"),
+        get(RECORDING, Person, recording_import::show)
+            .summary("Get a recording's progress and transcript")
+            .query(&[VOICES]),
+        delete(RECORDING, Person, recording_import::discard).summary("Discard a recording"),
+        post("/api/v1/interviews/{id}/recording/import", Person, recording_import::import)
+            .summary("Import a recording's transcript"),
+    ]
+}
+
+fn voices_schema() -> Value {
+    json!({"type": "integer", "minimum": 1, "maximum": RECORDING_SPEAKERS_MAX})
+}

@@ -1,0 +1,48 @@
+//! Routes for kits, their drafts and their files.
+
+use greenroom_domain::permission::Permission::{ManageKits, Person};
+use greenroom_domain::rate_policy::RateClass;
+use greenroom_formats::tables;
+use greenroom_http::router::query::{PAGED, Parameter, STALE, count, text};
+use greenroom_http::router::{Route, delete, get, post, put};
+
+use crate::kits::{catalog, drafts, import};
+
+const VERSION: Parameter = count("version", "Defaults to the latest version");
+
+pub(super) fn table() -> Vec<Route> {
+    vec![
+        get("/api/v1/modes", Person, catalog::modes)
+            .summary("List scoring modes")
+            .query(&[text("mode", "Also return this mode's weights"), STALE]),
+        get("/api/v1/kits", Person, catalog::list).summary("List kits").query(PAGED),
+        post("/api/v1/kits", ManageKits, catalog::create).summary("Create a kit"),
+        post("/api/v1/kits/read", ManageKits, import::read)
+            .summary("Preview a kit import")
+            .file_bytes_max(tables::FILE_BYTES_MAX)
+            .rate_class(RateClass::Write)
+            .unkeyed("it writes nothing"),
+        get("/api/v1/kits/{id}", Person, catalog::show)
+            .summary("Get a kit")
+            .query(&[VERSION, STALE]),
+        put("/api/v1/kits/{id}", ManageKits, catalog::replace).summary("Publish a new kit version"),
+        delete("/api/v1/kits/{id}", ManageKits, catalog::remove).summary("Delete an unused kit"),
+        get("/api/v1/kits/{id}/versions", ManageKits, drafts::versions)
+            .summary("List a kit's versions"),
+        get("/api/v1/kits/{id}/changes", ManageKits, drafts::differences)
+            .summary("Compare two kit versions")
+            .query(&[count("from", "The old version"), count("to", "The new version"), STALE]),
+        get("/api/v1/kits/{id}/file", ManageKits, drafts::file)
+            .summary("Export a kit")
+            .query(&[
+                text("format", "Defaults to `toml`").one_of(&["toml", "yaml", "csv"]),
+                VERSION,
+                STALE,
+            ])
+            .responds(200, &["application/toml", "application/yaml", "text/csv"]),
+        get("/api/v1/kits/{id}/draft", ManageKits, drafts::show).summary("Get a kit draft"),
+        put("/api/v1/kits/{id}/draft", ManageKits, drafts::save).summary("Save a kit draft"),
+        delete("/api/v1/kits/{id}/draft", ManageKits, drafts::remove)
+            .summary("Discard a kit draft"),
+    ]
+}

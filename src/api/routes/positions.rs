@@ -1,0 +1,151 @@
+//! Routes for positions, their pipelines and their statistics.
+
+use greenroom_domain::permission::Permission::{ManageHiring, Person};
+use greenroom_domain::pipeline::PipelineStage;
+use greenroom_export::spreadsheet::XLSX_MEDIA_TYPE;
+use greenroom_http::router::query::{CURSOR, LIMIT, Parameter, STALE, count, custom, flag, text};
+use greenroom_http::router::{Route, get, post, put};
+use serde_json::{Value, json};
+
+use crate::hiring::positions::{closing, export, moves, pipeline, status};
+use crate::hiring::{agreement, decision_emails, fairness, funnel, position_answers, positions};
+use crate::mail::templates;
+use crate::staffing::owner;
+
+const OWNER: &str = "/api/v1/positions/{id}/owner";
+const WITH_PEOPLE: Parameter = flag("people", "`false` leaves `people` empty");
+const FILTER: &[Parameter] = &[
+    text("group", "Defaults to both").one_of(&["active", "archived"]),
+    custom("stage", "Only candidates in this stage", stage_schema),
+    text("round", "Only candidates in the round with this id"),
+    text("q", "Words in the name or email address; case and accents are ignored"),
+    text("people", "Only these candidates: ids, separated by commas"),
+    text("sort", "Defaults to `stage`").one_of(&[
+        "stage",
+        "name",
+        "added",
+        "interview",
+        "active",
+        "waiting",
+    ]),
+    text("order", "Defaults to `asc`").one_of(&["asc", "desc"]),
+];
+const LATEST: Parameter = count("latest", "Only this many of the newest interviews");
+const POSITION: Parameter = text("position_id", "Only candidates of this position");
+
+pub(super) fn table() -> Vec<Route> {
+    [planning(), stages(), statistics()].into_iter().flatten().collect()
+}
+
+fn planning() -> Vec<Route> {
+    vec![
+        get("/api/v1/positions", ManageHiring, positions::list).summary("List positions").query(&[
+            LIMIT,
+            CURSOR,
+            text("state", "Defaults to both").one_of(&["open", "closed"]),
+            STALE,
+        ]),
+        post("/api/v1/positions", ManageHiring, positions::create)
+            .summary("Create a position")
+            .query(&[WITH_PEOPLE]),
+        get("/api/v1/positions/{id}", ManageHiring, positions::show)
+            .summary("Get a position")
+            .query(&[WITH_PEOPLE]),
+        put("/api/v1/positions/{id}", ManageHiring, positions::replace)
+            .summary("Update a position")
+            .query(&[WITH_PEOPLE]),
+        post("/api/v1/positions/{id}/close", ManageHiring, positions::close)
+            .summary("Close a position")
+            .query(&[WITH_PEOPLE]),
+        get("/api/v1/interviewers", ManageHiring, positions::interviewers)
+            .summary("List interviewers"),
+        put("/api/v1/positions/{id}/kits/{kit}", ManageHiring, positions::adopt_kit)
+            .summary("Adopt a kit's newest version for future interviews")
+            .query(&[WITH_PEOPLE]),
+        post("/api/v1/positions/{id}/reopen", ManageHiring, positions::reopen)
+            .summary("Reopen a position")
+            .query(&[WITH_PEOPLE]),
+        get(OWNER, ManageHiring, owner::show).summary("Get who is responsible for a position"),
+        put(OWNER, ManageHiring, owner::replace).summary("Change a position's owner").in_person(),
+    ]
+}
+
+fn stages() -> Vec<Route> {
+    vec![
+        get("/api/v1/positions/{id}/pipeline", ManageHiring, pipeline::list)
+            .summary("List a position's candidates by stage")
+            .query(FILTER)
+            .query(&[LIMIT, CURSOR]),
+        put("/api/v1/positions/{id}/pipeline/status", ManageHiring, status::set)
+            .summary("Set the status of candidates, such as rejected or hired, or clear it")
+            .in_person(),
+        get("/api/v1/positions/{id}/export", ManageHiring, export::download)
+            .summary("Export a position's candidates as a spreadsheet")
+            .query(FILTER)
+            .query(&[text("format", "Defaults to `xlsx`").one_of(&["xlsx", "csv"])])
+            .responds(200, &[XLSX_MEDIA_TYPE, "text/csv"]),
+        post("/api/v1/positions/{id}/pipeline/move", ManageHiring, moves::move_to)
+            .summary("Move candidates to a round")
+            .in_person(),
+        post("/api/v1/positions/{id}/pipeline/skip", ManageHiring, moves::skip)
+            .summary("Let candidates skip a round")
+            .in_person(),
+        get("/api/v1/positions/{id}/closing", ManageHiring, closing::show)
+            .summary("List the candidates whom closing a position affects"),
+        post("/api/v1/positions/{id}/closing", ManageHiring, closing::conclude)
+            .summary("Close a position, and reject and email its active candidates")
+            .in_person(),
+        get("/api/v1/positions/{id}/decision-emails", ManageHiring, decision_emails::list)
+            .summary("Get the decisions on candidates and the emails that they were sent")
+            .query(&[text("people", "Up to 50 ids of candidates, separated by commas")]),
+        post("/api/v1/positions/{id}/decision-emails", ManageHiring, decision_emails::send)
+            .summary("Email candidates about a decision")
+            .in_person(),
+        get("/api/v1/email-templates", ManageHiring, templates::list)
+            .summary("List the email templates"),
+        put("/api/v1/email-templates/{name}", ManageHiring, templates::save)
+            .summary("Edit a template")
+            .in_person(),
+    ]
+}
+
+fn statistics() -> Vec<Route> {
+    vec![
+        get("/api/v1/reliability", ManageHiring, agreement::reliability)
+            .summary("Get inter-rater agreement")
+            .query(&[
+                LATEST,
+                text("kit_id", "Only interviews with this kit"),
+                text("from", "Ended on this day or later"),
+                text("to", "Ended on this day or earlier"),
+                STALE,
+            ]),
+        get("/api/v1/me/rating", Person, agreement::own)
+            .summary("Compare your ratings with others'")
+            .query(&[LATEST]),
+        get("/api/v1/positions/{id}/questions", ManageHiring, position_answers::questions)
+            .summary("List the questions of a position's interviews")
+            .query(&[LIMIT, CURSOR]),
+        get("/api/v1/positions/{id}/answers", ManageHiring, position_answers::list)
+            .summary("List all candidates' answers to one question")
+            .query(&[
+                text("question", "The id of a question. Defaults to the position's first"),
+                CURSOR,
+                LIMIT,
+            ]),
+        get("/api/v1/fairness", ManageHiring, fairness::show)
+            .summary("Get selection rates by group")
+            .query(&[POSITION, text("format", "`csv` returns a CSV file"), STALE])
+            .responds(200, &["text/csv"]),
+        get("/api/v1/funnel", ManageHiring, funnel::show).summary("Get the hiring funnel").query(
+            &[
+                POSITION,
+                text("since", "Only applications since this month in UTC, such as `2027-03`"),
+            ],
+        ),
+    ]
+}
+
+fn stage_schema() -> Value {
+    json!({"type": "string", "enum": PipelineStage::ALL})
+}

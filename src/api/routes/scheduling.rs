@@ -1,0 +1,143 @@
+//! Routes for appointments, booking, and the time and tasks of staff.
+
+use greenroom_domain::permission::Permission::{
+    CreateLive, ManageHiring, ManagePeople, Operate, Person, Public, Visit,
+};
+use greenroom_http::router::query::{CURSOR, LIMIT, STALE, count, flag, id, text, time};
+use greenroom_http::router::{Route, delete, get, patch, post, put};
+
+use crate::availability::{calendar, hosts, hours, week};
+use crate::booking::{links, page, requests, reserve};
+use crate::hiring::{agenda, appointments, calendar_feed, double_booking, todo_list};
+use crate::staffing::{handover, substitutes};
+use crate::tasks;
+use crate::tasks::alerts;
+
+const HOSTS: &str = "/api/v1/admin/calendar-hosts";
+const HOURS: &str = "/api/v1/me/availability";
+const CALENDAR: &str = "/api/v1/me/availability/calendar";
+const HANDOVER: &str = "/api/v1/people/{id}/handover";
+const ATTENDANCE: &str = "/api/v1/interviews/{id}/attendance";
+const SUBSTITUTES: &str = "/api/v1/interviews/{id}/substitutes";
+
+pub(super) fn table() -> Vec<Route> {
+    [calendars(), booking(), staff()].into_iter().flatten().collect()
+}
+
+fn calendars() -> Vec<Route> {
+    vec![
+        get("/api/v1/interviews/{id}/appointment", Visit, appointments::show)
+            .summary("Get an appointment")
+            .query(&[flag("letters", "`false` leaves out the emails and their guest links")]),
+        put("/api/v1/interviews/{id}/appointment", Visit, appointments::replace)
+            .summary("Schedule or reschedule an interview"),
+        get("/api/v1/interviews/{id}/invite.ics", Visit, appointments::file)
+            .summary("Download a calendar invitation")
+            .responds(200, &["text/calendar"]),
+        get("/api/v1/me/calendar", Person, calendar_feed::show)
+            .summary("Get your calendar feed URL"),
+        post("/api/v1/me/calendar", Person, calendar_feed::open)
+            .summary("Create a calendar feed URL")
+            .in_person(),
+        delete("/api/v1/me/calendar", Person, calendar_feed::close)
+            .summary("Revoke your calendar feed URL"),
+        get("/api/v1/calendars/{token}", Public, calendar_feed::read)
+            .summary("Get a calendar feed")
+            .responds(200, &["text/calendar"]),
+        post("/api/v1/positions/{id}/interviews", ManageHiring, appointments::schedule)
+            .summary("Schedule a candidate's interview"),
+        get("/api/v1/agenda", CreateLive, agenda::list)
+            .summary("List the interviews of a period")
+            .query(&[
+                time("from", "The earliest start. Defaults to now"),
+                time("until", "The end of the period, exclusive. Defaults to a week after `from`"),
+                text("scope", "Defaults to `mine`").one_of(&["mine", "all"]),
+                LIMIT,
+                CURSOR,
+            ]),
+        get("/api/v1/double-bookings", ManageHiring, double_booking::check)
+            .summary("Check whether people or a room are booked at a time")
+            .query(&[
+                text("starts_at", "RFC 3339. Defaults to now"),
+                count("minutes", "Defaults to 60"),
+                text("people", "Ids, separated by commas"),
+                text("place", "A room"),
+                text("except", "The interview that is being changed"),
+            ]),
+    ]
+}
+
+fn booking() -> Vec<Route> {
+    vec![
+        post("/api/v1/positions/{id}/booking-links", ManageHiring, links::send)
+            .summary("Send booking links")
+            .in_person(),
+        post("/api/v1/positions/{id}/booking-links/preview", ManageHiring, links::preview)
+            .summary("Count the times that booking links would offer")
+            .unkeyed("it only reads"),
+        post("/api/v1/booking/slots", Public, page::show)
+            .summary("Get a booking link and its free times")
+            .unkeyed("it only reads")
+            .has_own_credentials(),
+        post("/api/v1/booking", Public, reserve::book)
+            .summary("Book an interview")
+            .has_own_credentials(),
+        post("/api/v1/booking/reschedule", Public, reserve::reschedule)
+            .summary("Move a booked interview")
+            .has_own_credentials(),
+        post("/api/v1/booking/no-time", Public, requests::other_times)
+            .summary("Ask for other times")
+            .has_own_credentials(),
+        post("/api/v1/booking/withdraw", Public, requests::withdraw)
+            .summary("Withdraw an application")
+            .has_own_credentials(),
+        post("/api/v1/booking/adjustments", Public, requests::adjust)
+            .summary("Request adjustments")
+            .has_own_credentials(),
+    ]
+}
+
+fn staff() -> Vec<Route> {
+    vec![
+        get("/api/v1/me/tasks", Person, todo_list::list).summary("List your tasks"),
+        get(HOSTS, Operate, hosts::list).summary("List the hosts that calendars may be read from"),
+        patch(HOSTS, Operate, hosts::change).summary("Allow or remove calendar hosts").in_person(),
+        get(HOURS, CreateLive, hours::get).summary("Get the hours in which you can interview"),
+        put(HOURS, CreateLive, hours::put).summary("Set the hours in which you can interview"),
+        get("/api/v1/me/availability/week", CreateLive, week::get)
+            .summary("Get your free and busy times")
+            .query(&[text("from", "The first date. Defaults to this week's Monday")]),
+        get(CALENDAR, CreateLive, calendar::get)
+            .summary("Get the status of your connected calendar"),
+        put(CALENDAR, CreateLive, calendar::connect)
+            .summary("Connect a calendar for your busy times")
+            .in_person(),
+        delete(CALENDAR, CreateLive, calendar::disconnect).summary("Disconnect your calendar"),
+        post("/api/v1/me/availability/calendar/refresh", CreateLive, calendar::refresh)
+            .summary("Read your connected calendar again")
+            .unkeyed("repeating it only reads the calendar again"),
+        get("/api/v1/me/today", Person, tasks::today)
+            .summary("List everything that needs you")
+            .query(&[LIMIT, STALE]),
+        put("/api/v1/me/alerts/{id}", Person, alerts::mark)
+            .summary("Mark an urgent task as done or open"),
+        get(
+            "/api/v1/positions/{id}/candidates/{person}/adjustments",
+            ManageHiring,
+            alerts::adjustment,
+        )
+        .summary("Get a candidate's request for adjustments"),
+        get(HANDOVER, ManagePeople, handover::show)
+            .summary("List the work that depends on a person")
+            .query(&[id("interviewer", "The colleague whose time to check"), STALE]),
+        post(HANDOVER, ManagePeople, handover::hand_over)
+            .summary("Hand over a person's work")
+            .in_person(),
+        get(ATTENDANCE, Visit, substitutes::attendance)
+            .summary("Get whether you declined an interview"),
+        put(ATTENDANCE, Visit, substitutes::decline).summary("Decline an interview, or undo that"),
+        get(SUBSTITUTES, Person, substitutes::list)
+            .summary("List who could take over an interview"),
+        post(SUBSTITUTES, Person, substitutes::substitute).summary("Replace an interviewer"),
+    ]
+}
