@@ -147,19 +147,15 @@ impl Problem {
     }
 
     fn of_unavailable(unavailable: &Unavailable) -> Problem {
+        let detail = unavailable.to_string();
         Problem {
-            status: StatusCode::SERVICE_UNAVAILABLE,
-            code: "cluster.no_leader",
-            refused: None,
-            detail: unavailable.to_string(),
-            fields: Vec::new(),
             retry_after_ms: Some(500),
             failover: match unavailable {
                 Unavailable::NoLeader => Some(FailoverOutcome::Untouched),
                 Unavailable::Busy | Unavailable::Full | Unavailable::CutOff => None,
                 Unavailable::Unknown | Unavailable::Stopped(_) => Some(FailoverOutcome::Unknown),
             },
-            fault: None,
+            ..Problem::bare(StatusCode::SERVICE_UNAVAILABLE, "cluster.no_leader", &detail)
         }
     }
 

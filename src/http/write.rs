@@ -74,39 +74,24 @@ pub struct EmptyBody {}
 pub use application_form::ApplicationForm;
 pub use json_or_file::JsonOrFile;
 pub use transcript_form::TranscriptForm;
-pub use upload::Upload;
-pub use upload::form_of;
+pub use upload::{Upload, form_of};
 
 impl<T: DeserializeOwned> FromRequest<SharedApp> for WriteRequest<T> {
     type Rejection = ApiError;
 
     async fn from_request(request: Request, app: &SharedApp) -> Result<WriteRequest<T>, ApiError> {
-        let WriteRequest { body, caller, staged, request_id, from, unscoped_key, key, in_flight } =
-            unparsed(request, app).boxed().await?;
-        Ok(WriteRequest {
-            body: parse(&body)?,
-            caller,
-            staged,
-            request_id,
-            from,
-            unscoped_key,
-            key,
-            in_flight,
-        })
+        let write = unparsed(request, app).boxed().await?;
+        let body = parse(&write.body)?;
+        Ok(write.with_body(body))
     }
 }
 
 /// The part of the extractor that does not depend on the body's type, so it is compiled once.
 async fn unparsed(request: Request, app: &SharedApp) -> Result<WriteRequest<Bytes>, ApiError> {
-    let (mut parts, body) = request.into_parts();
-    let caller = Caller::from_request_parts(&mut parts, app).await?;
-    let request_id = parts.extensions.get::<RequestId>().map(|id| id.0.clone());
-    let from = client_ip::network(&parts.extensions);
-    let key = read_key(&parts.headers)?;
-    let keyed = key.map(|key| (key, format!("{} {}", parts.method, parts.uri.path())));
-    let json = is_json_content(&parts.headers).unwrap_or(true);
+    let (head, request) = Head::read(request, app).await?;
+    let json = is_json_content(request.headers()).unwrap_or(true);
     // The guard has already buffered the body.
-    let body = Bytes::from_request(Request::from_parts(parts, body), app).await;
+    let body = Bytes::from_request(request, app).await;
     let body = body.map_err(|_| body_read_error(false, limit::BODY_BYTES_MAX))?;
     if !json && !body.is_empty() {
         return Err(Refusal::new(
@@ -115,37 +100,66 @@ async fn unparsed(request: Request, app: &SharedApp) -> Result<WriteRequest<Byte
         )
         .into());
     }
-    let unscoped_key = keyed
-        .map(|(key, target)| UnscopedKey { key, material: FingerprintInput::of(&target, &body) });
-    let (key, in_flight) = enter(app, &caller, unscoped_key.as_ref())?;
-    let request_id = request_id.unwrap_or_default();
-    Ok(WriteRequest {
-        body,
-        caller,
-        staged: StagedCommands::default(),
-        request_id,
-        from,
-        unscoped_key,
-        key,
-        in_flight,
-    })
+    head.with_body(body, |target, body| FingerprintInput::of(target, body)).of_caller(app)
 }
 
-/// Scopes the key to the caller and marks it in flight. Handlers do that for anonymous callers.
-fn enter(
-    app: &SharedApp,
-    caller: &Caller,
-    unscoped_key: Option<&UnscopedKey>,
-) -> Result<(Option<ScopedKey>, Option<InFlightGuard>), Refusal> {
-    let (Some(scope), Some(unscoped_key)) = (caller.scope(), unscoped_key) else {
-        return Ok((None, None));
-    };
-    let key = ScopedKey::new(scope, &unscoped_key.key, unscoped_key.material.clone());
-    let in_flight = app.keys.enter(key.name())?;
-    Ok((Some(key), Some(in_flight)))
+/// What every write reads before its body.
+struct Head {
+    caller: Caller,
+    request_id: String,
+    from: Option<String>,
+    /// The idempotency key, and the request's method and path.
+    keyed: Option<(String, String)>,
+}
+
+impl Head {
+    async fn read(request: Request, app: &SharedApp) -> Result<(Head, Request), ApiError> {
+        let (mut parts, body) = request.into_parts();
+        let caller = Caller::from_request_parts(&mut parts, app).await?;
+        let request_id = parts.extensions.get::<RequestId>().map(|id| id.0.clone());
+        let from = client_ip::network(&parts.extensions);
+        let key = read_key(&parts.headers)?;
+        let keyed = key.map(|key| (key, format!("{} {}", parts.method, parts.uri.path())));
+        let head = Head { caller, request_id: request_id.unwrap_or_default(), from, keyed };
+        Ok((head, Request::from_parts(parts, body)))
+    }
+
+    /// The request, with its key not yet scoped. `material` gets the method and path, and the body.
+    fn with_body<T>(
+        self,
+        body: T,
+        material: impl FnOnce(&str, &T) -> FingerprintInput,
+    ) -> WriteRequest<T> {
+        let Head { caller, request_id, from, keyed } = self;
+        let unscoped_key =
+            keyed.map(|(key, target)| UnscopedKey { key, material: material(&target, &body) });
+        let staged = StagedCommands::default();
+        WriteRequest {
+            body,
+            caller,
+            staged,
+            request_id,
+            from,
+            unscoped_key,
+            key: None,
+            in_flight: None,
+        }
+    }
 }
 
 impl<T> WriteRequest<T> {
+    fn with_body<U>(self, body: U) -> WriteRequest<U> {
+        let WriteRequest { caller, staged, request_id, from, unscoped_key, key, in_flight, .. } =
+            self;
+        WriteRequest { body, caller, staged, request_id, from, unscoped_key, key, in_flight }
+    }
+
+    /// Scopes the key to the caller and marks it in flight. Handlers do that for anonymous callers.
+    fn of_caller(self, app: &SharedApp) -> Result<WriteRequest<T>, ApiError> {
+        let Some(scope) = self.caller.scope() else { return Ok(self) };
+        Ok(self.under(app, scope)?)
+    }
+
     /// Drops the idempotency key, for requests that must authenticate again when repeated.
     pub fn without_key(self) -> WriteRequest<T> {
         WriteRequest { unscoped_key: None, key: None, in_flight: None, ..self }

@@ -1,17 +1,13 @@
 //! Extractor for the multipart form that completes an application, as an idempotent write.
 
-use axum::extract::{FromRequest, FromRequestParts, Multipart, Request};
+use axum::extract::{FromRequest, Multipart, Request};
 use greenroom_domain::limit::CV_FILE_BYTES_MAX;
 use greenroom_domain::refusal::Refusal;
 use greenroom_services::app::SharedApp;
 
-use super::command_batch::StagedCommands;
-use super::idempotency_key::{FingerprintInput, read_key};
+use super::idempotency_key::FingerprintInput;
 use super::upload::{Upload, broken, name_and_media_type, no_form};
-use super::{UnscopedKey, WriteRequest};
-use crate::auth::caller::Caller;
-use crate::connection::client_ip;
-use crate::connection::request_info::RequestId;
+use super::{Head, WriteRequest};
 use crate::error::ApiError;
 use crate::extract::body_reader::body_read_error;
 
@@ -65,27 +61,11 @@ impl FromRequest<SharedApp> for WriteRequest<ApplicationForm> {
 
     /// The handler scopes the idempotency key, once it has verified the token.
     async fn from_request(request: Request, app: &SharedApp) -> Result<Self, ApiError> {
-        let (mut parts, body) = request.into_parts();
-        let caller = Caller::from_request_parts(&mut parts, app).await?;
-        let request_id = parts.extensions.get::<RequestId>().map(|id| id.0.clone());
-        let from = client_ip::network(&parts.extensions);
-        let target = format!("{} {}", parts.method, parts.uri.path());
-        let key = read_key(&parts.headers)?;
-        let body = ApplicationForm::read(Request::from_parts(parts, body)).await?;
-        let unscoped_key = key.map(|key| {
-            let ApplicationForm { file, answers, .. } = &body;
-            let parts = [target.as_bytes(), file.name.as_bytes(), answers.as_bytes(), &file.bytes];
-            UnscopedKey { key, material: FingerprintInput::of_parts(parts) }
-        });
-        Ok(WriteRequest {
-            body,
-            caller,
-            staged: StagedCommands::default(),
-            request_id: request_id.unwrap_or_default(),
-            from,
-            unscoped_key,
-            key: None,
-            in_flight: None,
-        })
+        let (head, request) = Head::read(request, app).await?;
+        Ok(head.with_body(ApplicationForm::read(request).await?, |target, form| {
+            let ApplicationForm { file, answers, .. } = form;
+            let parts = [file.name.as_bytes(), answers.as_bytes(), &file.bytes];
+            FingerprintInput::of_parts(target, parts)
+        }))
     }
 }

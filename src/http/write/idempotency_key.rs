@@ -36,9 +36,9 @@ impl FingerprintInput {
     }
 
     /// From the parts of a multipart form, because clients pick a new boundary for each retry.
-    pub(super) fn of_parts(parts: [&[u8]; 4]) -> FingerprintInput {
-        let [target, name, media_type, bytes] = parts;
-        let plain = sha256([target, b"\0", name, b"\0", media_type, b"\0", bytes]);
+    pub(super) fn of_parts(target: &str, parts: [&[u8]; 3]) -> FingerprintInput {
+        let [name, media_type, bytes] = parts;
+        let plain = sha256([target.as_bytes(), b"\0", name, b"\0", media_type, b"\0", bytes]);
         FingerprintInput { plain, secret: None }
     }
 }

@@ -3,7 +3,7 @@
 
 use axum::body::Bytes;
 use axum::extract::multipart::MultipartError;
-use axum::extract::{FromRequest, FromRequestParts, Multipart, Request};
+use axum::extract::{FromRequest, Multipart, Request};
 use axum::http::header;
 use futures_util::FutureExt;
 use greenroom_domain::limit;
@@ -11,12 +11,8 @@ use greenroom_domain::refusal::Refusal;
 use greenroom_services::app::SharedApp;
 use serde::de::DeserializeOwned;
 
-use super::command_batch::StagedCommands;
-use super::idempotency_key::{FingerprintInput, read_key};
-use super::{UnscopedKey, Upload, WriteRequest, enter, parse, unparsed};
-use crate::auth::caller::Caller;
-use crate::connection::client_ip;
-use crate::connection::request_info::RequestId;
+use super::idempotency_key::FingerprintInput;
+use super::{Head, Upload, WriteRequest, parse, unparsed};
 use crate::error::ApiError;
 use crate::extract::body_reader::body_read_error;
 
@@ -33,10 +29,8 @@ impl<T: DeserializeOwned> FromRequest<SharedApp> for WriteRequest<JsonOrFile<T>>
 
     async fn from_request(request: Request, app: &SharedApp) -> Result<Self, ApiError> {
         let (write, file) = json_and_file(request, app).boxed().await?;
-        let WriteRequest { body, caller, staged, request_id, from, unscoped_key, key, in_flight } =
-            write;
-        let body = JsonOrFile { fields: parse(&body)?, file };
-        Ok(WriteRequest { body, caller, staged, request_id, from, unscoped_key, key, in_flight })
+        let fields = parse(&write.body)?;
+        Ok(write.with_body(JsonOrFile { fields, file }))
     }
 }
 
@@ -53,23 +47,12 @@ async fn json_and_file(
             Ok((write, None))
         };
     }
-    let (mut parts, body) = request.into_parts();
-    let caller = Caller::from_request_parts(&mut parts, app).await?;
-    let request_id = parts.extensions.get::<RequestId>().map(|id| id.0.clone()).unwrap_or_default();
-    let from = client_ip::network(&parts.extensions);
-    let target = format!("{} {}", parts.method, parts.uri.path());
-    let key = read_key(&parts.headers)?;
-    let (body, file) = form(Request::from_parts(parts, body)).await?;
-    let unscoped_key = key.map(|key| {
-        let parts = [target.as_bytes(), file.name.as_bytes(), &body, &file.bytes];
-        UnscopedKey { key, material: FingerprintInput::of_parts(parts) }
+    let (head, request) = Head::read(request, app).await?;
+    let (options, file) = form(request).await?;
+    let write = head.with_body(options, |target, options| {
+        FingerprintInput::of_parts(target, [file.name.as_bytes(), options, &file.bytes])
     });
-    let (key, in_flight) = enter(app, &caller, unscoped_key.as_ref())?;
-    let staged = StagedCommands::default();
-    Ok((
-        WriteRequest { body, caller, staged, request_id, from, unscoped_key, key, in_flight },
-        Some(file),
-    ))
+    Ok((write.of_caller(app)?, Some(file)))
 }
 
 /// The options and the file of a form.

@@ -1,17 +1,13 @@
 //! Extractor for the multipart form of a transcript import, as an idempotent write.
 
 use axum::body::Bytes;
-use axum::extract::{FromRequest, FromRequestParts, Multipart, Request};
+use axum::extract::{FromRequest, Multipart, Request};
 use greenroom_domain::refusal::Refusal;
 use greenroom_services::app::SharedApp;
 
-use super::command_batch::StagedCommands;
-use super::idempotency_key::{FingerprintInput, read_key};
+use super::idempotency_key::FingerprintInput;
 use super::upload::{broken, no_form};
-use super::{UnscopedKey, WriteRequest, enter};
-use crate::auth::caller::Caller;
-use crate::connection::client_ip;
-use crate::connection::request_info::RequestId;
+use super::{Head, WriteRequest};
 use crate::error::ApiError;
 use crate::extract::body_reader::body_read_error;
 
@@ -54,19 +50,10 @@ impl FromRequest<SharedApp> for WriteRequest<TranscriptForm> {
     type Rejection = ApiError;
 
     async fn from_request(request: Request, app: &SharedApp) -> Result<Self, ApiError> {
-        let (mut parts, body) = request.into_parts();
-        let caller = Caller::from_request_parts(&mut parts, app).await?;
-        let request_id = parts.extensions.get::<RequestId>().map(|id| id.0.clone());
-        let from = client_ip::network(&parts.extensions);
-        let target = format!("{} {}", parts.method, parts.uri.path());
-        let key = read_key(&parts.headers)?;
-        let body = TranscriptForm::read(Request::from_parts(parts, body)).await?;
-        let unscoped_key = key.map(|key| {
-            let parts = [target.as_bytes(), &body.speakers, b"", &body.file];
-            UnscopedKey { key, material: FingerprintInput::of_parts(parts) }
+        let (head, request) = Head::read(request, app).await?;
+        let write = head.with_body(TranscriptForm::read(request).await?, |target, form| {
+            FingerprintInput::of_parts(target, [&form.speakers, b"", &form.file])
         });
-        let (key, in_flight) = enter(app, &caller, unscoped_key.as_ref())?;
-        let (request_id, staged) = (request_id.unwrap_or_default(), StagedCommands::default());
-        Ok(WriteRequest { body, caller, staged, request_id, from, unscoped_key, key, in_flight })
+        write.of_caller(app)
     }
 }

@@ -2,17 +2,13 @@
 
 use axum::body::Bytes;
 use axum::extract::multipart::{Field, MultipartError};
-use axum::extract::{FromRequest, FromRequestParts, Multipart, Request};
+use axum::extract::{FromRequest, Multipart, Request};
 use greenroom_domain::limit;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_services::app::SharedApp;
 
-use super::command_batch::StagedCommands;
-use super::idempotency_key::{FingerprintInput, read_key};
-use super::{UnscopedKey, WriteRequest, enter};
-use crate::auth::caller::Caller;
-use crate::connection::client_ip;
-use crate::connection::request_info::RequestId;
+use super::idempotency_key::FingerprintInput;
+use super::{Head, WriteRequest};
 use crate::error::ApiError;
 use crate::extract::body_reader::body_read_error;
 
@@ -30,31 +26,12 @@ impl<const BYTES_MAX: usize> FromRequest<SharedApp> for WriteRequest<Upload<BYTE
     type Rejection = ApiError;
 
     async fn from_request(request: Request, app: &SharedApp) -> Result<Self, ApiError> {
-        let (mut parts, body) = request.into_parts();
-        let caller = Caller::from_request_parts(&mut parts, app).await?;
-        let request_id = parts.extensions.get::<RequestId>().map(|id| id.0.clone());
-        let from = client_ip::network(&parts.extensions);
-        let target = format!("{} {}", parts.method, parts.uri.path());
-        let key = read_key(&parts.headers)?;
-        let body: Upload<BYTES_MAX> = form_of(Request::from_parts(parts, body)).await?;
-        // Fingerprint the file, not the body: clients pick a new boundary for each retry.
-        let unscoped_key = key.map(|key| {
-            let name = [body.name.as_bytes(), body.media_type.as_bytes()];
-            let parts = [target.as_bytes(), name[0], name[1], &body.bytes];
-            UnscopedKey { key, material: FingerprintInput::of_parts(parts) }
+        let (head, request) = Head::read(request, app).await?;
+        let write = head.with_body(form_of(request).await?, |target, file: &Upload<BYTES_MAX>| {
+            let Upload { name, media_type, bytes } = file;
+            FingerprintInput::of_parts(target, [name.as_bytes(), media_type.as_bytes(), bytes])
         });
-        let (key, in_flight) = enter(app, &caller, unscoped_key.as_ref())?;
-        let request_id = request_id.unwrap_or_default();
-        Ok(WriteRequest {
-            body,
-            caller,
-            staged: StagedCommands::default(),
-            request_id,
-            from,
-            unscoped_key,
-            key,
-            in_flight,
-        })
+        write.of_caller(app)
     }
 }
 
@@ -62,14 +39,7 @@ impl<const BYTES_MAX: usize> FromRequest<SharedApp> for WriteRequest<Upload<BYTE
 pub async fn form_of<const BYTES_MAX: usize>(
     request: Request,
 ) -> Result<Upload<BYTES_MAX>, ApiError> {
-    let form = Multipart::from_request(request, &()).await.map_err(|_| no_form())?;
-    file_of(form).await
-}
-
-/// Reads the form's only file.
-async fn file_of<const BYTES_MAX: usize>(
-    mut form: Multipart,
-) -> Result<Upload<BYTES_MAX>, ApiError> {
+    let mut form = Multipart::from_request(request, &()).await.map_err(|_| no_form())?;
     let broken = |error| broken(&error, BYTES_MAX);
     let Some(field) = form.next_field().await.map_err(broken)? else {
         return Err(Refusal::field("file", "the form contains no file").into());
