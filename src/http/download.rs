@@ -1,9 +1,11 @@
-//! Streams files as response bodies.
+//! Files as responses.
 
 use std::io::Read;
 use std::time::Duration;
 
 use axum::body::{Body, Bytes};
+use axum::http::header;
+use axum::response::{IntoResponse, Response};
 use futures_util::stream;
 use greenroom_domain::limit;
 use tokio::sync::mpsc;
@@ -11,6 +13,13 @@ use tokio::sync::mpsc;
 /// The chunk size, and the number of chunks buffered for the client.
 const CHUNK_BYTES: usize = 256 << 10;
 const CHUNKS_QUEUED_MAX: usize = 4;
+
+/// A file that a browser saves. `name` must need no escaping in a header.
+pub fn attachment(name: &str, media_type: &str, body: impl IntoResponse) -> Response {
+    let disposition = format!("attachment; filename=\"{name}\"");
+    let headers = [(header::CONTENT_TYPE, media_type), (header::CONTENT_DISPOSITION, &disposition)];
+    (headers, body).into_response()
+}
 
 /// Streams a file in chunks. A client that stalls is disconnected, and can detect the truncation
 /// from `Content-Length`.

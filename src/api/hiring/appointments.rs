@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use axum::Json;
 use axum::extract::{Path, Query, State};
-use axum::http::{Extensions, HeaderMap, header};
-use axum::response::{IntoResponse, Response};
+use axum::http::{Extensions, HeaderMap};
+use axum::response::Response;
 use greenroom_cluster::fresh;
 use greenroom_domain::appointment::Appointment;
 use greenroom_domain::command::{CommandOutcome, InterviewCommand};
@@ -17,6 +17,7 @@ use greenroom_domain::revision::TaggedRecord;
 use greenroom_domain::text_validation::wrong;
 use greenroom_http::audit::AuditOrigin;
 use greenroom_http::auth::caller::Caller;
+use greenroom_http::download::attachment;
 use greenroom_http::error::ApiError;
 use greenroom_http::extract::base_url::BaseUrl;
 use greenroom_http::router::reply::{Created, Reply};
@@ -121,11 +122,8 @@ pub(crate) async fn file(
     let viewer = caller.person()?;
     let room = room_for(&app, interview_id(&id)?, viewer, RoomPermission::See).await?;
     let invitation = of(&app, room.plan.id).await?;
-    let headers = [
-        (header::CONTENT_TYPE, "text/calendar; charset=utf-8"),
-        (header::CONTENT_DISPOSITION, "attachment; filename=\"interview.ics\""),
-    ];
-    Ok((headers, invitation.calendar(&app, &base_url.0, viewer.id)).into_response())
+    let calendar = invitation.calendar(&app, &base_url.0, viewer.id);
+    Ok(attachment("interview.ics", "text/calendar; charset=utf-8", calendar))
 }
 
 pub(crate) async fn replace(

@@ -1,8 +1,6 @@
 //! Exports one candidate's full record for a position as JSON, CSV or printable HTML.
 
 use axum::extract::{Path, Query, State};
-use axum::http::header;
-use axum::response::IntoResponse;
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::interview::InterviewState;
 use greenroom_domain::kit::Competency;
@@ -16,6 +14,7 @@ use greenroom_domain::time::Time;
 use greenroom_export::candidate_record;
 use greenroom_export::outline::ExportedOutline;
 use greenroom_http::auth::caller::Caller;
+use greenroom_http::download::attachment;
 use greenroom_http::error::ApiError;
 use greenroom_http::extract::base_url::BaseUrl;
 use greenroom_http::router::reply::Reply;
@@ -219,9 +218,8 @@ pub(crate) async fn show(
         "html" => ("text/html; charset=utf-8", "html", candidate_record::page(&value()?)),
         _ => return Err(Refusal::field("format", "must be json, csv or html").into()),
     };
-    let name = format!("attachment; filename=\"candidate-{person}.{extension}\"");
-    let headers = [(header::CONTENT_TYPE, kind.to_owned()), (header::CONTENT_DISPOSITION, name)];
-    Ok(Reply::unchecked((headers, body).into_response(), false))
+    let name = format!("candidate-{person}.{extension}");
+    Ok(Reply::unchecked(attachment(&name, kind, body), false))
 }
 
 /// One interview, limited to what the viewer may read.

@@ -8,11 +8,10 @@ mod sample;
 use std::collections::BTreeMap;
 
 use axum::extract::{Query, State};
-use axum::http::header;
-use axum::response::IntoResponse;
 use greenroom_domain::candidate_requests::Demographics;
 use greenroom_domain::limit;
 use greenroom_http::auth::caller::Caller;
+use greenroom_http::download::attachment;
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::Reply;
 use greenroom_insight::stats::{Estimate, SelectionCount};
@@ -115,11 +114,8 @@ pub(crate) async fn show(
         impact_tables = tables(&sample.people);
     }
     if params.format.as_deref() == Some("csv") {
-        let headers = [
-            (header::CONTENT_TYPE, "text/csv; charset=utf-8"),
-            (header::CONTENT_DISPOSITION, "attachment; filename=\"impact-ratios.csv\""),
-        ];
-        return Ok(Reply::unchecked((headers, table(&impact_tables)).into_response(), false));
+        let csv = attachment("impact-ratios.csv", "text/csv; charset=utf-8", table(&impact_tables));
+        return Ok(Reply::unchecked(csv, false));
     }
     Ok(Reply::new(view(&impact_tables, sample.people.len() + sample.held_back, sample.unknown)))
 }

@@ -149,7 +149,7 @@ pub(crate) async fn adjust(
     write: WriteRequest<AdjustmentsBody>,
 ) -> Result<Reply<CandidateGuideResponse>, ApiError> {
     let adjustments = write.body.0.clone();
-    adjustments.check().map_err(Refusal::fields)?;
+    adjustments.validate().map_err(Refusal::fields)?;
     let (interview, done) =
         run_candidate_command(&app, &id, &write, CandidateCommand::Adjust { adjustments }).await?;
     let person = write.caller.person()?.id;

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use greenroom_cluster::fresh;
 use greenroom_domain::appointment::Appointment;
 use greenroom_domain::command::{Command, Delivery, InterviewCommand, OutboxCommand};
-use greenroom_domain::id::{InterviewId, PersonId, PositionId, QuestionId};
+use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::interview::{InterviewKind, InterviewPlan, Member, MemberRole, Question};
 use greenroom_domain::kit::Kit;
 use greenroom_domain::position::Round;
@@ -20,6 +20,7 @@ use greenroom_store::query;
 
 use super::notification_log;
 use crate::interview_context::appointment::pinned;
+use crate::interview_context::planned_question;
 use crate::interviews::room_commands::command;
 
 /// Builds the emails that a command has to carry at schema versions whose state machine does not
@@ -134,16 +135,7 @@ pub(crate) fn new_interview(
         .iter()
         .flat_map(|kit| &kit.questions)
         .filter(|question| is_assessed(&question.competency))
-        .map(|question| Question {
-            id: QuestionId(fresh()),
-            text: question.text.clone(),
-            competency: Some(question.competency.clone()),
-            focus: question.focus.clone(),
-            asked_seq: None,
-            answer_id: None,
-            skipped_seq: None,
-            asks: question.asks,
-        })
+        .map(planned_question)
         .collect();
     let plan = InterviewPlan {
         // The ids of planned questions must be generated before the interview's id.

@@ -121,7 +121,7 @@ pub(crate) async fn draft(
     let person = write.caller.person()?;
     let access = card_access(&app, interview, person, CardPermission::Rate).await?;
     let patch = write.body.0.clone();
-    patch.check(access.competencies()).map_err(Refusal::fields)?;
+    patch.validate(access.competencies()).map_err(Refusal::fields)?;
     let done = rate(&app, &write, interview, ScorecardCommand::Draft { patch }).await?;
     Ok(done.reply(own_view(&app, interview, person.id).await?))
 }

@@ -7,7 +7,10 @@ pub(crate) mod speech;
 pub(crate) mod spoken_language;
 pub(crate) mod view;
 
-use greenroom_domain::id::InterviewId;
+use greenroom_cluster::fresh;
+use greenroom_domain::id::{InterviewId, QuestionId};
+use greenroom_domain::interview::Question;
+use greenroom_domain::kit::KitQuestion;
 use greenroom_domain::permission::{AccessRequest, Actor, RoomPermission, may};
 use greenroom_domain::refusal::{FieldError, Refusal};
 use greenroom_domain::room::Room;
@@ -54,4 +57,18 @@ pub(crate) fn moment(field: &str, value: Option<&str>) -> Result<Option<Time>, F
         Time::parse(value).ok_or_else(|| text_validation::wrong(field, detail))
     };
     value.map(parse).transpose()
+}
+
+/// A kit's question with a new id, as an interview stores it.
+pub(crate) fn planned_question(question: &KitQuestion) -> Question {
+    Question {
+        id: QuestionId(fresh()),
+        text: question.text.clone(),
+        competency: Some(question.competency.clone()),
+        focus: question.focus.clone(),
+        asked_seq: None,
+        answer_id: None,
+        skipped_seq: None,
+        asks: question.asks,
+    }
 }

@@ -32,7 +32,7 @@ use utoipa::ToSchema;
 
 use crate::interview_context::appointment::{AppointmentInput, checked, pinned};
 use crate::interview_context::view::{view_after, view_for};
-use crate::interview_context::{interview_id, moment, spoken_language};
+use crate::interview_context::{interview_id, moment, planned_question, spoken_language};
 use crate::kits::catalog;
 use crate::me::account;
 
@@ -272,19 +272,8 @@ fn unknown_kit() -> FieldError {
 }
 
 fn questions(kit: Option<&Kit>, own: Option<&[String]>) -> Result<Vec<Question>, Refusal> {
-    let mut questions = Vec::new();
-    for question in kit.iter().flat_map(|kit| &kit.questions) {
-        questions.push(Question {
-            id: QuestionId(fresh()),
-            text: question.text.clone(),
-            competency: Some(question.competency.clone()),
-            focus: question.focus.clone(),
-            asked_seq: None,
-            answer_id: None,
-            skipped_seq: None,
-            asks: question.asks,
-        });
-    }
+    let from_kit = kit.iter().flat_map(|kit| &kit.questions);
+    let mut questions: Vec<_> = from_kit.map(planned_question).collect();
     let (mut wrong, mut texts) = (Vec::new(), BTreeSet::new());
     for (n, own) in own.unwrap_or_default().iter().enumerate() {
         let field = format!("questions[{n}]");

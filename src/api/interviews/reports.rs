@@ -20,6 +20,7 @@ use greenroom_export::ReportFormat;
 use greenroom_export::conversation::{append_code, full_report};
 use greenroom_export::outline::ExportedOutline;
 use greenroom_http::auth::caller::Caller;
+use greenroom_http::download::attachment;
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::{Created, Reply};
 use greenroom_http::write::WriteRequest;
@@ -153,12 +154,8 @@ pub(crate) async fn download(
         }
     };
     let file: Result<String, Fault> = app.analyst.desk.compute(Some(person), render).await?;
-    let name = format!("attachment; filename=\"greenroom-{interview}.{}\"", format.extension());
-    let headers = [
-        (header::CONTENT_TYPE, format.content_type().to_owned()),
-        (header::CONTENT_DISPOSITION, name),
-    ];
-    Ok(Reply::unchecked((headers, file?).into_response(), false))
+    let name = format!("greenroom-{interview}.{}", format.extension());
+    Ok(Reply::unchecked(attachment(&name, format.content_type(), file?), false))
 }
 
 pub(crate) async fn feedback(

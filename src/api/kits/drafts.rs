@@ -2,8 +2,8 @@
 
 use axum::Json;
 use axum::extract::{Path, Query, State};
-use axum::http::{HeaderMap, header};
-use axum::response::{IntoResponse, Response};
+use axum::http::HeaderMap;
+use axum::response::Response;
 use greenroom_domain::command::KitCommand;
 use greenroom_domain::kit::diff::KitChange;
 use greenroom_domain::limit;
@@ -12,6 +12,7 @@ use greenroom_domain::text_validation::{slug, wrong};
 use greenroom_domain::time::Time;
 use greenroom_formats::kits::file::{self, KitFormat};
 use greenroom_http::auth::caller::Caller;
+use greenroom_http::download::attachment;
 use greenroom_http::error::ApiError;
 use greenroom_http::extract::pagination::Page;
 use greenroom_http::router::reply::{NoContent, Reply};
@@ -82,13 +83,9 @@ pub(crate) async fn file(
 ) -> Result<Response, ApiError> {
     let format = KitFormat::from_name(params.format.as_deref().unwrap_or("toml"))?;
     let (kit, _) = version(&app, &id, params.version, caller.person()?.role).await?;
-    let name = format!("attachment; filename=\"{}.{}\"", file_name(&kit.id), format.extension());
-    let headers = [
-        (header::CONTENT_TYPE, format.content_type().to_owned()),
-        (header::CONTENT_DISPOSITION, name),
-    ];
+    let name = format!("{}.{}", file_name(&kit.id), format.extension());
     let extras = extras::load(&app, &kit).await?;
-    Ok((headers, file::write_with_extras(&kit, &extras, format)).into_response())
+    Ok(attachment(&name, format.content_type(), file::write_with_extras(&kit, &extras, format)))
 }
 
 /// Replaces the characters of an id that are unsafe in a header.

@@ -3,6 +3,7 @@
 
 use axum::Json;
 use axum::extract::{Path, State};
+use axum::http::Method;
 use greenroom_domain::coaching::CoachingCommand;
 use greenroom_domain::command::Command;
 use greenroom_domain::id::{AnswerId, InterviewId};
@@ -29,32 +30,18 @@ type PointPath = (String, String, String);
 /// The ids of the practice, the answer, and the advice or inconsistency.
 type ConflictPath = (String, String, String);
 
-pub(crate) async fn claim(
+/// `PUT` says Yes to a key point, and `DELETE` takes that back.
+pub(crate) async fn set_claim(
     State(app): State<SharedApp>,
-    Path(path): Path<PointPath>,
+    method: Method,
+    Path((id, answer, point)): Path<PointPath>,
     write: WriteRequest<EmptyBody>,
 ) -> Result<Reply<PracticeReview>, ApiError> {
-    set_claim(&app, path, &write, true).await
-}
-
-pub(crate) async fn withdraw_claim(
-    State(app): State<SharedApp>,
-    Path(path): Path<PointPath>,
-    write: WriteRequest<EmptyBody>,
-) -> Result<Reply<PracticeReview>, ApiError> {
-    set_claim(&app, path, &write, false).await
-}
-
-async fn set_claim(
-    app: &SharedApp,
-    (id, answer, point): PointPath,
-    write: &WriteRequest<EmptyBody>,
-    claimed: bool,
-) -> Result<Reply<PracticeReview>, ApiError> {
+    let claimed = method == Method::PUT;
     let interview = interview_id(&id)?;
-    room_for(app, interview, write.caller.person()?.id, RoomPermission::Coach).await?;
+    room_for(&app, interview, write.caller.person()?.id, RoomPermission::Coach).await?;
     let command = async || {
-        let answer = review::load_answer(app, interview, &answer).await?;
+        let answer = review::load_answer(&app, interview, &answer).await?;
         let (point, found) = point_of(&answer, &point)?;
         if claimed && answer.feedback.next.kind.is_warning() {
             let detail = "an answer with a warning gets no credit; try the question again";
@@ -66,36 +53,22 @@ async fn set_claim(
         }
         Ok(PracticeCommand::Claim { interview, answer: answer.answer_id, point, claimed }.into())
     };
-    let done = write.run(app, command).await?;
-    Ok(done.reply(Json(review::load(app, interview, Reader::Member).await?)))
+    let done = write.run(&app, command).await?;
+    Ok(done.reply(Json(review::load(&app, interview, Reader::Member).await?)))
 }
 
-pub(crate) async fn deny(
+/// `PUT` says No to a key point, and `DELETE` takes that back.
+pub(crate) async fn set_denial(
     State(app): State<SharedApp>,
-    Path(path): Path<PointPath>,
+    method: Method,
+    Path((id, answer, point)): Path<PointPath>,
     write: WriteRequest<EmptyBody>,
 ) -> Result<Reply<PracticeReview>, ApiError> {
-    set_denial(&app, path, &write, true).await
-}
-
-pub(crate) async fn withdraw_denial(
-    State(app): State<SharedApp>,
-    Path(path): Path<PointPath>,
-    write: WriteRequest<EmptyBody>,
-) -> Result<Reply<PracticeReview>, ApiError> {
-    set_denial(&app, path, &write, false).await
-}
-
-async fn set_denial(
-    app: &SharedApp,
-    (id, answer, point): PointPath,
-    write: &WriteRequest<EmptyBody>,
-    denied: bool,
-) -> Result<Reply<PracticeReview>, ApiError> {
+    let denied = method == Method::PUT;
     let interview = interview_id(&id)?;
-    room_for(app, interview, write.caller.person()?.id, RoomPermission::Coach).await?;
+    room_for(&app, interview, write.caller.person()?.id, RoomPermission::Coach).await?;
     let command = async || {
-        let answer = review::load_answer(app, interview, &answer).await?;
+        let answer = review::load_answer(&app, interview, &answer).await?;
         let (point, found) = point_of(&answer, &point)?;
         let said_yes = found.status == ReviewedPointStatus::Claimed && found.from.is_some();
         if denied && !(found.maybe.is_some() || found.denied || said_yes) {
@@ -109,8 +82,8 @@ async fn set_denial(
         }
         Ok(denial(interview, &answer, point, denied))
     };
-    let done = write.run(app, command).await?;
-    Ok(done.reply(Json(review::load(app, interview, Reader::Member).await?)))
+    let done = write.run(&app, command).await?;
+    Ok(done.reply(Json(review::load(&app, interview, Reader::Member).await?)))
 }
 
 /// A key point by its index in a path.
@@ -130,40 +103,26 @@ fn denial(interview: InterviewId, answer: &ReviewedAnswer, point: u32, denied: b
     CoachingCommand::Deny { interview, answer, point, denied }.into()
 }
 
-pub(crate) async fn dismiss(
+/// `PUT` dismisses advice or an inconsistency, and `DELETE` takes that back.
+pub(crate) async fn set_dismissal(
     State(app): State<SharedApp>,
-    Path(path): Path<ConflictPath>,
+    method: Method,
+    Path((id, answer, conflict)): Path<ConflictPath>,
     write: WriteRequest<EmptyBody>,
 ) -> Result<Reply<PracticeReview>, ApiError> {
-    set_dismissal(&app, path, &write, true).await
-}
-
-pub(crate) async fn withdraw_dismissal(
-    State(app): State<SharedApp>,
-    Path(path): Path<ConflictPath>,
-    write: WriteRequest<EmptyBody>,
-) -> Result<Reply<PracticeReview>, ApiError> {
-    set_dismissal(&app, path, &write, false).await
-}
-
-async fn set_dismissal(
-    app: &SharedApp,
-    (id, answer, conflict): ConflictPath,
-    write: &WriteRequest<EmptyBody>,
-    dismissed: bool,
-) -> Result<Reply<PracticeReview>, ApiError> {
+    let dismissed = method == Method::PUT;
     let interview = interview_id(&id)?;
-    room_for(app, interview, write.caller.person()?.id, RoomPermission::Coach).await?;
+    room_for(&app, interview, write.caller.person()?.id, RoomPermission::Coach).await?;
     let command = async || {
-        let review = review::load(app, interview, Reader::Member).await?;
+        let review = review::load(&app, interview, Reader::Member).await?;
         let named = |found: &AnswerId| answer.parse().ok() == Some(*found);
         let found = with_dismissible(&review, &conflict).find(named);
         let answer = found.ok_or_else(|| Refusal::not_found("inconsistency or advice"))?;
         Ok(CoachingCommand::Dismiss { interview, answer, conflict, dismissed }.into())
     };
-    let done = write.run(app, command).await?;
+    let done = write.run(&app, command).await?;
     report::rebuild(&app.replica, app.report_builder(), interview).await;
-    Ok(done.reply(Json(review::load(app, interview, Reader::Member).await?)))
+    Ok(done.reply(Json(review::load(&app, interview, Reader::Member).await?)))
 }
 
 /// The answers that have this inconsistency or advice, shown or dismissed.

@@ -30,7 +30,7 @@ use utoipa::ToSchema;
 use super::answers::AnswerReader;
 use super::{answer_in, key_points, selection};
 use crate::interview_context::view::view_after;
-use crate::interview_context::{interview_id, room_for};
+use crate::interview_context::{interview_id, planned_question, room_for};
 
 /// Answers whose questions are asked last: about six practices.
 const ANSWERS_REMEMBERED: usize = 100;
@@ -243,18 +243,9 @@ pub(crate) fn plan(
     }
 }
 
-/// A question with a new id, as an interview stores it.
+/// A question with a new id and without its competency.
 pub(crate) fn question(chosen: &KitQuestion) -> Question {
-    Question {
-        id: QuestionId(fresh()),
-        text: chosen.text.clone(),
-        competency: None,
-        focus: chosen.focus.clone(),
-        asked_seq: None,
-        answer_id: None,
-        skipped_seq: None,
-        asks: chosen.asks,
-    }
+    Question { competency: None, ..planned_question(chosen) }
 }
 
 /// The command that creates a practice.

@@ -125,13 +125,13 @@ fn feedback() -> Vec<Route> {
             .summary("Ask a follow-up question"),
         post("/api/v1/interviews/{id}/answers/{answer_id}/retry", Visit, follow_up::retry)
             .summary("Retry a question"),
-        put(CLAIM, Person, corrections::claim).summary("Say that you made a key point"),
-        delete(CLAIM, Person, corrections::withdraw_claim).summary("Take back a claimed key point"),
-        put(DENIAL, Person, corrections::deny).summary("Say No to an unsure key point"),
-        delete(DENIAL, Person, corrections::withdraw_denial)
-            .summary("Take back a No to a key point"),
-        put(DISMISSAL, Person, corrections::dismiss).summary("Dismiss advice or an inconsistency"),
-        delete(DISMISSAL, Person, corrections::withdraw_dismissal).summary("Take back a dismissal"),
+        put(CLAIM, Person, corrections::set_claim).summary("Say that you made a key point"),
+        delete(CLAIM, Person, corrections::set_claim).summary("Take back a claimed key point"),
+        put(DENIAL, Person, corrections::set_denial).summary("Say No to an unsure key point"),
+        delete(DENIAL, Person, corrections::set_denial).summary("Take back a No to a key point"),
+        put(DISMISSAL, Person, corrections::set_dismissal)
+            .summary("Dismiss advice or an inconsistency"),
+        delete(DISMISSAL, Person, corrections::set_dismissal).summary("Take back a dismissal"),
         get(KEY_POINTS, Person, key_points::offer)
             .summary("List the key points on offer for a question"),
         put(KEY_POINTS, Person, key_points::choose).summary("Choose the key points of a question"),

@@ -5,8 +5,7 @@
 mod imported_columns;
 
 use axum::extract::{Path, Query, State};
-use axum::http::header;
-use axum::response::{IntoResponse, Response};
+use axum::response::Response;
 use greenroom_domain::application::ProfileScope;
 use greenroom_domain::candidate_profile::CandidateDetails;
 use greenroom_domain::interview::{InterviewState, MemberRole};
@@ -19,6 +18,7 @@ use greenroom_domain::scorecard::{HiringDecision, Recommendation};
 use greenroom_domain::search::fold;
 use greenroom_export::spreadsheet::{Sheet, SheetCell, XLSX_MEDIA_TYPE};
 use greenroom_http::auth::caller::Caller;
+use greenroom_http::download::attachment;
 use greenroom_http::error::ApiError;
 use greenroom_services::app::SharedApp;
 use greenroom_store::Fault;
@@ -64,7 +64,7 @@ pub(crate) async fn download(
     };
     let group = params.group;
     let filter = params.filter()?;
-    let name = format!("attachment; filename=\"{}.{extension}\"", file_stem(&position.title));
+    let name = format!("{}.{extension}", file_stem(&position.title));
     let read = move |db: &Connection| {
         let mut sheet = Sheet { header: titles(&position), rows: Vec::new() };
         let scope = Some(ProfileScope::Position(position.id));
@@ -84,9 +84,7 @@ pub(crate) async fn download(
         }
     };
     let body = app.replica.read(read).await?;
-    let headers =
-        [(header::CONTENT_TYPE, media_type.to_owned()), (header::CONTENT_DISPOSITION, name)];
-    Ok((headers, body).into_response())
+    Ok(attachment(&name, media_type, body))
 }
 
 /// Only ASCII letters and digits of the title, which need no escaping in a header.

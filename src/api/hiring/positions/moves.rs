@@ -1,14 +1,11 @@
 //! Handlers that move candidates to a round, or let them skip one.
 
-use std::collections::BTreeSet;
-
 use axum::Json;
 use axum::extract::{Path, State};
 use greenroom_domain::command::{Command, RoundCommand};
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::interview::{InterviewState, MemberRole};
-use greenroom_domain::pipeline::SELECTION_MAX;
-use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::refusal::RefusalCode;
 use greenroom_domain::room::RoomCommand;
 use greenroom_domain::rounds::RoundChange;
 use greenroom_http::error::ApiError;
@@ -20,7 +17,7 @@ use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::pipeline::{PipelineCandidate, candidate};
+use super::pipeline::{PipelineCandidate, candidates, selection};
 use super::{existing, position_id};
 use crate::interviews::room_commands::command;
 
@@ -65,11 +62,7 @@ async fn run(
 ) -> Result<Reply<RoundChangeResponse>, ApiError> {
     let viewer = write.caller.person()?;
     let position = existing(app, viewer, id).await?.position;
-    let people = Vec::from_iter(BTreeSet::from_iter(write.body.people.iter().copied()));
-    if !(1..=SELECTION_MAX).contains(&people.len()) {
-        let detail = format!("must be 1 to {SELECTION_MAX} candidates");
-        return Err(Refusal::field("people", detail).into());
-    }
+    let people = selection(&write.body.people)?;
     let (viewer, round) = (viewer.id, write.body.round.clone());
     let step = RoundCommand::Change { position: id, people: people.clone(), round, change };
     let done = write.run(app, async || Ok(step.into())).await?;
@@ -82,11 +75,7 @@ async fn run(
             }
         }
     }
-    let read = move |db: &Connection| {
-        let rows = people.into_iter().map(|person| candidate(db, &position, viewer, person));
-        rows.filter_map(Result::transpose).collect::<Result<Vec<_>, Fault>>()
-    };
-    let items = app.replica.read(read).await?;
+    let items = app.replica.read(move |db| candidates(db, &position, viewer, people)).await?;
     Ok(done.reply(Json(RoundChangeResponse { items })))
 }
 

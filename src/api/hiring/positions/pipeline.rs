@@ -1,5 +1,7 @@
 //! Handler for a position's pipeline: its candidates by stage, filtered, sorted and paginated.
 
+use std::collections::BTreeSet;
+
 use axum::Json;
 use axum::extract::{Path, Query, State};
 use greenroom_domain::application::ProfileScope;
@@ -259,4 +261,24 @@ pub(super) fn candidate(
             email: found.email,
         },
     }))
+}
+
+/// The rows of those people who are candidates of the position.
+pub(super) fn candidates(
+    db: &Connection,
+    position: &Position,
+    viewer: PersonId,
+    people: Vec<PersonId>,
+) -> Result<Vec<PipelineCandidate>, Fault> {
+    let rows = people.into_iter().map(|person| candidate(db, position, viewer, person));
+    rows.filter_map(Result::transpose).collect()
+}
+
+/// The candidates that a request selects, sorted and without repeats.
+pub(super) fn selection(people: &[PersonId]) -> Result<Vec<PersonId>, Refusal> {
+    let people = Vec::from_iter(BTreeSet::from_iter(people.iter().copied()));
+    if !(1..=SELECTION_MAX).contains(&people.len()) {
+        return Err(Refusal::field("people", format!("must be 1 to {SELECTION_MAX} candidates")));
+    }
+    Ok(people)
 }

@@ -1,14 +1,12 @@
 //! Handler that sets and clears the status of candidates.
 
-use std::collections::BTreeSet;
-
 use axum::Json;
 use axum::extract::{Path, State};
 use greenroom_domain::application::not_a_decider;
 use greenroom_domain::command::{OutboxCommand, PipelineCommand};
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::limit;
-use greenroom_domain::pipeline::{CandidateStatus, SELECTION_MAX};
+use greenroom_domain::pipeline::CandidateStatus;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_domain::room::RoomCommand;
 use greenroom_domain::text_validation::optional_prose;
@@ -23,7 +21,7 @@ use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::pipeline::{PipelineCandidate, candidate};
+use super::pipeline::{PipelineCandidate, candidates, selection};
 use super::{existing, position_id};
 use crate::interview_context::scorecards::names;
 use crate::interviews::room_commands::command;
@@ -71,11 +69,7 @@ pub(crate) async fn set(
     let (viewer, body) = (write.caller.person()?, &write.body);
     let position = existing(&app, viewer, position_id(&id)?).await?.position;
     let (id, viewer) = (position.id, viewer.id);
-    let people = Vec::from_iter(BTreeSet::from_iter(body.people.iter().copied()));
-    if !(1..=SELECTION_MAX).contains(&people.len()) {
-        let detail = format!("must be 1 to {SELECTION_MAX} candidates");
-        return Err(Refusal::field("people", detail).into());
-    }
+    let people = selection(&body.people)?;
     let reason = optional_prose("reason", body.reason.trim(), limit::REASON_BYTES_MAX)?;
     let status = body.status;
     let step = PipelineCommand::SetStatus { position: id, people: people.clone(), status, reason };
@@ -92,11 +86,7 @@ pub(crate) async fn set(
     for interview in due {
         cancel(&app, &write, interview).await?;
     }
-    let read = move |db: &Connection| {
-        let rows = people.into_iter().map(|person| candidate(db, &position, viewer, person));
-        rows.filter_map(Result::transpose).collect::<Result<Vec<_>, Fault>>()
-    };
-    let items = app.replica.read(read).await?;
+    let items = app.replica.read(move |db| candidates(db, &position, viewer, people)).await?;
     Ok(done.reply(Json(CandidateStatusListResponse { items, waiting })))
 }
 

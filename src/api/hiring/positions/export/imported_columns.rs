@@ -40,8 +40,10 @@ pub(super) fn append(sheet: &mut Sheet, details: Vec<CandidateDetails>) {
 }
 
 fn fields(details: CandidateDetails) -> impl Iterator<Item = (String, String)> {
-    let location = details.location.map(|location| ("Location".to_owned(), location));
-    let links = details.links.into_iter().map(|link| ("Links".to_owned(), link));
-    let other = details.other.into_iter().map(|field| (field.label, field.value));
+    // Exhaustive, so that a new field is not forgotten. The phone and source have fixed columns.
+    let CandidateDetails { phone: _, source: _, location, links, other } = details;
+    let location = location.map(|location| ("Location".to_owned(), location));
+    let links = links.into_iter().map(|link| ("Links".to_owned(), link));
+    let other = other.into_iter().map(|field| (field.label, field.value));
     location.into_iter().chain(links).chain(other)
 }
