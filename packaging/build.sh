@@ -49,7 +49,7 @@ export PATH="$PWD/target/tools/bin:$PATH"
 if [ "$sbom" ] || [ -z "$binary" ]; then packaging/tools.sh; fi
 if [ -z "$binary" ]; then
   cargo auditable build --locked --profile dist
-  binary=$PWD/target/dist/greenroom
+  binary=$(realpath "${CARGO_TARGET_DIR:-target}/dist/greenroom")
 fi
 case "$(od -An -tx1 -j18 -N1 "$binary" | tr -d ' ')" in
   3e) arch=x86_64 deb_arch=amd64 ;;
@@ -150,7 +150,7 @@ Depends: libc6 (>= ${libc#GLIBC_}), libgcc-s1, debconf (>= 0.5) | debconf-2.0, p
 Recommends: ca-certificates
 Section: web
 Priority: optional
-Description: Interview rooms with live, explainable intelligence
+Description: Self-hosted platform for interview practice and hiring
  Candidates practise and organisations interview, on their own machines: web
  app, rooms, replicated store and scoring engine in one program. It needs no
  other service and no internet.

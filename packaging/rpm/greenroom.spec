@@ -9,7 +9,7 @@
 Name: greenroom
 Version: %{told_version}
 Release: 1
-Summary: Interview rooms with live, explainable intelligence
+Summary: Self-hosted platform for interview practice and hiring
 License: Apache-2.0
 Requires(pre): /usr/sbin/useradd
 Requires: /usr/sbin/runuser

@@ -1,4 +1,4 @@
-"""Every script under tests/ is reached from a workflow, and tests/slow.txt names real tests.
+"""Every test or packaging script is reached from a workflow, and tests/slow.txt names real tests.
 
 A script is reached if a reached file names or imports it outside a comment.
 """
@@ -72,6 +72,7 @@ def unreached(files):
 class Scripts(unittest.TestCase):
     def test_every_script_is_run(self):
         paths = [ROOT / ".ci/run", *files_under(".github/workflows", ".yml")]
+        paths += files_under("packaging", ".sh")
         paths += files_under("tests", ".sh", ".py", ".mjs", ".js", ".ts")
         files = {str(path.relative_to(ROOT)): path.read_text() for path in paths}
         advice = "call a new script from tests/all.sh or tests/nightly.sh"

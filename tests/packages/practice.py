@@ -9,6 +9,7 @@ about the report.
 
 import http.client
 import json
+import re
 import socket
 import ssl
 import sys
@@ -24,6 +25,8 @@ ANSWERS = [
 ]
 # A report is made after the end, by a job of the node.
 REPORT_SECONDS = 60
+# Includes loading the content model, if one is installed.
+FEEDBACK_SECONDS = 300
 
 
 class Browser:
@@ -48,7 +51,8 @@ class Browser:
         answer = connection.getresponse()
         text = answer.read()
         connection.close()
-        return answer.status, json.loads(text or b"null")
+        is_json = "json" in answer.getheader("Content-Type", "")
+        return answer.status, json.loads(text) if is_json else text
 
     def get(self, method, path, body=None, kind="application/json"):
         """The document of a request that has to be granted."""
@@ -56,6 +60,22 @@ class Browser:
         if status >= 300:
             sys.exit(f"{method} {path}: {status} {document}")
         return document
+
+    def sign_in(self, email: str, password: str) -> None:
+        """Authenticates the requests that follow."""
+        login = self.get("POST", "/api/v1/auth/login", {"email": email, "password": password})
+        self.token = login["access_token"]
+
+
+def open_app(browser: Browser) -> None:
+    """Loads the web app and the handbook, which a build with GREENROOM_UI=skip lacks."""
+    page = browser.get("GET", "/")
+    assets = re.findall(r'"(/assets/[^"]+)"', page.decode())
+    if not any(path.endswith(".js") for path in assets):
+        sys.exit("the binary has no web app")
+    for path in [*assets, "/help/install"]:
+        if browser.get("GET", path) in (b"", page):
+            sys.exit(f"the binary does not have {path}")
 
 
 def upload(browser, path):
@@ -89,18 +109,33 @@ def practise(browser):
         time.sleep(0.1)
 
 
+def feedback(browser: Browser, report: dict) -> None:
+    """Waits until the practice of this report has feedback on every answer."""
+    deadline = time.monotonic() + FEEDBACK_SECONDS
+    while True:
+        review = browser.get("GET", f"/api/v1/interviews/{report['interview_id']}/review")
+        answers = review["answers"]
+        if not any(answer["pending"] for answer in answers):
+            break
+        if time.monotonic() > deadline:
+            sys.exit(f"the feedback is still pending: {review}")
+        time.sleep(0.5)
+    if not answers or not all(answer["feedback"]["next"]["text"] for answer in answers):
+        sys.exit(f"no feedback: {review}")
+
+
 def main():
     """Reads the command line and does all of it."""
     if len(sys.argv) < 5:
         sys.exit(__doc__)
     url, authority, email, password, *cv = sys.argv[1:]
     browser = Browser(url, authority)
-    login = browser.get("POST", "/api/v1/auth/login", {"email": email, "password": password})
-    browser.token = login["access_token"]
+    browser.sign_in(email, password)
     for path in cv:
         print(f"CV: {upload(browser, path)['characters']} characters")
     report = practise(browser)
     print(f"report: {json.dumps(report)[:200]}")
 
 
-main()
+if __name__ == "__main__":
+    main()

@@ -17,7 +17,7 @@ if [ -n "$obstacle" ]; then
 fi
 
 name=rooms.example.org email=ada@example.org password="a bridge over four rivers"
-version=$(sed -n 's/^version = "\(.*\)"/\1/p' Cargo.toml | head -1)
+version=$(sed -n 's/^version = "\(.*\)"/\1/p' Cargo.toml | head -1)+snapshot
 work=$(mktemp -d "$PWD/target/packages.XXXX")
 passed=0 failed=0
 # Compiling the SBOM tools would take a tenth of the time that all tests may take.
@@ -60,7 +60,8 @@ until_it() {
 
 packages_are_made() {
   ssh-keygen -q -t ed25519 -N "" -f "$work/key"
-  packaging/build.sh "${options[@]}" --binary "$binary" --out "$work/out" --key "$work/key"
+  packaging/release.sh --snapshot --engine none "${options[@]}" --binary "$binary" \
+    --out "$work/out" --key "$work/key"
   packaging/build.sh "${options[@]}" --binary "$binary" --out "$work/next" --only deb --version 99.0.0-rc.1
   [ "$(dpkg-deb --field "$work"/next/greenroom_99.0.0-rc.1_*.deb Version)" = "99.0.0~rc.1" ]
   deb=$(echo "$work"/out/*.deb)
@@ -264,7 +265,7 @@ the_tarball_does_the_same() {
 
 first_hour() { bash tests/packages/first-hour.sh "$work/out"; }
 
-holds "packages are made from one binary" packages_are_made
+holds "the release command makes the packages, and a practice runs from each" packages_are_made
 [ "$failed" = 0 ] || exit 1
 ls -l "$work/out" | awk 'NR > 1 { printf "      %6.1f MB  %s\n", $5 / 1e6, $9 }'
 holds "the bundle proves where it is from, and lists what is in it" the_bundle_proves_where_it_is_from
