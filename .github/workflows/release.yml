@@ -1,5 +1,5 @@
-# A tag `v1.2.3` becomes a draft of a release: tested, built for both processors, packed, signed. A person reads the draft and
-# publishes it.
+# A tag `v1.2.3` becomes a signed draft release for both architectures. A maintainer publishes it,
+# which starts image.yml. See docs/releasing.md.
 name: release
 
 on:
@@ -10,31 +10,35 @@ permissions:
   contents: read
 
 jobs:
-  test:
+  # A job of its own, because a runner receives every secret that its job names.
+  key:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
-    env:
-      CARGO_TERM_COLOR: always
+    timeout-minutes: 5
+    environment: release
+    permissions: {}
     steps:
-      - uses: actions/checkout@v6
-        with:
-          persist-credentials: false
-
-      - name: The tag is the version, and the changelog has it
-        env:
-          TAG: ${{ github.ref_name }}
-        run: |
-          grep -qxF "version = \"${TAG#v}\"" Cargo.toml
-          bash packaging/notes.sh "${TAG#v}"
-
       - name: The signing key is set
         env:
           HAS_KEY: ${{ secrets.RELEASE_KEY != '' }}
         run: |
           if [ "$HAS_KEY" != true ]; then
-            echo "The secret RELEASE_KEY is missing. Set it to a private SSH key without a passphrase." >&2
+            echo "The secret RELEASE_KEY is missing. Create it as docs/releasing.md describes." >&2
             exit 1
           fi
+
+  test:
+    needs: key
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    env:
+      CARGO_TERM_COLOR: always
+    steps:
+      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
+        with:
+          persist-credentials: false
+
+      - name: The tag, Cargo.toml and the changelog agree
+        run: packaging/release.sh --preflight --tag "$GITHUB_REF_NAME"
 
       # The version in Cargo.toml, as in ci.yml, so that a new Clippy does not stop a release.
       - name: Rust
@@ -43,7 +47,7 @@ jobs:
           rustup toolchain install "$version" --profile minimal --component clippy,rustfmt
           rustup default "$version"
 
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@249970729cb0ef3589644e2896645e5dc5ba9c38 # v6.5.0
         with:
           node-version: 20
 
@@ -71,16 +75,16 @@ jobs:
       run:
         shell: bash
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:
           persist-credentials: false
 
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@249970729cb0ef3589644e2896645e5dc5ba9c38 # v6.5.0
         with:
           node-version: 20
 
-      - name: What packs
-        run: apt-get update -qq && apt-get install -y -qq --no-install-recommends rpm openssh-client
+      - name: Packaging tools
+        run: apt-get update -qq && apt-get install -y -qq --no-install-recommends rpm python3
 
       # The sum is the one in docs/handbook/speech.md.
       - name: Speech model
@@ -89,35 +93,77 @@ jobs:
             https://huggingface.co/ggerganov/whisper.cpp/resolve/main/ggml-base.en.bin
           echo "a03779c86df3323075f5e796cb2ce5029f00ec8869eee3fdfb897afe36c6d002  ggml-base.en.bin" | sha256sum --check
 
-      # Without the key: what is built here is others' work too, and could read it.
+      # Without the key: the build scripts of dependencies could read it.
       - name: Packages
         run: |
           git config --global --add safe.directory "$PWD"
-          packaging/build.sh --model ggml-base.en.bin --out packages --content-model large
+          packaging/release.sh --tag "$GITHUB_REF_NAME" --out packages --engine none \
+            --model ggml-base.en.bin --content-model large
           GREENROOM_BIN=target/dist/greenroom bash tests/gates/run.sh sizes --packages packages
 
-      - uses: actions/upload-artifact@v7
+      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: packages-${{ matrix.runner }}
           path: packages
           if-no-files-found: error
           retention-days: 7
 
-  draft:
+  # On the runner itself, because the build's container has no container engine and cannot boot a
+  # test machine.
+  image:
     needs: packages
-    runs-on: ubuntu-24.04
-    timeout-minutes: 30
-    permissions:
-      contents: write
+    strategy:
+      matrix:
+        runner: [ubuntu-24.04, ubuntu-24.04-arm]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:
           persist-credentials: false
 
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@37930b1c2abaa49bbe596cd826c3c89aef350131 # v7.0.0
         with:
+          name: packages-${{ matrix.runner }}
           path: packages
-          merge-multiple: true
+
+      - name: Packaging tools
+        run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends rpm
+
+      - name: Run the packages on Ubuntu, and build and run the image
+        run: packaging/release.sh --tag "$GITHUB_REF_NAME" --out packages --engine docker --reuse
+
+      - name: Install the bundle as a service on Debian
+        run: sudo bash tests/packages/first-hour.sh packages
+
+      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        with:
+          name: image-${{ matrix.runner }}
+          path: packages/*.image.tar
+          if-no-files-found: error
+          retention-days: 7
+
+  # Holds the signing key, so it uses one action and runs nothing that was built.
+  draft:
+    needs: image
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    environment: release
+    permissions:
+      actions: read
+      contents: write
+    steps:
+      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
+        with:
+          persist-credentials: false
+
+      - name: Download the packages and images
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          gh run download "$GITHUB_RUN_ID" --dir artifacts
+          mkdir packages
+          mv artifacts/*/greenroom* packages/
 
       - name: Sums, signatures, draft
         env:
@@ -127,13 +173,19 @@ jobs:
         run: |
           for bundle in packages/*-airgap.tar; do
             name=$(basename "$bundle" .tar)
-            tar -xf "$bundle"
+            tar -xf "$bundle" "$name"
             packaging/sign.sh "$name"
             tar --sort=name --owner=0 --group=0 --numeric-owner --mtime="@$(git log -1 --format=%ct)" -cf "$bundle" "$name"
             rm -r "$name"
           done
           packaging/sign.sh packages
-          { bash packaging/notes.sh "${TAG#v}"; printf '\n\nThe sums are signed by\n```\n'; cat packages/signers; echo '```'; } >notes.md
+          cat >notes.md <<END
+          $(packaging/notes.sh "${TAG#v}" | sed "s|](docs/|]($GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$TAG/docs/|g")
+
+          The container image is \`ghcr.io/${GITHUB_REPOSITORY,,}:${TAG#v}\`. This key signs the checksums:
+
+              $(cat packages/signers)
+          END
           flags=(--draft)
           if [[ $TAG == *-* ]]; then flags+=(--prerelease); fi
           gh release create "$TAG" "${flags[@]}" --verify-tag --title "Greenroom ${TAG#v}" --notes-file notes.md packages/*
