@@ -128,6 +128,7 @@ choose_engine
 if [ -z "$reuse" ]; then
   if [[ " ${build_options[*]} " != *" --binary "* ]]; then require rust compiler; fi
   require node
+  mkdir -p "$out"
   packaging/build.sh --version "$version" --out "$out" "${build_options[@]}"
 fi
 # Only packages that pass get checksums.
