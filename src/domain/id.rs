@@ -1,4 +1,4 @@
-//! Ids: UUIDv7 strings in the API, and one newtype per entity in code so that they cannot be mixed.
+//! Ids: UUIDv7 text in the API and the database, and one type per entity so that they cannot mix.
 //!
 //! **Invariant:** the proposer generates ids and puts them in the command; this module creates
 //! none.
@@ -6,6 +6,7 @@
 use std::fmt;
 use std::str::FromStr;
 
+use rusqlite::types::{Assign, FromSql, FromSqlError, FromSqlResult, ToSql, ValueRef};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use uuid::Uuid;
@@ -40,6 +41,18 @@ macro_rules! ids {
         impl fmt::Debug for $name {
             fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
                 self.0.hyphenated().fmt(f)
+            }
+        }
+
+        impl ToSql for $name {
+            fn to_sql(&self, assign: Assign) -> rusqlite::Result<()> {
+                str::to_sql(self.0.hyphenated().encode_lower(&mut Uuid::encode_buffer()), assign)
+            }
+        }
+
+        impl FromSql for $name {
+            fn column_result(value: ValueRef<'_>) -> FromSqlResult<Self> {
+                value.as_str()?.parse().map_err(FromSqlError::other)
             }
         }
 

@@ -55,8 +55,9 @@ pub(crate) fn record(
     db: &Connection,
     envelope: &Envelope,
     action: &str,
-    subject: &str,
+    subject: impl std::fmt::Display,
 ) -> Result<(), Fault> {
+    let subject = &subject.to_string();
     let last: Option<(i64, String)> = db
         .prepare_cached("SELECT seq, hash FROM audit ORDER BY seq DESC LIMIT 1")?
         .query_row([], |row| Ok((row.get(0)?, row.get(1)?)))

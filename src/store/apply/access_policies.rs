@@ -29,7 +29,7 @@ pub(super) fn set_rate_limits(
             rule.window_seconds
         ])?;
     }
-    audit::record(db, envelope, "limits.set", &format!("{} policies", rules.len()))?;
+    audit::record(db, envelope, "limits.set", format!("{} policies", rules.len()))?;
     Ok(CommandOutcome::Done)
 }
 
@@ -63,13 +63,7 @@ pub(super) fn sign_in_external(
          DO UPDATE SET role = excluded.role, said_at = excluded.said_at
          WHERE excluded.said_at >= said_at",
     )?
-    .execute(params![
-        issuer,
-        subject,
-        person.id.to_string(),
-        new.role.as_str(),
-        external.said_at.0
-    ])?;
+    .execute(params![issuer, subject, person.id, new.role.as_str(), external.said_at.0])?;
     Ok(CommandOutcome::Person { person: Box::new(person) })
 }
 
@@ -85,7 +79,7 @@ fn create_account(
         new.email = external.own_address.clone();
     }
     let person = people::insert(db, envelope, &new)?;
-    audit::record(db, envelope, "person.welcome", &person.id.to_string())?;
+    audit::record(db, envelope, "person.welcome", person.id)?;
     Ok(person)
 }
 
@@ -100,8 +94,8 @@ fn change_role(
         return Ok(person);
     }
     db.prepare_cached("UPDATE person SET role = ?2 WHERE id = ?1")?
-        .execute(params![person.id.to_string(), role.as_str()])?;
-    audit::record(db, envelope, "person.change", &person.id.to_string())?;
+        .execute(params![person.id, role.as_str()])?;
+    audit::record(db, envelope, "person.change", person.id)?;
     account_changes::account_changed(db, envelope.at, &person, Person { role, ..person.clone() })
 }
 

@@ -58,11 +58,11 @@ pub(super) fn raise(db: &Connection, at: Time, alert: &NewAlert) -> Result<(), F
         params![
             serde_json::to_value(alert.kind)?.as_str(),
             alert.subject,
-            alert.person.to_string(),
-            alert.position.map(|id| id.to_string()),
-            alert.interview.map(|id| id.to_string()),
+            alert.person,
+            alert.position,
+            alert.interview,
             alert.round,
-            alert.assignee.map(|id| id.to_string()),
+            alert.assignee,
             at.0,
             is_news
         ],
@@ -79,7 +79,7 @@ pub(super) fn clear(db: &Connection, kind: AlertKind, subject: impl Display) -> 
 pub(super) fn position_closed(db: &Connection, position: PositionId) -> Result<(), Fault> {
     let sql = "UPDATE alert SET done = 1 WHERE position = ?1 AND NOT done
         AND kind NOT IN ('bounce', 'cancelled')";
-    execute(db, sql, [position.to_string()])
+    execute(db, sql, [position])
 }
 
 /// Outside a position, an interview's alerts belong to its lead.
@@ -89,7 +89,7 @@ pub(super) fn lead_changed(
     lead: PersonId,
 ) -> Result<(), Fault> {
     let sql = "UPDATE alert SET assignee = ?2 WHERE interview = ?1 AND position IS NULL";
-    execute(db, sql, [interview.to_string(), lead.to_string()])
+    execute(db, sql, params![interview, lead])
 }
 
 /// Ends the alerts that a room's new events make pointless.
@@ -99,12 +99,12 @@ pub(super) fn follow_room(db: &Connection, room: &Room, events: &[Event]) -> Res
         match event.what {
             EventKind::MemberRemoved { person_id } => {
                 let sql = "DELETE FROM alert WHERE interview = ?1 AND person = ?2";
-                execute(db, sql, [interview.to_string(), person_id.to_string()])?;
+                execute(db, sql, params![interview, person_id])?;
             }
             // A position's candidate still needs an interview, so their alerts stay.
             EventKind::Cancelled {} => {
                 let sql = "DELETE FROM alert WHERE interview = ?1 AND position IS NULL";
-                execute(db, sql, [interview.to_string()])?;
+                execute(db, sql, [interview])?;
             }
             EventKind::Finished {} if !are_triggered(db)? => interview_held(db, interview)?,
             _ => {}
@@ -115,7 +115,7 @@ pub(super) fn follow_room(db: &Connection, room: &Room, events: &[Event]) -> Res
 
 /// A request for adjustments needs nothing more after the last interview that it applies to.
 fn interview_held(db: &Connection, interview: InterviewId) -> Result<(), Fault> {
-    execute(db, "DELETE FROM alert WHERE interview = ?1", [interview.to_string()])?;
+    execute(db, "DELETE FROM alert WHERE interview = ?1", [interview])?;
     let Some(position) = position_access::position_of(db, interview)? else { return Ok(()) };
     for person in query::interview::candidates(db, interview)? {
         let applied = !query::guest_request::adjustments(db, interview, person)?.is_empty();

@@ -29,11 +29,11 @@ pub(super) fn record(
              WHERE person = ?1 AND position = ?2",
         )?
         .execute(params![
-            person.to_string(),
-            position.to_string(),
+            person,
+            position,
             kind.as_str(),
             reason,
-            envelope.by.map(|by| by.to_string()),
+            envelope.by,
             envelope.at.0
         ])?;
     }
@@ -46,7 +46,7 @@ pub(super) fn len(db: &Connection, (position, person): Application) -> ApplyResu
         return Ok(0);
     }
     let sql = "SELECT max(number) FROM application_event WHERE person = ?1 AND position = ?2";
-    let key = [person.to_string(), position.to_string()];
+    let key = params![person, position];
     let last: Option<u32> = db.prepare_cached(sql)?.query_row(key, |row| row.get(0))?;
     Ok(last.unwrap_or(0) as usize)
 }
@@ -102,7 +102,7 @@ pub(super) fn mark_unassigned(
         && !position_access::manages(db, by, position)?
     {
         db.prepare_cached("UPDATE member SET unassigned = 1 WHERE interview = ?1 AND person = ?2")?
-            .execute([interview.to_string(), member.to_string()])?;
+            .execute(params![interview, member])?;
     }
     Ok(())
 }

@@ -70,11 +70,11 @@ fn carry_out(
     match *effect {
         ApplicationEffect::List => {
             db.prepare_cached("INSERT INTO applicant (position, person, at) VALUES (?1, ?2, ?3)")?
-                .execute(params![position.to_string(), person.to_string(), envelope.at.0])?;
+                .execute(params![position, person, envelope.at.0])?;
         }
         ApplicationEffect::Unlist => {
             db.prepare_cached("DELETE FROM applicant WHERE position = ?1 AND person = ?2")?
-                .execute([position.to_string(), person.to_string()])?;
+                .execute(params![position, person])?;
             erase::hiring::of_application(db, application)?;
         }
         ApplicationEffect::Record(kind, reason) => {
@@ -97,10 +97,10 @@ fn carry_out(
         }
         // Without the status, because an admin may still owe this candidate a scorecard.
         ApplicationEffect::AuditStatus => {
-            audit::record(db, envelope, "candidate.status", &format!("{person} in {position}"))?;
+            audit::record(db, envelope, "candidate.status", format!("{person} in {position}"))?;
         }
         ApplicationEffect::AuditRemoval => {
-            audit::record(db, envelope, "candidate.remove", &format!("{person} from {position}"))?;
+            audit::record(db, envelope, "candidate.remove", format!("{person} from {position}"))?;
         }
     }
     Ok(())
@@ -117,7 +117,7 @@ fn store_status(
     db.prepare_cached("DELETE FROM applicant_status WHERE person = ?1 AND position = ?2")?
         .execute([&key[0], &key[1]])?;
     if let Some(status) = status {
-        let by = envelope.by.map(|by| by.to_string());
+        let by = envelope.by;
         db.prepare_cached(
             "INSERT INTO applicant_status (person, position, status, reason, by, at)
              VALUES (?1, ?2, ?3, ?4, ?5, ?6)",

@@ -22,20 +22,20 @@ pub(super) fn apply(
         }
         ApplicationCommand::LabelUpload { file, person } => {
             db.prepare_cached("UPDATE upload SET subject = ?2 WHERE file = ?1")?
-                .execute([file.to_string(), person.to_string()])?;
+                .execute(params![file, person])?;
         }
         ApplicationCommand::LabelSession { session, interview } => {
             db.prepare_cached("UPDATE session SET interview = ?2 WHERE id = ?1")?
-                .execute([session.to_string(), interview.to_string()])?;
+                .execute(params![session, interview])?;
         }
         ApplicationCommand::AdvanceFairnessCutoff { positions, to } => {
-            let by = envelope.by.map(|by| by.to_string());
+            let by = envelope.by;
             for position in positions {
                 db.prepare_cached(
                     "INSERT INTO fairness_cutoff SELECT id, ?2, ?3 FROM person WHERE id = ?1
                      ON CONFLICT DO UPDATE SET at = max(at, excluded.at)",
                 )?
-                .execute(params![by, position.to_string(), to.0])?;
+                .execute(params![by, position, to.0])?;
             }
         }
     }
@@ -57,7 +57,7 @@ fn set_access(
     for member in &access.team {
         // A member may have been erased since the request was checked.
         let add = "INSERT OR IGNORE INTO position_team SELECT ?1, id FROM person WHERE id = ?2";
-        db.prepare_cached(add)?.execute([&key, &member.to_string()])?;
+        db.prepare_cached(add)?.execute(params![key, member])?;
     }
     audit::record(db, envelope, "position.access", &key)?;
     Ok(())

@@ -57,7 +57,7 @@ pub(super) fn apply(
         AvailabilityCommand::RecordCalendarFailure { person, previous_check, problem } => {
             let worked = "SELECT 1 FROM external_calendar
                           WHERE person = ?1 AND checked_at = ?2 AND failing_since IS NULL";
-            if db.prepare_cached(worked)?.exists(params![person.to_string(), previous_check.0])? {
+            if db.prepare_cached(worked)?.exists(params![person, previous_check.0])? {
                 alerts::raise(db, envelope.at, &NewAlert::personal(AlertKind::Calendar, *person))?;
             }
             let problem = serde_json::to_value(problem)?;
@@ -65,7 +65,7 @@ pub(super) fn apply(
                 "UPDATE external_calendar
                  SET checked_at = ?3, failing_since = coalesce(failing_since, ?3), problem = ?4
                  WHERE person = ?1 AND checked_at = ?2",
-                params![person.to_string(), previous_check.0, now, problem.as_str()],
+                params![person, previous_check.0, now, problem.as_str()],
             )?;
         }
     }

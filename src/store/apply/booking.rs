@@ -10,7 +10,7 @@ use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::pipeline::CandidateStatus;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::room::RoomCommand;
-use rusqlite::Connection;
+use rusqlite::{Connection, params};
 
 use super::{Applied, ApplyResult, RoomCache, application_state, booking_links, rooms, tasks};
 use crate::audit;
@@ -50,7 +50,7 @@ fn run(
                     by_email: *send_email,
                 };
                 booking_links::send(db, envelope.at, (application, round), sending)?;
-                audit::record(db, envelope, "booking.send", &format!("{person} in {position}"))?;
+                audit::record(db, envelope, "booking.send", format!("{person} in {position}"))?;
             }
         }
         BookingCommand::Book { link, slot, draft } => {
@@ -132,7 +132,7 @@ fn withdraw(
             .prepare_cached(
                 "SELECT 1 FROM interview_candidate WHERE interview = ?1 AND person <> ?2",
             )?
-            .exists([one.interview.to_string(), link.person.to_string()])?;
+            .exists(params![one.interview, link.person])?;
         if !is_shared {
             let cancel = RoomCommand::Cancel {};
             let applied = rooms::room_command(db, cache, envelope, one.interview, &cancel)?;

@@ -94,16 +94,16 @@ fn save(
          ended_at = ?13, no_time_at = ?14, no_time_note = ?15, withdrawn_at = ?16 {offer}"
     ))?
     .execute(params![
-        person.to_string(),
-        position.to_string(),
+        person,
+        position,
         round,
         link.id.to_string(),
         link.generation,
-        link.by.map(|id| id.to_string()),
+        link.by,
         link.sent_at.0,
         link.expires_at.0,
         serde_json::to_string(&link.offer)?,
-        link.interview.map(|id| id.to_string()),
+        link.interview,
         link.booked_at.map(|at| at.0),
         link.moves,
         link.ended.map(|(at, _)| at.0),
@@ -151,7 +151,7 @@ fn carry_out(
             BookingEffect::Retire(_) if alerts::are_triggered(db)? => {}
             BookingEffect::Retire(id) => {
                 let sql = "INSERT OR IGNORE INTO retired_booking_link VALUES (?1, ?2, 'replaced')";
-                db.prepare_cached(sql)?.execute([id.to_string(), position.to_string()])?;
+                db.prepare_cached(sql)?.execute(params![id.to_string(), position])?;
             }
             BookingEffect::RequestHours => {
                 for &one in &link.offer.interviewers {

@@ -33,14 +33,7 @@ pub(super) fn put(
         "INSERT INTO calibration (version, sha256, toml, golden, by, at)
          VALUES (?1, ?2, ?3, ?4, ?5, ?6)",
     )?
-    .execute(params![
-        version,
-        sha256,
-        toml,
-        golden,
-        envelope.by.map(|person| person.to_string()),
-        envelope.at.0
-    ])?;
+    .execute(params![version, sha256, toml, golden, envelope.by, envelope.at.0])?;
     audit::record(db, envelope, "calibration.add", version)?;
     Ok(CommandOutcome::Done)
 }
@@ -56,7 +49,7 @@ pub(super) fn activate(
         return Ok(CommandOutcome::Done);
     }
     db.prepare_cached("INSERT INTO calibration_in_force (version, by, at) VALUES (?1, ?2, ?3)")?
-        .execute(params![version, envelope.by.map(|person| person.to_string()), envelope.at.0])?;
+        .execute(params![version, envelope.by, envelope.at.0])?;
     audit::record(db, envelope, "calibration.activate", version)?;
     Ok(CommandOutcome::Done)
 }

@@ -97,7 +97,7 @@ pub(super) fn adopt_general(
         for table in ["candidate_profile", "candidate_cv"] {
             let sql =
                 format!("UPDATE OR IGNORE {table} SET scope = ?2 WHERE person = ?1 AND scope = ''");
-            db.prepare_cached(&sql)?.execute([person.to_string(), position.to_string()])?;
+            db.prepare_cached(&sql)?.execute(params![person, position])?;
         }
     }
     Ok(())
@@ -180,11 +180,7 @@ impl<'a> Profile<'a> {
             "INSERT INTO candidate_profile {row} ON CONFLICT DO UPDATE SET updated_at = ?3"
         ))?;
         for scope in &self.scopes {
-            upsert.execute(params![
-                self.person.to_string(),
-                scope.to_string(),
-                self.envelope.at.0
-            ])?;
+            upsert.execute(params![self.person, scope.to_string(), self.envelope.at.0])?;
         }
         Ok(())
     }
@@ -192,13 +188,13 @@ impl<'a> Profile<'a> {
     /// Adds a change to the timeline.
     fn record(&self, kind: ProfileChange) -> ApplyResult<()> {
         self.touch()?;
-        let (db, id) = (self.db, self.person.to_string());
-        let by = self.envelope.by.map(|by| by.to_string());
+        let (db, id) = (self.db, self.person);
+        let by = self.envelope.by;
         let number: i64 = db
             .prepare_cached(
                 "SELECT coalesce(max(number), 0) + 1 FROM candidate_change WHERE person = ?1",
             )?
-            .query_row([&id], |row| row.get(0))?;
+            .query_row([id], |row| row.get(0))?;
         db.prepare_cached(
             "INSERT INTO candidate_change (person, number, kind, by, at)
              VALUES (?1, ?2, ?3, ?4, ?5)",
@@ -240,15 +236,7 @@ impl<'a> Profile<'a> {
         };
         for scope in &self.scopes {
             self.db.prepare_cached(&format!("INSERT INTO candidate_cv {row}"))?.execute(
-                params![
-                    self.person.to_string(),
-                    scope.to_string(),
-                    file.id.to_string(),
-                    by.to_string(),
-                    interview.map(|id| id.to_string()),
-                    at.0,
-                    text
-                ],
+                params![self.person, scope.to_string(), file.id, by, interview, at.0, text],
             )?;
         }
         Ok(())

@@ -45,7 +45,7 @@ pub(super) fn rewind_clock(
     let step = to.0.div_euclid(FACTOR_STEP_MS);
     db.execute("UPDATE totp SET last_step = ?1 WHERE last_step > ?2", params![step - 2, step + 1])?;
     let now = Envelope { at: to, ..envelope.clone() };
-    audit::record(db, &now, "cluster.time", &format!("{} to {to}", envelope.at))?;
+    audit::record(db, &now, "cluster.time", format!("{} to {to}", envelope.at))?;
     Ok(CommandOutcome::Done)
 }
 

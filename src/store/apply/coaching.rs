@@ -28,13 +28,13 @@ pub(super) fn apply(
             content_checks::apply(db, &done)?;
             let detail = detail.as_ref().map(serde_json::to_string).transpose()?;
             db.prepare_cached("UPDATE content_check SET detail = ?2 WHERE answer = ?1")?
-                .execute(params![answer.to_string(), detail])?;
+                .execute(params![answer, detail])?;
         }
         CoachingCommand::Deny { interview, answer, point, denied } => require_row(db.execute(
             "INSERT INTO point_claim (interview, answer, point, claimed, denied, at)
              SELECT interview, id, ?3, 0, ?4, ?5 FROM answer WHERE interview = ?1 AND id = ?2
              ON CONFLICT DO UPDATE SET claimed = claimed AND NOT ?4, denied = ?4, at = ?5",
-            params![interview.to_string(), answer.to_string(), point, denied, at],
+            params![interview, answer, point, denied, at],
         )?)?,
         CoachingCommand::ChooseRubric { interview, question, rubric, answer } => {
             let revision = store_rubric(db, (*interview, *question), rubric, at)?;
@@ -46,13 +46,13 @@ pub(super) fn apply(
         CoachingCommand::LinkRetry { interview, answer } => require_row(db.execute(
             "INSERT OR REPLACE INTO practice_retry (interview, answer)
              SELECT id, ?2 FROM interview WHERE id = ?1",
-            [interview.to_string(), answer.to_string()],
+            params![interview, answer],
         )?)?,
         CoachingCommand::Dismiss { interview, answer, conflict, dismissed } => {
             require_row(db.execute(
                 "REPLACE INTO conflict_dismissal (interview, answer, conflict_id, dismissed, at)
                  SELECT interview, id, ?3, ?4, ?5 FROM answer WHERE interview = ?1 AND id = ?2",
-                params![interview.to_string(), answer.to_string(), conflict, dismissed, at],
+                params![interview, answer, conflict, dismissed, at],
             )?)?;
             mark_report_stale(db, *interview)?;
         }
@@ -67,9 +67,8 @@ fn store_rubric(
     rubric: &ChosenRubric,
     at: i64,
 ) -> ApplyResult<u32> {
-    let (interview, question) = (interview.to_string(), question.to_string());
     let next = "SELECT count(*) + 1 FROM chosen_rubric WHERE interview = ?1 AND question_id = ?2";
-    let revision: u32 = db.query_row(next, [&interview, &question], |row| row.get(0))?;
+    let revision: u32 = db.query_row(next, params![interview, question], |row| row.get(0))?;
     if revision > REVISIONS_MAX {
         let detail = format!(
             "a question's key points can be chosen {REVISIONS_MAX} times; ask it in a new practice"
@@ -109,7 +108,7 @@ fn mark_report_stale(db: &Connection, interview: InterviewId) -> ApplyResult<()>
     db.execute(
         "INSERT OR IGNORE INTO stale_report (interview)
          SELECT id FROM interview WHERE id = ?1 AND state = 'finished'",
-        [interview.to_string()],
+        [interview],
     )?;
     Ok(())
 }

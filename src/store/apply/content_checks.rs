@@ -21,7 +21,7 @@ pub(super) fn enqueue(
     let content = analysis.and_then(|analysis| analysis.content.as_ref());
     if content.is_some_and(|content| !content.points.is_empty()) {
         db.prepare_cached("INSERT INTO content_check (answer, interview, at) VALUES (?1, ?2, ?3)")?
-            .execute(params![answer.to_string(), interview.to_string(), at.0])?;
+            .execute(params![answer, interview, at.0])?;
     }
     Ok(())
 }
@@ -29,12 +29,12 @@ pub(super) fn enqueue(
 pub(super) fn apply(db: &Connection, step: &ContentCheck) -> ApplyResult<CommandOutcome> {
     match step {
         ContentCheck::Done { answer, analysis } => {
-            let (analysis, answer) = (storable(db, *answer, analysis)?, answer.to_string());
+            let analysis = storable(db, *answer, analysis)?;
             let stored = db
                 .prepare_cached(
                     "UPDATE content_check SET analysis = ?2 WHERE answer = ?1 AND analysis IS NULL",
                 )?
-                .execute([&answer, &analysis])?;
+                .execute(params![answer, analysis])?;
             if stored == 0 {
                 return Err(Refusal::not_found("pending content check").into());
             }
@@ -46,10 +46,10 @@ pub(super) fn apply(db: &Connection, step: &ContentCheck) -> ApplyResult<Command
             .execute([answer])?;
         }
         ContentCheck::Report { interview, report, score } => {
-            let id = interview.to_string();
             db.prepare_cached("UPDATE report SET body = ?2, score = ?3 WHERE interview = ?1")?
-                .execute(params![id, report, score.map(|score| score.0)])?;
-            db.prepare_cached("DELETE FROM stale_report WHERE interview = ?1")?.execute([id])?;
+                .execute(params![interview, report, score.map(|score| score.0)])?;
+            db.prepare_cached("DELETE FROM stale_report WHERE interview = ?1")?
+                .execute([interview])?;
         }
     }
     Ok(CommandOutcome::Done)

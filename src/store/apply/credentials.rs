@@ -22,15 +22,15 @@ pub(super) fn change_password(
     db.execute(
         "UPDATE person SET password_hash = ?2, invite_generation = invite_generation + 1,
          invite_expires_at = NULL WHERE id = ?1",
-        params![id.to_string(), password_hash],
+        params![id, password_hash],
     )?;
     db.execute(
         "UPDATE session SET revoked_at = ?2
          WHERE person = ?1 AND revoked_at IS NULL AND id IS NOT ?3",
-        params![id.to_string(), envelope.at.0, keep.map(|session| session.to_string())],
+        params![id, envelope.at.0, keep],
     )?;
     account_changes::end_token_shares(db, id, envelope.at)?;
-    audit::record(db, envelope, "person.password", &id.to_string())?;
+    audit::record(db, envelope, "person.password", id)?;
     Ok(CommandOutcome::Person { person: Box::new(person) })
 }
 
@@ -48,7 +48,7 @@ pub(super) fn begin(
     db.execute(
         "INSERT OR REPLACE INTO totp (person, secret, begun_at, last_step, recovery)
          VALUES (?1, ?2, ?3, 0, '[]')",
-        params![id.to_string(), secret, envelope.at.0],
+        params![id, secret, envelope.at.0],
     )?;
     Ok(CommandOutcome::Done)
 }
@@ -63,14 +63,14 @@ pub(super) fn confirm(
     let confirmed = db.execute(
         "UPDATE totp SET confirmed_at = ?2, last_step = ?3, recovery = ?4
          WHERE person = ?1 AND confirmed_at IS NULL",
-        params![id.to_string(), envelope.at.0, step as i64, serde_json::to_string(recovery)?],
+        params![id, envelope.at.0, step as i64, serde_json::to_string(recovery)?],
     )?;
     if confirmed == 0 {
         return Err(
             Refusal::conflict("no second-factor setup is in progress; start it again").into()
         );
     }
-    audit::record(db, envelope, "totp.add", &id.to_string())?;
+    audit::record(db, envelope, "totp.add", id)?;
     Ok(CommandOutcome::Done)
 }
 
@@ -79,10 +79,10 @@ pub(super) fn remove(
     envelope: &Envelope,
     id: PersonId,
 ) -> ApplyResult<CommandOutcome> {
-    if db.execute("DELETE FROM totp WHERE person = ?1", [id.to_string()])? == 0 {
+    if db.execute("DELETE FROM totp WHERE person = ?1", [id])? == 0 {
         return Err(Refusal::not_found("second factor").into());
     }
-    audit::record(db, envelope, "totp.remove", &id.to_string())?;
+    audit::record(db, envelope, "totp.remove", id)?;
     Ok(CommandOutcome::Done)
 }
 
@@ -105,7 +105,7 @@ pub(super) fn open_session_with_factor(
     };
     db.execute(
         "UPDATE totp SET last_step = ?2, recovery = ?3 WHERE person = ?1",
-        params![session.person.to_string(), step as i64, serde_json::to_string(&recovery)?],
+        params![session.person, step as i64, serde_json::to_string(&recovery)?],
     )?;
     people::open_session(db, envelope, session)
 }

@@ -22,7 +22,7 @@ pub(super) fn update_career(
     }
     let body = serde_json::to_string(&update.career).map_err(Fault::from)?;
     db.prepare_cached("INSERT OR REPLACE INTO career (person, at, body) VALUES (?1, ?2, ?3)")?
-        .execute(params![update.person.to_string(), envelope.at.0, body])?;
+        .execute(params![update.person, envelope.at.0, body])?;
     Ok(CommandOutcome::Done)
 }
 
@@ -34,7 +34,7 @@ pub(super) fn clear_if_cv_changed(
 ) -> ApplyResult<()> {
     let before = query::person::context(db, person)?;
     if before.is_some_and(|before| before.cv_text != cv_text) && tables::has(db, "career")? {
-        db.prepare_cached("DELETE FROM career WHERE person = ?1")?.execute([person.to_string()])?;
+        db.prepare_cached("DELETE FROM career WHERE person = ?1")?.execute([person])?;
     }
     Ok(())
 }

@@ -23,7 +23,7 @@ pub(super) fn record(db: &Connection, at: Time) -> ApplyResult<()> {
     let mut insert =
         db.prepare("INSERT OR REPLACE INTO ended_link VALUES (?1, ?2, ?3, ?4, NULL)")?;
     for EndedLink { person, kind, subject, until, .. } in ended_links::in_use(db, at)? {
-        insert.execute(params![person.to_string(), kind.as_str(), subject, until.0])?;
+        insert.execute(params![person, kind.as_str(), subject, until.0])?;
     }
     Ok(())
 }
@@ -39,19 +39,14 @@ pub(super) fn resend(db: &Connection, envelope: &Envelope) -> ApplyResult<()> {
         db.prepare_cached(
             "UPDATE ended_link SET sent_at = ?4 WHERE person = ?1 AND kind = ?2 AND subject = ?3",
         )?
-        .execute(params![
-            link.person.to_string(),
-            link.kind.as_str(),
-            link.subject,
-            envelope.at.0
-        ])?;
+        .execute(params![link.person, link.kind.as_str(), link.subject, envelope.at.0])?;
     }
-    Ok(audit::record(db, envelope, "cluster.links_sent", &links.len().to_string())?)
+    Ok(audit::record(db, envelope, "cluster.links_sent", links.len().to_string())?)
 }
 
 pub(super) fn dismiss(db: &Connection, envelope: &Envelope) -> ApplyResult<()> {
     let links = db.execute("DELETE FROM ended_link WHERE sent_at IS NULL", [])?;
-    Ok(audit::record(db, envelope, "cluster.links_dismissed", &links.to_string())?)
+    Ok(audit::record(db, envelope, "cluster.links_dismissed", links)?)
 }
 
 /// Queues the email that carried the link, unless the link is not needed any more.

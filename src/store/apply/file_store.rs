@@ -25,15 +25,14 @@ pub(super) fn begin(
     file: FileId,
     subject: Option<PersonId>,
 ) -> ApplyResult<()> {
-    let uploader = envelope.by.map(|by| by.to_string());
+    let uploader = envelope.by;
     db.prepare_cached(
         "DELETE FROM pending_file WHERE file IN (SELECT file FROM pending_file WHERE uploader = ?1
          ORDER BY begun_at DESC, file DESC LIMIT -1 OFFSET +?2)",
     )?
     .execute(params![uploader, PENDING_FILES_MAX as i64 - 1])?;
-    let subject = subject.map(|id| id.to_string());
     db.prepare_cached("INSERT INTO pending_file VALUES (?1, ?2, ?3, ?4)")?.execute(params![
-        file.to_string(),
+        file,
         uploader,
         subject,
         envelope.at.0
@@ -47,7 +46,7 @@ pub(super) fn end(db: &Connection, file: FileId) -> Result<bool, Fault> {
         return Ok(false);
     }
     let mut delete = db.prepare_cached("DELETE FROM pending_file WHERE file = ?1")?;
-    Ok(delete.execute([file.to_string()])? > 0)
+    Ok(delete.execute([file])? > 0)
 }
 
 pub(super) fn drop_abandoned(db: &Connection, at: Time) -> ApplyResult<()> {
@@ -65,7 +64,7 @@ pub(super) fn move_out(db: &Connection, files: &[FileId]) -> ApplyResult<()> {
         "DELETE FROM file_part WHERE file = ?1 AND EXISTS (SELECT 1 FROM file WHERE id = ?1)",
     )?;
     for file in files {
-        delete.execute([file.to_string()])?;
+        delete.execute([file])?;
     }
     Ok(())
 }
@@ -81,7 +80,7 @@ pub(super) fn move_back(db: &Connection, files: &[(FileId, String)]) -> ApplyRes
         let content =
             STANDARD.decode(content).map_err(|_| Refusal::field("files", "is not base64"))?;
         for (number, part) in (0_u32..).zip(content.chunks(limit::FILE_PART_BYTES)) {
-            insert.execute(params![file.to_string(), number, part, content.len() as i64])?;
+            insert.execute(params![file, number, part, content.len() as i64])?;
         }
     }
     Ok(())

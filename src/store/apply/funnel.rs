@@ -28,10 +28,9 @@ pub(super) fn refresh(
     if schema_version::current(db)? < BOOKING {
         return Ok(());
     }
-    let person = application.person.to_string();
-    let position = position.to_string();
+    let person = application.person;
     db.prepare_cached("DELETE FROM funnel_entry WHERE person = ?1 AND position = ?2")?
-        .execute([&person, &position])?;
+        .execute(params![person, position])?;
     let shared = steps(application, UNINVOLVED, rounds);
     let mut views = vec![(String::new(), shared.clone())];
     for viewer in application.involved() {

@@ -22,7 +22,7 @@ pub(super) fn apply(
     let person = envelope.by.ok_or_else(absent)?;
     let room = query::room::load(db, interview)?.ok_or_else(absent)?;
     may(person, AccessRequest::Room(RoomPermission::SpeakForSelf, &room))?;
-    let (id, by, at) = (interview.to_string(), person.to_string(), envelope.at.0);
+    let (by, at) = (person.to_string(), envelope.at.0);
     match step {
         CandidateCommand::Adjust { adjustments } => {
             tasks::adjustments::request_in(db, envelope.at, (&room, person), adjustments)?;
@@ -39,8 +39,8 @@ pub(super) fn apply(
                  VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7)",
             )?
             .execute(params![
-                contest.to_string(),
-                id,
+                contest,
+                interview,
                 by,
                 *seq as i64,
                 passage,
@@ -71,9 +71,9 @@ pub(super) fn note_guest_consent(
         "UPDATE consent SET guest_session = ?3 WHERE interview = ?1 AND person = ?2
          AND number = (SELECT max(number) FROM consent WHERE interview = ?1 AND person = ?2)",
     )?
-    .execute([interview.to_string(), person.to_string(), session.to_string()])?;
+    .execute(params![interview, person, session])?;
     if query::guest_session::consent_reversed(db, interview, person)? {
-        audit::record(db, envelope, "consent.reverse", &interview.to_string())?;
+        audit::record(db, envelope, "consent.reverse", interview)?;
     }
     Ok(CommandOutcome::Done)
 }
@@ -92,6 +92,6 @@ pub(super) fn reissue_link(
         return Err(Refusal::conflict(detail).into());
     }
     replace_links(db, id, Some(interview), envelope.at)?;
-    audit::record(db, envelope, "link.reissue", &id.to_string())?;
+    audit::record(db, envelope, "link.reissue", id)?;
     Ok(())
 }

@@ -72,7 +72,7 @@ pub(super) fn pin(db: &Connection, kit: &PinnedKit) -> ApplyResult<()> {
 pub(super) fn pin_to(db: &Connection, interview: InterviewId, kit: &PinnedKit) -> ApplyResult<()> {
     pin(db, kit)?;
     db.prepare_cached("INSERT INTO interview_kit (interview, kit) VALUES (?1, ?2)")?
-        .execute([&interview.to_string(), &kit.sha256])?;
+        .execute(params![interview, kit.sha256])?;
     Ok(())
 }
 
@@ -105,7 +105,7 @@ fn save_position(
          ON CONFLICT (id) DO UPDATE SET kit = excluded.kit, body = excluded.body",
     )?
     .execute(params![
-        position.id.to_string(),
+        position.id,
         author(envelope),
         kit,
         serde_json::to_string(position)?,
@@ -128,12 +128,12 @@ fn save_position(
 pub(super) fn close(db: &Connection, envelope: &Envelope, position: PositionId) -> ApplyResult<()> {
     let closed = db
         .prepare_cached("UPDATE position SET closed_at = ?2 WHERE id = ?1 AND closed_at IS NULL")?
-        .execute(params![position.to_string(), envelope.at.0])?;
+        .execute(params![position, envelope.at.0])?;
     if closed == 0 {
         return Err(Refusal::conflict("there is no such position, or it is closed").into());
     }
     alerts::position_closed(db, position)?;
-    audit::record(db, envelope, "position.close", &position.to_string())?;
+    audit::record(db, envelope, "position.close", position)?;
     Ok(())
 }
 
@@ -162,7 +162,7 @@ pub(super) fn add_candidates(
 /// Changes an interview's lead. The caller clears the room cache.
 pub(super) fn set_lead(db: &Connection, interview: InterviewId, lead: PersonId) -> ApplyResult<()> {
     db.prepare_cached("UPDATE interview SET owner = ?2 WHERE id = ?1")?
-        .execute([interview.to_string(), lead.to_string()])?;
+        .execute(params![interview, lead])?;
     Ok(alerts::lead_changed(db, interview, lead)?)
 }
 
@@ -171,7 +171,7 @@ pub(super) fn schedule_interview(
     appointment: &Appointment,
     at: Time,
 ) -> ApplyResult<()> {
-    let id = appointment.interview.to_string();
+    let id = appointment.interview;
     let room = query::room::load(db, appointment.interview)?;
     let room = room.ok_or_else(|| Refusal::not_found("interview"))?;
     if room.state.is_over() || room.started_at.is_some() {
@@ -193,7 +193,7 @@ pub(super) fn schedule_interview(
         appointment.minutes,
         appointment.time_zone,
         appointment.place,
-        appointment.position.map(|id| id.to_string()),
+        appointment.position,
         appointment.round,
         at.0
     ])?;

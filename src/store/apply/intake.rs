@@ -91,10 +91,10 @@ fn set_page(
          VALUES (?1, 1, ?2, ?3)
          ON CONFLICT DO UPDATE SET revision = revision + 1, published_at = ?2, body = ?3",
     )?
-    .execute(params![position.to_string(), published_at, serde_json::to_string(page)?])?;
+    .execute(params![position, published_at, serde_json::to_string(page)?])?;
     if page.enabled != before.page.enabled {
         let action = if page.enabled { "position.publish" } else { "position.unpublish" };
-        audit::record(db, envelope, action, &position.to_string())?;
+        audit::record(db, envelope, action, position)?;
     }
     Ok(())
 }

@@ -47,7 +47,7 @@ pub(super) fn apply(
             let demographics = *demographics;
             guests::apply(db, envelope, *interview, &CandidateCommand::Describe { demographics })?;
             db.prepare_cached("UPDATE demographics SET reader = ?2 WHERE person = ?1")?
-                .execute(params![envelope.by.map(|by| by.to_string()), session.to_string()])?;
+                .execute(params![envelope.by, session])?;
         }
         InterviewCommand::ReissueLink { interview, person, deliveries } => {
             guests::reissue_link(db, envelope, *interview, *person)?;
@@ -74,7 +74,7 @@ pub(super) fn create(
     )?
     .execute(params![
         id,
-        plan.owner.to_string(),
+        plan.owner,
         plan.kind.as_str(),
         state.as_str(),
         plan.title,
@@ -87,7 +87,7 @@ pub(super) fn create(
     ])?;
     for member in members {
         db.prepare_cached("INSERT INTO member (interview, person, part) VALUES (?1, ?2, ?3)")?
-            .execute(params![id, member.person.to_string(), member.part.as_str()])?;
+            .execute(params![id, member.person, member.part.as_str()])?;
     }
     for (position, question) in questions.iter().enumerate() {
         insert_question(db, &id, position, question)?;
@@ -109,7 +109,7 @@ pub(super) fn insert_question(
          VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7)",
     )?
     .execute(params![
-        question.id.to_string(),
+        question.id,
         interview,
         position as i64,
         question.text,
@@ -120,7 +120,7 @@ pub(super) fn insert_question(
     // Older schema versions have no such column, and refuse commands that set it.
     if let Some(asks) = question.asks {
         db.prepare_cached("UPDATE question SET asks = ?2 WHERE id = ?1")?
-            .execute(params![question.id.to_string(), asks.name()])?;
+            .execute(params![question.id, asks.name()])?;
     }
     Ok(())
 }

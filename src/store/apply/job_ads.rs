@@ -22,29 +22,18 @@ pub(super) fn apply(
                 "INSERT INTO job_ad (id, person, title, text, updated_at)
                  VALUES (?1, ?2, ?3, ?4, ?5)",
             )?
-            .execute(params![
-                job_ad.to_string(),
-                person.to_string(),
-                title,
-                text,
-                at
-            ])?;
+            .execute(params![job_ad, person, title, text, at])?;
             return Ok(CommandOutcome::JobAd { job_ad: *job_ad });
         }
         JobAdCommand::Rename { job_ad, person, title } => db.execute(
             "UPDATE job_ad SET title = ?3, updated_at = ?4 WHERE id = ?1 AND person = ?2",
-            params![job_ad.to_string(), person.to_string(), title, at],
+            params![job_ad, person, title, at],
         )?,
         JobAdCommand::Delete { job_ad, person } => delete(db, *job_ad, *person)?,
         JobAdCommand::AttachPractice { interview, person, practice } => db.execute(
             "INSERT INTO job_practice (interview, job_ad, ad_text, body)
              SELECT ?1, id, text, ?4 FROM job_ad WHERE id = ?2 AND person = ?3",
-            [
-                interview.to_string(),
-                practice.job_ad.to_string(),
-                person.to_string(),
-                serde_json::to_string(practice)?,
-            ],
+            params![interview, practice.job_ad, person, serde_json::to_string(practice)?],
         )?,
     };
     match changed {
@@ -60,7 +49,7 @@ pub(super) fn expire(
     counts: &mut DeletionCounts,
 ) -> ApplyResult<()> {
     for ad in due {
-        db.prepare_cached("DELETE FROM job_ad WHERE id = ?1")?.execute([ad.to_string()])?;
+        db.prepare_cached("DELETE FROM job_ad WHERE id = ?1")?.execute([ad])?;
         *counts.entry("job_ad".to_owned()).or_default() += 1;
     }
     Ok(())
@@ -68,7 +57,7 @@ pub(super) fn expire(
 
 fn check_quota(db: &Connection, person: PersonId) -> ApplyResult<()> {
     let count = "SELECT count(*) FROM job_ad WHERE person = ?1";
-    let saved: u32 = db.query_row(count, [person.to_string()], |row| row.get(0))?;
+    let saved: u32 = db.query_row(count, [person], |row| row.get(0))?;
     if saved as usize >= ADS_MAX {
         let detail =
             format!("you have {ADS_MAX} saved job ads, the most allowed; delete one first");
@@ -79,12 +68,12 @@ fn check_quota(db: &Connection, person: PersonId) -> ApplyResult<()> {
 
 fn delete(db: &Connection, ad: JobAdId, person: PersonId) -> ApplyResult<usize> {
     let held = "SELECT EXISTS (SELECT 1 FROM hold WHERE ended_at IS NULL AND person = ?1)";
-    if db.query_row(held, [person.to_string()], |row| row.get(0))? {
+    if db.query_row(held, [person], |row| row.get(0))? {
         let detail = "your data is under a legal hold, so the ad cannot be deleted; ask an admin";
         return Err(Refusal::conflict(detail).into());
     }
     let sql = "DELETE FROM job_ad WHERE id = ?1 AND person = ?2";
-    Ok(db.execute(sql, [ad.to_string(), person.to_string()])?)
+    Ok(db.execute(sql, params![ad, person])?)
 }
 
 #[cfg(test)]

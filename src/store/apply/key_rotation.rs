@@ -21,7 +21,7 @@ pub(super) fn change(
     // Keep the first CA key: it is the one that users have installed.
     db.execute(
         "INSERT OR IGNORE INTO site_authority (one, cluster, key) VALUES (1, ?1, ?2)",
-        params![site.to_string(), site_key],
+        params![site, site_key],
     )?;
     db.execute("UPDATE cluster SET signing_key = ?1, link_key = ?2", [signing_key, link_key])?;
     db.execute("DELETE FROM former_key", [])?;

@@ -84,13 +84,7 @@ fn put(db: &Connection, envelope: &Envelope, kit: &Kit) -> ApplyResult<CommandOu
     let mut kit = kit.clone();
     kit.version = newest.unwrap_or(0) + 1;
     db.prepare_cached("INSERT INTO kit (id, version, body, by, at) VALUES (?1, ?2, ?3, ?4, ?5)")?
-        .execute(params![
-        kit.id,
-        kit.version,
-        serde_json::to_string(&kit)?,
-        by.to_string(),
-        envelope.at.0
-    ])?;
+        .execute(params![kit.id, kit.version, serde_json::to_string(&kit)?, by, envelope.at.0])?;
     // Publishing replaces the draft.
     if tables::has(db, "kit_draft")? {
         db.prepare_cached("DELETE FROM kit_draft WHERE id = ?1")?.execute([&kit.id])?;

@@ -30,7 +30,7 @@ pub(super) fn apply(
         Import::Discard { item } => {
             check_no_hold(db, *item)?;
             remove(db, *item)?;
-            audit::record(db, envelope, "import.discard", &item.to_string())?;
+            audit::record(db, envelope, "import.discard", item)?;
             Ok(CommandOutcome::Done)
         }
     }
@@ -73,7 +73,7 @@ fn import_batch(
         count += 1;
     }
     if count > 0 {
-        audit::record(db, envelope, "import.take", &format!("{count} things"))?;
+        audit::record(db, envelope, "import.take", format!("{count} things"))?;
     }
     Ok(CommandOutcome::Done)
 }
@@ -92,15 +92,14 @@ fn import_person(
         }
         LegacyMatch::New => {
             let person = people::insert(db, envelope, &imported.person)?;
-            audit::record(db, envelope, "person.import", &person.id.to_string())?;
+            audit::record(db, envelope, "person.import", person.id)?;
             (person.id, true)
         }
     };
-    let id = person.to_string();
     db.prepare_cached(
         "INSERT OR IGNORE INTO imported_person (subject, person, made) VALUES (?1, ?2, ?3)",
     )?
-    .execute(params![imported.subject, id, created])?;
+    .execute(params![imported.subject, person, created])?;
     db.prepare_cached("INSERT OR IGNORE INTO import_trace (id) VALUES (?1)")?
         .execute([imported.id.to_string()])?;
     if let Some(issuer) = &imported.issuer
@@ -111,7 +110,7 @@ fn import_person(
             "INSERT OR IGNORE INTO outside_identity (issuer, subject, person, role, said_at)
              VALUES (?1, ?2, ?3, ?4, 0)",
         )?
-        .execute([issuer, &imported.subject, &id, Role::Candidate.as_str()])?;
+        .execute(params![issuer, imported.subject, person, Role::Candidate.as_str()])?;
     }
     Ok(Some(person))
 }
@@ -138,9 +137,9 @@ fn fill_in_email(
         &person.display_name
     };
     db.prepare_cached("UPDATE person SET email = ?2, display_name = ?3 WHERE id = ?1")?
-        .execute([&id.to_string(), known.email.as_str(), name])?;
+        .execute(params![id, known.email.as_str(), name])?;
     super::people::account_changes::address_changed(db, envelope.at, id)?;
-    audit::record(db, envelope, "person.change", &id.to_string())?;
+    audit::record(db, envelope, "person.change", id)?;
     Ok(())
 }
 
@@ -166,7 +165,7 @@ fn assign(
     ])?;
     assign_content(db, envelope, person, item)?;
     store_original(db, item, Some(person))?;
-    audit::record(db, envelope, "import.assign", &format!("{} {person}", item.id))?;
+    audit::record(db, envelope, "import.assign", format!("{} {person}", item.id))?;
     Ok(CommandOutcome::Done)
 }
 
@@ -221,7 +220,7 @@ fn add_practice(
     at: Time,
     practice: &ImportedPractice,
 ) -> ApplyResult<()> {
-    let (id, owner) = (practice.id.to_string(), owner.to_string());
+    let id = practice.id;
     // The legacy system kept no start time and no transcript, so there are no events.
     let added = db
         .prepare_cached(
@@ -242,7 +241,7 @@ fn add_practice(
         return Ok(());
     }
     db.prepare_cached("INSERT INTO member (interview, person, part) VALUES (?1, ?2, ?3)")?
-        .execute([&id, &owner, MemberRole::Candidate.as_str()])?;
+        .execute(params![id, owner, MemberRole::Candidate.as_str()])?;
     let score = practice.score.map(|score| score.0);
     db.prepare_cached("INSERT INTO report (interview, at, score, body) VALUES (?1, ?2, ?3, ?4)")?
         .execute(params![id, at.0, score, practice.report])?;
@@ -259,14 +258,13 @@ fn add_feedback(
     let Some(interview) = query::legacy_import::became(db, feedback.session)? else {
         return Ok(());
     };
-    let (interview, owner) = (interview.to_string(), owner.to_string());
     db.prepare_cached(
         "INSERT INTO feedback (id, interview, person, at, accurate, note)
          SELECT ?1, id, owner, ?4, ?5, ?6 FROM interview AS i WHERE id = ?2 AND owner = ?3
            AND NOT EXISTS (SELECT 1 FROM feedback WHERE interview = i.id AND person = i.owner)",
     )?
     .execute(params![
-        feedback.id.to_string(),
+        feedback.id,
         interview,
         owner,
         at.0,
@@ -284,7 +282,7 @@ fn store_original(db: &Connection, item: &ImportItem, owner: Option<PersonId>) -
     )?
     .execute(params![
         item.id.to_string(),
-        owner.map(|owner| owner.to_string()),
+        owner,
         item.kind,
         item.name,
         item.hint,

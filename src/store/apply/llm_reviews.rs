@@ -14,10 +14,10 @@ pub(super) fn store(
     envelope: &Envelope,
     review: &ReviewedAnswer,
 ) -> ApplyResult<CommandOutcome> {
-    let answer = review.answer.to_string();
+    let answer = review.answer;
     let interview: Option<String> = db
         .prepare_cached("SELECT interview FROM answer WHERE id = ?1")?
-        .query_row([&answer], |row| row.get(0))
+        .query_row([answer], |row| row.get(0))
         .optional()?;
     let interview = interview.ok_or_else(|| Refusal::not_found("answer"))?;
     let body = serde_json::to_string(&review.reading).map_err(Fault::from)?;

@@ -58,7 +58,7 @@ fn set_zone(db: &Connection, person: PersonId, column: &str, zone: &str) -> Appl
         "INSERT INTO person_zone (person, {column}) SELECT id, ?2 FROM person WHERE id = ?1
          ON CONFLICT DO UPDATE SET {column} = ?2"
     ))?
-    .execute([&person.to_string(), zone])?;
+    .execute(params![person, zone])?;
     Ok(())
 }
 
@@ -73,7 +73,7 @@ pub(super) fn set_scheduler(
             "INSERT OR IGNORE INTO interview_scheduler SELECT ?1, id FROM person
              WHERE id = ?2 AND role IN ('interviewer', 'manager', 'admin')",
         )?
-        .execute([interview.to_string(), person.to_string()])?;
+        .execute(params![interview, person])?;
     }
     Ok(())
 }

@@ -30,7 +30,7 @@ pub(super) fn store_ca(
         params![certificate, key],
     )?;
     insert(db, envelope, node, public_key, "", "")?;
-    audit::record(db, envelope, "cluster.authority", &node.to_string())?;
+    audit::record(db, envelope, "cluster.authority", node)?;
     Ok(CommandOutcome::Done)
 }
 
@@ -55,7 +55,7 @@ pub(super) fn invite(
         "INSERT INTO join_token (id, created_at, expires_at) VALUES (?1, ?2, ?3)",
         params![token.to_string(), envelope.at.0, expires_at.0],
     )?;
-    audit::record(db, envelope, "cluster.token", &token.to_string())?;
+    audit::record(db, envelope, "cluster.token", token)?;
     Ok(CommandOutcome::Invited { token, expires_at })
 }
 
@@ -103,7 +103,7 @@ pub(super) fn admit(
         "UPDATE join_token SET node = ?2 WHERE id = ?1",
         params![token.to_string(), id as i64],
     )?;
-    audit::record(db, envelope, "cluster.admit", &id.to_string())?;
+    audit::record(db, envelope, "cluster.admit", id)?;
     Ok(CommandOutcome::Admitted { node: id })
 }
 
@@ -120,14 +120,14 @@ pub(super) fn update_address(
     }
     db.prepare_cached("UPDATE node SET cluster = ?2, http = ?3 WHERE id = ?1")?
         .execute(params![id as i64, cluster, http])?;
-    audit::record(db, envelope, "cluster.place", &id.to_string())?;
+    audit::record(db, envelope, "cluster.place", id)?;
     Ok(CommandOutcome::Done)
 }
 
 pub(super) fn retire(db: &Connection, envelope: &Envelope, id: u64) -> ApplyResult<CommandOutcome> {
     active(db, id)?;
     db.execute("UPDATE node SET retired_at = ?2 WHERE id = ?1", params![id as i64, envelope.at.0])?;
-    audit::record(db, envelope, "cluster.remove", &id.to_string())?;
+    audit::record(db, envelope, "cluster.remove", id)?;
     Ok(CommandOutcome::Done)
 }
 
@@ -140,11 +140,11 @@ pub(super) fn reinitialize(
     reason: &str,
     loss: &str,
 ) -> ApplyResult<CommandOutcome> {
-    db.execute("UPDATE cluster SET id = ?1", params![cluster_id.to_string()])?;
+    db.execute("UPDATE cluster SET id = ?1", params![cluster_id])?;
     db.execute("DELETE FROM authority", [])?;
     db.execute("DELETE FROM join_token", [])?;
     db.execute("UPDATE node SET retired_at = ?1 WHERE retired_at IS NULL", params![envelope.at.0])?;
-    audit::record(db, envelope, &format!("cluster.{reason}"), &format!("{cluster_id}: {loss}"))?;
+    audit::record(db, envelope, &format!("cluster.{reason}"), format!("{cluster_id}: {loss}"))?;
     Ok(CommandOutcome::Done)
 }
 

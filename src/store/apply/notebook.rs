@@ -20,8 +20,8 @@ pub(super) fn save(
     if save.question_id.is_some_and(|id| room.question(id).is_none()) {
         return Err(Refusal::not_found("question").into());
     }
-    let interview = save.interview.to_string();
-    let person = envelope.by.map(|id| id.to_string());
+    let interview = save.interview;
+    let person = envelope.by;
     let question = save.question_id.map(|id| id.to_string()).unwrap_or_default();
     let revision: Option<u32> = db
         .prepare_cached(

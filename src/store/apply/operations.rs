@@ -60,10 +60,7 @@ fn delete_damaged(db: &Connection, envelope: &Envelope, file: FileId) -> ApplyRe
         return Err(held("file", "deleted").into());
     }
     let id = file.to_string();
-    db.execute(
-        "DELETE FROM candidate_cv WHERE person = ?1 AND file = ?2",
-        [&owner.to_string(), &id],
-    )?;
+    db.execute("DELETE FROM candidate_cv WHERE person = ?1 AND file = ?2", params![owner, id])?;
     db.execute("DELETE FROM file_part WHERE file = ?1", [&id])?;
     db.execute("DELETE FROM file WHERE id = ?1", [&id])?;
     Ok(audit::record(db, envelope, "file.damaged_deleted", &id)?)
@@ -84,7 +81,7 @@ fn set_offsite(
     let newest = newest.as_ref().map(serde_json::to_string).transpose()?;
     let row = params![serde_json::to_string(settings)?, newest];
     db.execute("INSERT INTO offsite_backup VALUES (1, ?1, ?2)", row)?;
-    Ok(audit::record(db, envelope, "backup.offsite", &settings.destination.location())?)
+    Ok(audit::record(db, envelope, "backup.offsite", settings.destination.location())?)
 }
 
 /// Records the alert together with its emails, so that a new leader does not repeat them.

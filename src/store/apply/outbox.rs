@@ -79,9 +79,9 @@ pub(super) fn send(db: &Connection, deliveries: &[Delivery], at: Time) -> ApplyR
             )?
             .execute(params![
                 delivery.id.to_string(),
-                delivery.interview.to_string(),
+                delivery.interview,
                 delivery.event,
-                delivery.person.map(|id| id.to_string()),
+                delivery.person,
                 delivery.hook,
                 at.0
             ])?;

@@ -31,7 +31,7 @@ pub(super) fn apply(
         OutlineCommand::Correct { interview, correction } => {
             check_correction(db, envelope, *interview, correction)?;
             append_correction(db, envelope, *interview, correction)?;
-            audit::record(db, envelope, "interview.outline_corrected", &interview.to_string())?;
+            audit::record(db, envelope, "interview.outline_corrected", interview)?;
         }
     }
     Ok(CommandOutcome::Done)
@@ -40,7 +40,7 @@ pub(super) fn apply(
 /// Deletes a matching that was derived from lines that are gone.
 pub(super) fn delete_matching(db: &Connection, interview: InterviewId) -> ApplyResult<()> {
     if query::schema_version::current(db)? >= EVIDENCE {
-        db.execute("DELETE FROM outline WHERE interview = ?1", [interview.to_string()])?;
+        db.execute("DELETE FROM outline WHERE interview = ?1", [interview])?;
     }
     Ok(())
 }
@@ -59,7 +59,7 @@ fn store(
     let stored = db.execute(
         "REPLACE INTO outline (interview, fingerprint, exchanges)
          SELECT id, ?2, ?3 FROM interview WHERE id = ?1",
-        params![interview.to_string(), fingerprint, exchanges],
+        params![interview, fingerprint, exchanges],
     )?;
     if stored == 0 { Err(Refusal::not_found("interview").into()) } else { Ok(()) }
 }

@@ -52,7 +52,7 @@ pub(super) fn keep_draft(
     draft.check(&room, by, envelope.at)?;
     let late = pad::is_over_for(&room, limit::PAD_DRAFT_GRACE_MS, envelope.at);
     add_author(db, draft.interview, by)?;
-    let (interview, by) = (draft.interview.to_string(), by.to_string());
+    let interview = draft.interview;
     let version = draft.base_version as i64;
     let others: i64 = db
         .prepare_cached(
@@ -103,26 +103,26 @@ fn apply_edit(
     if moves_on && before.version > 0 {
         keep_solution(db, interview, &before)?;
     }
-    let (key, version) = (interview.to_string(), after.version as i64);
+    let version = after.version as i64;
     db.prepare_cached("INSERT INTO pad_edit VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8)")?.execute(
         params![
-            key,
+            interview,
             version,
             edit.id,
-            by.to_string(),
+            by,
             envelope.at.0,
             changes,
             edit.language,
-            edit.question_id.map(|id| id.to_string())
+            edit.question_id
         ],
     )?;
-    let question = after.question_id.map(|id| id.to_string());
+    let question = after.question_id;
     db.prepare_cached(
         "INSERT INTO pad VALUES (?1, ?2, ?3, ?4, ?5, ?6) ON CONFLICT DO UPDATE
          SET version = ?2, history_bytes = ?3, language = ?4, question_id = ?5, text = ?6",
     )?
     .execute(params![
-        key,
+        interview,
         version,
         history_bytes as i64,
         after.language,
@@ -139,7 +139,7 @@ fn add_author(db: &Connection, interview: InterviewId, by: PersonId) -> ApplyRes
             "INSERT INTO pad_author (person, interview) VALUES (?1, ?2)
              ON CONFLICT DO UPDATE SET masked_edits = NULL WHERE masked_edits IS NOT NULL",
         )?
-        .execute([by.to_string(), interview.to_string()])?;
+        .execute(params![by, interview])?;
     }
     Ok(())
 }
@@ -154,14 +154,14 @@ fn was_applied(
     let sql =
         "SELECT 1 FROM pad_edit WHERE interview = ?1 AND version = ?2 AND by = ?3 AND id = ?4";
     let version = edit.base_version as i64 + 1;
-    let key = params![interview.to_string(), version, by.to_string(), edit.id];
+    let key = params![interview, version, by, edit.id];
     Ok(db.prepare_cached(sql)?.exists(key)?)
 }
 
 fn keep_solution(db: &Connection, interview: InterviewId, pad: &Pad) -> ApplyResult<()> {
     db.prepare_cached("INSERT OR REPLACE INTO pad_solution VALUES (?1, ?2, ?3, ?4, ?5)")?.execute(
         params![
-            interview.to_string(),
+            interview,
             pad.question_id.map(|id| id.to_string()).unwrap_or_default(),
             pad.version as i64,
             pad.language,

@@ -30,9 +30,9 @@ pub(super) fn bootstrap(
     db.execute(
         "INSERT INTO cluster (one, id, signing_key, link_key, founded_at)
          VALUES (1, ?1, ?2, ?3, ?4)",
-        params![cluster_id.to_string(), signing_key, link_key, envelope.at.0],
+        params![cluster_id, signing_key, link_key, envelope.at.0],
     )?;
-    audit::record(db, envelope, "cluster.found", &cluster_id.to_string())?;
+    audit::record(db, envelope, "cluster.found", cluster_id)?;
     Ok(CommandOutcome::Done)
 }
 
@@ -55,7 +55,7 @@ pub(super) fn set_up(
         params![organisation, envelope.at.0],
     )?;
     let person = insert(db, envelope, admin)?;
-    audit::record(db, envelope, "setup", &person.id.to_string())?;
+    audit::record(db, envelope, "setup", person.id)?;
     insert_session(db, session)?;
     Ok(CommandOutcome::SignedIn { person: Box::new(person), session: session.clone() })
 }
@@ -66,7 +66,7 @@ pub(super) fn add(
     new: &NewPerson,
 ) -> ApplyResult<CommandOutcome> {
     let person = insert(db, envelope, new)?;
-    audit::record(db, envelope, "person.add", &person.id.to_string())?;
+    audit::record(db, envelope, "person.add", person.id)?;
     Ok(CommandOutcome::Person { person: Box::new(person) })
 }
 
@@ -110,7 +110,7 @@ pub(super) fn change(
          invite_generation = ?6 WHERE id = ?1",
     )?;
     let values = params![
-        id.to_string(),
+        id,
         person.display_name,
         person.role.as_str(),
         person.disabled,
@@ -122,7 +122,7 @@ pub(super) fn change(
         revoke_all(db, id, envelope.at)?;
     }
     let person = account_changes::account_changed(db, envelope.at, &before, person)?;
-    audit::record(db, envelope, "person.change", &id.to_string())?;
+    audit::record(db, envelope, "person.change", id)?;
     Ok(CommandOutcome::Person { person: Box::new(person) })
 }
 
@@ -145,8 +145,8 @@ pub(super) fn renew_invite(
     db.prepare_cached(
         "UPDATE person SET invite_generation = ?2, invite_expires_at = ?3 WHERE id = ?1",
     )?
-    .execute(params![id.to_string(), person.invite_generation, expires_at.0])?;
-    audit::record(db, envelope, "person.invite", &id.to_string())?;
+    .execute(params![id, person.invite_generation, expires_at.0])?;
+    audit::record(db, envelope, "person.invite", id)?;
     Ok(CommandOutcome::Person { person: Box::new(person) })
 }
 
@@ -178,13 +178,12 @@ pub(super) fn accept(
         "UPDATE person SET display_name = ?2, password_hash = ?3, invite_expires_at = NULL,
          invite_generation = ?4 WHERE id = ?1",
     )?;
-    let values =
-        params![id.to_string(), person.display_name, password_hash, person.invite_generation];
+    let values = params![id, person.display_name, password_hash, person.invite_generation];
     keeping_cv_terms(db, &person, || update.execute(values))?;
     // A reset may follow a compromise, so revoke every older session.
     revoke_all(db, id, envelope.at)?;
     insert_session(db, session)?;
-    audit::record(db, envelope, "person.accept", &id.to_string())?;
+    audit::record(db, envelope, "person.accept", id)?;
     Ok(CommandOutcome::SignedIn { person: Box::new(person), session: session.clone() })
 }
 
@@ -202,7 +201,7 @@ pub(super) fn open_session(
     insert_session(db, session)?;
     // Older nodes do not write this entry, and all nodes must have the same rows.
     if query::schema_version::current(db)? >= schema_version::TRUST {
-        audit::record(db, envelope, "session.open", &session.person.to_string())?;
+        audit::record(db, envelope, "session.open", session.person)?;
     }
     Ok(CommandOutcome::SignedIn { person: Box::new(person), session: session.clone() })
 }
@@ -229,7 +228,7 @@ pub(super) fn refresh_session(
     session.generation += 1;
     session.expires_at = expires_at;
     db.prepare_cached("UPDATE session SET generation = ?2, expires_at = ?3 WHERE id = ?1")?
-        .execute(params![id.to_string(), session.generation, expires_at.0])?;
+        .execute(params![id, session.generation, expires_at.0])?;
     Ok(CommandOutcome::SignedIn { person: Box::new(person), session })
 }
 
@@ -243,7 +242,7 @@ pub(super) fn close_session(
         if let Some(session) = query::person::session(db, id)? {
             account_changes::end_token_shares(db, session.person, envelope.at)?;
         }
-        audit::record(db, envelope, "token.remove", &id.to_string())?;
+        audit::record(db, envelope, "token.remove", id)?;
     }
     Ok(CommandOutcome::Done)
 }
@@ -261,7 +260,7 @@ pub(super) fn set_context(
          VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7)",
     )?
     .execute(params![
-        person.to_string(),
+        person,
         context.cv_text,
         context.job_description,
         context.target_role,
@@ -285,7 +284,7 @@ pub(super) fn insert(db: &Connection, envelope: &Envelope, new: &NewPerson) -> A
          VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7)",
     )?
     .execute(params![
-        new.id.to_string(),
+        new.id,
         new.email.as_str(),
         new.display_name,
         new.role.as_str(),
@@ -316,14 +315,14 @@ pub(super) fn existing(db: &Connection, id: PersonId) -> ApplyResult<Person> {
 pub(super) fn insert_session(db: &Connection, session: &Session) -> ApplyResult<()> {
     // Prune this person's expired sessions, so that the table holds only those in use.
     db.prepare_cached("DELETE FROM session WHERE person = ?1 AND expires_at <= ?2")?
-        .execute(params![session.person.to_string(), session.created_at.0])?;
+        .execute(params![session.person, session.created_at.0])?;
     db.prepare_cached(
         "INSERT INTO session (id, person, generation, created_at, expires_at)
          VALUES (?1, ?2, ?3, ?4, ?5)",
     )?
     .execute(params![
-        session.id.to_string(),
-        session.person.to_string(),
+        session.id,
+        session.person,
         session.generation,
         session.created_at.0,
         session.expires_at.0
@@ -351,17 +350,13 @@ fn end_unused(db: &Connection, new: &Session) -> ApplyResult<()> {
              ORDER BY s.revoked_at IS NOT NULL, {rank} s.expires_at DESC, s.id DESC
              LIMIT -1 OFFSET ?3)"
     ))?
-    .execute(params![
-        new.person.to_string(),
-        new.id.to_string(),
-        LOGINS_PER_PERSON_MAX as i64 - 1
-    ])?;
+    .execute(params![new.person, new.id, LOGINS_PER_PERSON_MAX as i64 - 1])?;
     Ok(())
 }
 
 fn revoke(db: &Connection, id: SessionId, at: Time) -> ApplyResult<()> {
     db.prepare_cached("UPDATE session SET revoked_at = ?2 WHERE id = ?1 AND revoked_at IS NULL")?
-        .execute(params![id.to_string(), at.0])?;
+        .execute(params![id, at.0])?;
     Ok(())
 }
 
@@ -370,6 +365,6 @@ pub(super) fn revoke_all(db: &Connection, person: PersonId, at: Time) -> ApplyRe
     db.prepare_cached(
         "UPDATE session SET revoked_at = ?2 WHERE person = ?1 AND revoked_at IS NULL",
     )?
-    .execute(params![person.to_string(), at.0])?;
+    .execute(params![person, at.0])?;
     account_changes::end_links(db, person, at)
 }

@@ -7,7 +7,7 @@ use greenroom_domain::command::{CommandOutcome, Envelope, PipelineCommand};
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::pipeline::CandidateStatus;
 use greenroom_domain::position::PinnedKit;
-use rusqlite::Connection;
+use rusqlite::{Connection, params};
 
 use super::{ApplyResult, RoomCache, application_state, hiring};
 
@@ -57,12 +57,11 @@ fn set_round_kits(
     position: PositionId,
     kits: &BTreeMap<String, PinnedKit>,
 ) -> ApplyResult<()> {
-    let key = position.to_string();
-    db.prepare_cached("DELETE FROM round_kit WHERE position = ?1")?.execute([&key])?;
+    db.prepare_cached("DELETE FROM round_kit WHERE position = ?1")?.execute([position])?;
     for (round, kit) in kits {
         hiring::pin(db, kit)?;
         db.prepare_cached("INSERT INTO round_kit (position, round, kit) VALUES (?1, ?2, ?3)")?
-            .execute([&key, round, &kit.sha256])?;
+            .execute(params![position, round, kit.sha256])?;
     }
     Ok(())
 }

@@ -35,7 +35,7 @@ pub(super) fn follow(db: &Connection, command: &Command, applied: &Applied) -> R
             "INSERT INTO pipeline_stale (person)
              SELECT person FROM interview_candidate WHERE interview = ?1",
         )?
-        .execute([interview.to_string()])?;
+        .execute([interview])?;
     }
     let stale = pipeline_index::stale(db)?;
     if stale.is_empty() {
@@ -72,8 +72,7 @@ pub(super) fn mark_backlog(db: &Connection) -> Result<(), Fault> {
 
 /// Marks one candidate's rows as out of date.
 pub(super) fn mark_person(db: &Connection, person: PersonId) -> Result<(), Fault> {
-    db.prepare_cached("INSERT INTO pipeline_stale (person) VALUES (?1)")?
-        .execute([person.to_string()])?;
+    db.prepare_cached("INSERT INTO pipeline_stale (person) VALUES (?1)")?.execute([person])?;
     Ok(())
 }
 
@@ -82,7 +81,7 @@ pub(super) fn mark_position(db: &Connection, position: PositionId) -> Result<(),
     if query::schema_version::current(db)? >= RECRUITING {
         let sql = "INSERT INTO pipeline_stale (person)
                    SELECT person FROM applicant WHERE position = ?1";
-        db.prepare_cached(sql)?.execute([position.to_string()])?;
+        db.prepare_cached(sql)?.execute([position])?;
     }
     Ok(())
 }
@@ -100,16 +99,15 @@ fn changes_stage(event: &Event) -> bool {
 }
 
 fn refresh(db: &Connection, person: PersonId) -> Result<(), Fault> {
-    let key = person.to_string();
-    db.prepare_cached("DELETE FROM pipeline_entry WHERE person = ?1")?.execute([&key])?;
-    db.prepare_cached("DELETE FROM pipeline_missing_cards WHERE person = ?1")?.execute([&key])?;
+    db.prepare_cached("DELETE FROM pipeline_entry WHERE person = ?1")?.execute([person])?;
+    db.prepare_cached("DELETE FROM pipeline_missing_cards WHERE person = ?1")?.execute([person])?;
     // The positions that are hidden from a person are those that they are or were a candidate for.
     for position in query::applicant_conflicts::hidden_positions(db, person)? {
         let interviews = query::position::round_interviews_of(db, position, person)?;
         let missing: usize = interviews.iter().map(RoundInterview::cards_missing).sum();
         if missing > 0 {
             db.prepare_cached("INSERT INTO pipeline_missing_cards VALUES (?1, ?2, ?3)")?
-                .execute(params![position.to_string(), key, missing as i64])?;
+                .execute(params![position, person, missing as i64])?;
         }
         let Some(application) = pipeline::application(db, position, person)? else { continue };
         let rounds = query::position::rounds(db, position)?;
@@ -118,7 +116,7 @@ fn refresh(db: &Connection, person: PersonId) -> Result<(), Fault> {
         let entries = pipeline_index::entries(&application, &rounds, version);
         let (columns, values) = pipeline_index::entries_of_json(version);
         db.prepare_cached(&format!("INSERT INTO pipeline_entry ({columns}) {values}"))?
-            .execute(params![position.to_string(), serde_json::to_string(&entries)?])?;
+            .execute(params![position, serde_json::to_string(&entries)?])?;
     }
     Ok(())
 }

@@ -24,23 +24,23 @@ pub(super) fn apply(
         PracticeCommand::SetStyle { interview, style } => db.execute(
             "INSERT OR REPLACE INTO practice_style (interview, style)
              SELECT id, ?2 FROM interview WHERE id = ?1",
-            params![interview.to_string(), style.as_str()],
+            params![interview, style.as_str()],
         )?,
         PracticeCommand::CopyJob { interview, from, practice } => db.execute(
             "INSERT INTO job_practice (interview, job_ad, ad_text, body)
              SELECT ?1, job_ad, ad_text, ?3 FROM job_practice WHERE interview = ?2",
-            [interview.to_string(), from.to_string(), serde_json::to_string(practice)?],
+            params![interview, from, serde_json::to_string(practice)?],
         )?,
         PracticeCommand::Claim { interview, answer, point, claimed } => db.execute(
             "INSERT OR REPLACE INTO point_claim (interview, answer, point, claimed, at)
              SELECT interview, id, ?3, ?4, ?5 FROM answer WHERE interview = ?1 AND id = ?2",
-            params![interview.to_string(), answer.to_string(), point, claimed, at],
+            params![interview, answer, point, claimed, at],
         )?,
         PracticeCommand::DeleteCv { person } => return delete_cv(db, *person),
         PracticeCommand::RequestCheck { interview } => {
             db.execute(
                 "UPDATE content_check SET at = ?2 WHERE interview = ?1 AND analysis IS NULL",
-                params![interview.to_string(), at],
+                params![interview, at],
             )?;
             return Ok(CommandOutcome::Done);
         }

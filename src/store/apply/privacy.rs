@@ -78,8 +78,8 @@ pub(super) fn consent(
          VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7)",
     )?
     .execute(params![
-        interview.to_string(),
-        person.to_string(),
+        interview,
+        person,
         before.len() as i64 + 1,
         given,
         text,
@@ -87,7 +87,7 @@ pub(super) fn consent(
         envelope.at.0
     ])?;
     let action = if given { "consent.give" } else { "consent.decline" };
-    audit::record(db, envelope, action, &interview.to_string())?;
+    audit::record(db, envelope, action, interview)?;
     Ok(CommandOutcome::Done)
 }
 
@@ -106,7 +106,7 @@ fn set_retention(
         )?;
         summary.push(format!("{} {}", rule.kind.as_str(), rule.days));
     }
-    audit::record(db, envelope, "retention.set", &summary.join(", "))?;
+    audit::record(db, envelope, "retention.set", summary.join(", "))?;
     Ok(CommandOutcome::Done)
 }
 
@@ -132,16 +132,9 @@ fn hold(
     };
     db.execute(
         "INSERT INTO hold (id, person, interview, reason, by, at) VALUES (?1, ?2, ?3, ?4, ?5, ?6)",
-        params![
-            hold.to_string(),
-            person,
-            interview,
-            reason,
-            envelope.by.map(|by| by.to_string()),
-            envelope.at.0
-        ],
+        params![hold.to_string(), person, interview, reason, envelope.by, envelope.at.0],
     )?;
-    audit::record(db, envelope, "hold.add", &hold.to_string())?;
+    audit::record(db, envelope, "hold.add", hold)?;
     Ok(CommandOutcome::Held { hold })
 }
 
@@ -154,7 +147,7 @@ fn release(db: &Connection, envelope: &Envelope, hold: Uuid) -> ApplyResult<Comm
         return Err(Refusal::not_found("legal hold").into());
     }
     super::held_versions::release(db)?;
-    audit::record(db, envelope, "hold.release", &hold.to_string())?;
+    audit::record(db, envelope, "hold.release", hold)?;
     Ok(CommandOutcome::Done)
 }
 
@@ -192,7 +185,7 @@ fn erase_person(
     let departure = super::departures::Departure::of(db, &people::existing(db, id)?)?;
     let counts = erase::person(db, id, Some(envelope.at))?;
     departure.report(db, envelope.at, None)?;
-    audit::record(db, envelope, "person.erase", &id.to_string())?;
+    audit::record(db, envelope, "person.erase", id)?;
     write_receipt(db, envelope.at, receipt, Some(id), counts)
 }
 
@@ -226,7 +219,7 @@ fn expire(
     if counts.is_empty() {
         return Err(Refusal::conflict("none of this is due for deletion any more").into());
     }
-    audit::record(db, envelope, "retention.expire", &receipt.to_string())?;
+    audit::record(db, envelope, "retention.expire", receipt)?;
     write_receipt(db, envelope.at, receipt, None, counts)
 }
 
@@ -262,12 +255,7 @@ pub(super) fn write_receipt(
 ) -> ApplyResult<CommandOutcome> {
     db.execute(
         "INSERT INTO erasure (receipt, person, at, counts) VALUES (?1, ?2, ?3, ?4)",
-        params![
-            receipt.to_string(),
-            person.map(|id| id.to_string()),
-            at.0,
-            serde_json::to_string(&counts)?
-        ],
+        params![receipt.to_string(), person, at.0, serde_json::to_string(&counts)?],
     )?;
     Ok(CommandOutcome::Erased { receipt, at, counts })
 }

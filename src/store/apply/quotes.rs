@@ -22,11 +22,7 @@ pub(super) fn apply(
             db.prepare_cached(
                 "DELETE FROM scorecard_quote WHERE interview = ?1 AND person = ?2 AND id = ?3",
             )?
-            .execute([
-                interview.to_string(),
-                author.to_string(),
-                quote.to_string(),
-            ])?;
+            .execute(params![interview, author, quote])?;
         }
     }
     Ok(CommandOutcome::Done)
@@ -55,9 +51,9 @@ fn add(
          VALUES (?1, ?2, ?3, ?4, ?5, ?6)",
     )?
     .execute(params![
-        interview.to_string(),
-        author.to_string(),
-        quote.id.to_string(),
+        interview,
+        author,
+        quote.id,
         quote.competency,
         quote.at.0,
         serde_json::to_string(&quote.parts)?

@@ -34,9 +34,9 @@ fn reopen(db: &Connection, envelope: &Envelope, position: PositionId) -> ApplyRe
         return Err(Refusal::conflict(detail).into());
     }
     let sql = "UPDATE position SET closed_at = NULL WHERE id = ?1 AND closed_at IS NOT NULL";
-    if db.prepare_cached(sql)?.execute([position.to_string()])? == 0 {
+    if db.prepare_cached(sql)?.execute([position])? == 0 {
         return Err(Refusal::conflict("this position is already open").into());
     }
-    audit::record(db, envelope, "position.reopen", &position.to_string())?;
+    audit::record(db, envelope, "position.reopen", position)?;
     Ok(())
 }

@@ -35,7 +35,7 @@ pub(super) fn charge(
         return Ok(full.map(|one| one.of.refusal(Exhausted::Total)));
     }
     let counted = counted.filter(|one| one.amount > 0);
-    let (interview, by) = (interview.to_string(), by.map(|id| id.to_string()).unwrap_or_default());
+    let by = by.map(|id| id.to_string()).unwrap_or_default();
     for Charge { of, used, amount } in counted.clone() {
         let own: Option<i64> = db
             .prepare_cached(

@@ -65,8 +65,7 @@ pub(super) fn charge(
         vec![Charge { of: RoomBudget::Events, used: room.last_seq, amount: events as u64 }];
     if matches!(command, RoomCommand::RecordRun { .. }) {
         let sql = "SELECT count(*) FROM event WHERE interview = ?1 AND kind = 'code.ran'";
-        let runs: i64 =
-            db.prepare_cached(sql)?.query_row([room.plan.id.to_string()], |row| row.get(0))?;
+        let runs: i64 = db.prepare_cached(sql)?.query_row([room.plan.id], |row| row.get(0))?;
         charges.push(Charge { of: RoomBudget::Runs, used: runs as u64, amount: 1 });
     }
     Ok(room_budgets::charge(db, room.plan.id, by, &charges)?)
@@ -78,7 +77,7 @@ fn has_candidate_spoken(db: &Connection, room: &Room) -> ApplyResult<bool> {
          OR kind = 'transcript.final'
          AND by IN (SELECT person FROM member WHERE interview = ?1 AND part = 'candidate'))",
     )?;
-    Ok(statement.exists([room.plan.id.to_string()])?)
+    Ok(statement.exists([room.plan.id])?)
 }
 
 fn run_refusal(

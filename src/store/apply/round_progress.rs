@@ -5,7 +5,7 @@ use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::position::Round;
 use greenroom_domain::rounds::RoundProgress;
 use greenroom_domain::schema_version::PLAN_CHANGES;
-use rusqlite::Connection;
+use rusqlite::{Connection, params};
 
 use super::ApplyResult;
 use crate::query;
@@ -40,6 +40,6 @@ pub(super) fn store(
     progress: &RoundProgress,
 ) -> ApplyResult<()> {
     db.prepare_cached("UPDATE applicant SET progress = ?3 WHERE position = ?1 AND person = ?2")?
-        .execute([position.to_string(), person.to_string(), serde_json::to_string(progress)?])?;
+        .execute(params![position, person, serde_json::to_string(progress)?])?;
     Ok(())
 }

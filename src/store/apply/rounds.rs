@@ -74,7 +74,7 @@ fn change_round(
     round_progress::store(db, application, &progress)?;
     let kind = if change == RoundChange::Skip { SkippedRound } else { MovedToRound };
     application_history::record(db, envelope, application, kind, &round.title)?;
-    Ok(audit::record(db, envelope, "candidate.status", &format!("{person} in {}", position.id))?)
+    Ok(audit::record(db, envelope, "candidate.status", format!("{person} in {}", position.id))?)
 }
 
 fn conclude(

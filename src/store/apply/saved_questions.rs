@@ -49,7 +49,7 @@ pub(super) fn apply(
         QuestionChange::SetDate { job_ad, date } => {
             rows.touch_job(*job_ad)?;
             let sql = "UPDATE job_plan SET interview_on = ?2 WHERE job_ad = ?1";
-            db.execute(sql, params![job_ad.to_string(), date.map(|day| day.0)])?;
+            db.execute(sql, params![job_ad, date.map(|day| day.0)])?;
         }
         QuestionChange::EditList { job_ad, suggested, add, remove } => {
             rows.edit_list(*job_ad, suggested, add, remove)?;
@@ -58,7 +58,7 @@ pub(super) fn apply(
             let mut mark =
                 db.prepare_cached("INSERT OR IGNORE INTO cv_question VALUES (?1, ?2)")?;
             for question in questions {
-                mark.execute([rows.person.to_string(), question.to_string()])?;
+                mark.execute(params![rows.person, question])?;
             }
         }
         QuestionChange::LinkAttempts { interview, answers } => {
@@ -67,7 +67,7 @@ pub(super) fn apply(
                  SELECT ?1, id FROM answer WHERE id = ?2 AND person = ?3",
             )?;
             for answer in answers {
-                link.execute([interview.to_string(), answer.to_string(), rows.person.to_string()])?;
+                link.execute(params![interview, answer, rows.person])?;
             }
         }
     }
@@ -83,7 +83,7 @@ pub(super) fn apply(
 /// Deletes the questions and notes that are past their retention period.
 pub(super) fn expire(db: &Connection, now: Time, counts: &mut DeletionCounts) -> ApplyResult<()> {
     for (person, question) in saved_question::due(db, now)? {
-        db.prepare_cached(DELETE)?.execute([person.to_string(), question.to_string()])?;
+        db.prepare_cached(DELETE)?.execute(params![person, question])?;
         *counts.entry("saved_question".to_owned()).or_default() += 1;
     }
     Ok(())
@@ -96,11 +96,7 @@ pub(super) fn renew(db: &Connection, envelope: &Envelope, question: QuestionId) 
             "UPDATE saved_question SET updated_at = ?3
              WHERE person = ?1 AND text = (SELECT text FROM question WHERE id = ?2) COLLATE NOCASE",
         )?
-        .execute(params![
-            envelope.by.map(|by| by.to_string()),
-            question.to_string(),
-            envelope.at.0
-        ])?;
+        .execute(params![envelope.by, question, envelope.at.0])?;
     }
     Ok(())
 }
@@ -116,7 +112,7 @@ pub(super) fn keep_rubric(
             "UPDATE saved_question SET body = ?3
              WHERE person = (SELECT owner FROM interview WHERE id = ?1)
                AND text = (SELECT text FROM question WHERE id = ?2) AND body IS NOT ?3",
-            [interview.to_string(), question.to_string(), serde_json::to_string(rubric)?],
+            params![interview, question, serde_json::to_string(rubric)?],
         )?;
     }
     Ok(())
@@ -130,20 +126,20 @@ impl Rows<'_> {
              ON CONFLICT DO UPDATE SET text = iif(text = '', ?3, text), kind = 'own',
                  updated_at = ?4",
         )?;
-        save.execute(params![self.person.to_string(), question.to_string(), text, self.at])?;
+        save.execute(params![self.person, question, text, self.at])?;
         Ok(())
     }
 
     fn reword(&self, question: QuestionKey, to: QuestionKey, text: &str) -> ApplyResult<()> {
         self.refuse_under_hold("edited")?;
-        let (db, person) = (self.db, self.person.to_string());
+        let (db, person) = (self.db, self.person);
         let saved = saved_question::find(db, self.person, question)?;
         let mut former = saved.map(|saved| saved.former_ids).unwrap_or_default();
         if to != question {
             if saved_question::find(db, self.person, to)?.is_some_and(|it| !it.text.is_empty()) {
                 return Err(Refusal::conflict("you have this question already").into());
             }
-            db.execute(DELETE, [&person, &to.to_string()])?;
+            db.execute(DELETE, params![person, to])?;
             former.retain(|id| *id != to);
             former.push(question);
         }
@@ -156,19 +152,19 @@ impl Rows<'_> {
         db.execute(
             "UPDATE saved_question SET id = ?3, text = ?4, former_ids = ?5
              WHERE person = ?1 AND id = ?2",
-            params![person, question.to_string(), to.to_string(), text, former],
+            params![person, question, to, text, former],
         )?;
         db.execute(
             "INSERT OR IGNORE INTO cv_question
              SELECT person, ?3 FROM cv_question WHERE person = ?1 AND id = ?2",
-            [person, question.to_string(), to.to_string()],
+            params![person, question, to],
         )?;
         self.replace_in_lists(question, Some(to))
     }
 
     fn delete(&self, question: QuestionKey, was_asked: bool) -> ApplyResult<()> {
         self.refuse_under_hold("deleted")?;
-        let (person, id) = (self.person.to_string(), question.to_string());
+        let person = self.person;
         if was_asked {
             self.forget_kept(question)?;
             self.db.execute(
@@ -176,10 +172,10 @@ impl Rows<'_> {
                  VALUES (?1, ?2, '', 'deleted', ?3, ?3)
                  ON CONFLICT DO UPDATE SET text = '', kind = 'deleted', notes = '', revision = 0,
                      body = NULL, updated_at = ?3",
-                params![person, id, self.at],
+                params![person, question, self.at],
             )?;
         } else {
-            self.db.execute(DELETE, [person, id])?;
+            self.db.execute(DELETE, params![person, question])?;
         }
         self.replace_in_lists(question, None)
     }
@@ -201,13 +197,13 @@ impl Rows<'_> {
         }
         // From the time, so that no revision comes back after the row was deleted.
         let next = self.at.max(revision + 1);
-        let (person, id) = (self.person.to_string(), question.to_string());
+        let person = self.person;
         self.db.execute(
             "INSERT INTO saved_question
                  (person, id, text, kind, notes, revision, created_at, updated_at)
              VALUES (?1, ?2, ?3, 'noted', ?4, ?5, ?6, ?6)
              ON CONFLICT DO UPDATE SET text = ?3, notes = ?4, revision = ?5, updated_at = ?6",
-            params![person, id, text, notes, next, self.at],
+            params![person, question, text, notes, next, self.at],
         )?;
         self.drop_if_empty(question)
     }
@@ -223,7 +219,7 @@ impl Rows<'_> {
             }
             Some(SavedKind::Own) | None => return Ok(()),
         };
-        self.db.execute(sql, [self.person.to_string(), question.to_string()])?;
+        self.db.execute(sql, params![self.person, question])?;
         Ok(())
     }
 
@@ -263,25 +259,25 @@ impl Rows<'_> {
 
     fn store_list(&self, job: JobAdId, list: &[ListedQuestion]) -> ApplyResult<()> {
         let sql = "UPDATE job_plan SET body = ?2 WHERE job_ad = ?1";
-        self.db.execute(sql, [job.to_string(), serde_json::to_string(list)?])?;
+        self.db.execute(sql, params![job, serde_json::to_string(list)?])?;
         Ok(())
     }
 
     /// Checks the owner, marks the ad as changed, and gives it a plan.
     fn touch_job(&self, job: JobAdId) -> ApplyResult<()> {
-        let (job, person) = (job.to_string(), self.person.to_string());
+        let person = self.person;
         let sql = "UPDATE job_ad SET updated_at = ?3 WHERE id = ?1 AND person = ?2";
         if self.db.execute(sql, params![job, person, self.at])? == 0 {
             return Err(Refusal::not_found("job ad").into());
         }
         let sql = "INSERT OR IGNORE INTO job_plan (job_ad, person) VALUES (?1, ?2)";
-        self.db.execute(sql, [job, person])?;
+        self.db.execute(sql, params![job, person])?;
         Ok(())
     }
 
     fn refuse_under_hold(&self, change: &str) -> ApplyResult<()> {
         let sql = "SELECT EXISTS (SELECT 1 FROM hold WHERE ended_at IS NULL AND person = ?1)";
-        if self.db.query_row(sql, [self.person.to_string()], |row| row.get(0))? {
+        if self.db.query_row(sql, [self.person], |row| row.get(0))? {
             return Err(held("question", change).into());
         }
         Ok(())

@@ -41,7 +41,7 @@ pub(super) fn raise(db: &Connection, envelope: &Envelope, to: u32) -> ApplyResul
     // Two successive leaders may both propose the same version.
     if to > version {
         schema::raise_state(db, version, to)?;
-        audit::record(db, envelope, query::schema_version::RAISED, &format!("{version} to {to}"))?;
+        audit::record(db, envelope, query::schema_version::RAISED, format!("{version} to {to}"))?;
     }
     Ok(CommandOutcome::Done)
 }
@@ -71,7 +71,7 @@ pub(super) fn lower(db: &Connection, envelope: &Envelope, to: u32) -> ApplyResul
         return Err(Refusal::conflict(detail).into());
     }
     schema::lower_state(db, version, to)?;
-    audit::record(db, envelope, query::schema_version::LOWERED, &format!("{version} to {to}"))?;
+    audit::record(db, envelope, query::schema_version::LOWERED, format!("{version} to {to}"))?;
     Ok(CommandOutcome::Done)
 }
 

@@ -132,8 +132,8 @@ pub(super) fn left(db: &Connection, before: &Room, person: PersonId, at: Time) -
          ON CONFLICT DO UPDATE SET saved_at = excluded.saved_at WHERE state = 'draft'",
     )?
     .execute(params![
-        before.plan.id.to_string(),
-        person.to_string(),
+        before.plan.id,
+        person,
         serde_json::to_string(&Card::default())?,
         at.0
     ])?;
@@ -146,7 +146,7 @@ fn record_cards_open(db: &Connection, interview: InterviewId, until: Time) -> Ap
     db.prepare_cached(
         "INSERT OR REPLACE INTO early_look (interview, person, at, reason) VALUES (?1, ?2, ?3, ?4)",
     )?
-    .execute(params![interview.to_string(), NOBODY, until.0, "all scorecards were in"])?;
+    .execute(params![interview, NOBODY, until.0, "all scorecards were in"])?;
     Ok(())
 }
 
@@ -160,7 +160,7 @@ fn record_early_access(
     db.prepare_cached(
         "INSERT OR IGNORE INTO early_look (interview, person, at, reason) VALUES (?1, ?2, ?3, ?4)",
     )?
-    .execute(params![id.to_string(), person.to_string(), at.0, reason])?;
+    .execute(params![id, person, at.0, reason])?;
     Ok(())
 }
 
@@ -208,8 +208,8 @@ impl<'a> CardContext<'a> {
                  VALUES (?1, ?2, ?3, ?4, ?5, ?6)",
             )?
             .execute(params![
-                self.interview.to_string(),
-                self.person.id.to_string(),
+                self.interview,
+                self.person.id,
                 CardState::Draft.as_str(),
                 serde_json::to_string(&card)?,
                 note,
@@ -247,13 +247,7 @@ impl<'a> CardContext<'a> {
                 "UPDATE scorecard SET state = ?3, submitted_at = ?4, reason = ?5
                  WHERE interview = ?1 AND person = ?2",
             )?
-            .execute(params![
-                self.interview.to_string(),
-                self.person.id.to_string(),
-                state.as_str(),
-                self.at.0,
-                reason
-            ])?;
+            .execute(params![self.interview, self.person.id, state.as_str(), self.at.0, reason])?;
         Ok(())
     }
 
@@ -290,8 +284,8 @@ impl<'a> CardContext<'a> {
                 "INSERT INTO amendment (interview, person, number, body) VALUES (?1, ?2, ?3, ?4)",
             )?
             .execute(params![
-                self.interview.to_string(),
-                self.person.id.to_string(),
+                self.interview,
+                self.person.id,
                 own.amendments.len() as i64 + 1,
                 serde_json::to_string(&amendment)?
             ])?;
@@ -317,9 +311,9 @@ impl<'a> CardContext<'a> {
                  VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7)",
             )?
             .execute(params![
-                self.interview.to_string(),
+                self.interview,
                 before as i64 + 1,
-                self.person.id.to_string(),
+                self.person.id,
                 self.at.0,
                 outcome,
                 reason,

@@ -30,7 +30,7 @@ pub(super) fn apply(
             let expires_at = session.expires_at.min(*expires_at);
             let outcome = self::share(db, envelope, *share, *interview, token_hash, expires_at)?;
             db.prepare_cached("UPDATE share SET token = ?2 WHERE id = ?1")?
-                .execute([share.to_string(), token.to_string()])?;
+                .execute(params![share, token])?;
             Ok(outcome)
         }
     }
@@ -62,14 +62,14 @@ pub(super) fn share(
          VALUES (?1, ?2, ?3, ?4, ?5, ?6)",
     )?
     .execute(params![
-        share.to_string(),
-        interview.to_string(),
-        envelope.by.map(|person| person.to_string()),
+        share,
+        interview,
+        envelope.by,
         token_hash,
         envelope.at.0,
         expires_at.0
     ])?;
-    audit::record(db, envelope, "share.add", &share.to_string())?;
+    audit::record(db, envelope, "share.add", share)?;
     Ok(CommandOutcome::Shared { share, expires_at })
 }
 
@@ -80,7 +80,7 @@ pub(super) fn set_scope(
 ) -> ApplyResult<CommandOutcome> {
     db.execute(
         "UPDATE share SET include_cv = nullif(?2, 0), include_name = nullif(?3, 0) WHERE id = ?1",
-        params![share.to_string(), scope.cv, scope.name],
+        params![share, scope.cv, scope.name],
     )?;
     Ok(CommandOutcome::Done)
 }
@@ -96,11 +96,11 @@ fn unshare(
             "UPDATE share SET revoked_at = ?3
              WHERE id = ?1 AND interview = ?2 AND revoked_at IS NULL",
         )?
-        .execute(params![share.to_string(), interview.to_string(), envelope.at.0])?;
+        .execute(params![share, interview, envelope.at.0])?;
     if ended == 0 {
         return Err(Refusal::not_found("share link").into());
     }
-    audit::record(db, envelope, "share.revoke", &share.to_string())?;
+    audit::record(db, envelope, "share.revoke", share)?;
     Ok(CommandOutcome::Done)
 }
 
@@ -119,18 +119,11 @@ pub(super) fn feedback(
     }
     // One feedback per person and report; a second replaces the first.
     db.prepare_cached("DELETE FROM feedback WHERE interview = ?1 AND person = ?2")?
-        .execute(params![interview.to_string(), envelope.by.map(|p| p.to_string())])?;
+        .execute(params![interview, envelope.by])?;
     db.prepare_cached(
         "INSERT INTO feedback (id, interview, person, at, accurate, note)
          VALUES (?1, ?2, ?3, ?4, ?5, ?6)",
     )?
-    .execute(params![
-        feedback.to_string(),
-        interview.to_string(),
-        envelope.by.map(|person| person.to_string()),
-        envelope.at.0,
-        accurate,
-        note
-    ])?;
+    .execute(params![feedback, interview, envelope.by, envelope.at.0, accurate, note])?;
     Ok(CommandOutcome::Thanked { feedback })
 }

@@ -52,9 +52,9 @@ pub(super) fn open(
     people::insert_session(db, session)?;
     db.execute(
         "INSERT INTO api_token (session, person, name, read_only) VALUES (?1, ?2, ?3, ?4)",
-        params![session.id.to_string(), person.id.to_string(), name, read_only],
+        params![session.id, person.id, name, read_only],
     )?;
-    audit::record(db, envelope, "token.add", &session.id.to_string())?;
+    audit::record(db, envelope, "token.add", session.id)?;
     Ok(CommandOutcome::SignedIn { person: Box::new(person), session: session.clone() })
 }
 
@@ -143,7 +143,7 @@ pub(super) fn record_uses(
          WHERE session = ?2 AND (last_used_on IS NULL OR last_used_on < ?1)",
     )?;
     for token in tokens {
-        note.execute(params![day.0, token.to_string()])?;
+        note.execute(params![day.0, token])?;
     }
     Ok(CommandOutcome::Done)
 }

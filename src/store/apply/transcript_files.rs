@@ -34,7 +34,7 @@ pub(super) fn apply(
                 "INSERT INTO unfinished_recording (interview, person) VALUES (?1, ?2)
                  ON CONFLICT DO NOTHING",
             )?
-            .execute(params![interview.to_string(), envelope.by.map(|by| by.to_string())])?;
+            .execute(params![interview, envelope.by])?;
         }
         TranscriptFileCommand::DiscardRecording { .. } => {
             clear_unfinished(db, interview, envelope.by)?;
@@ -51,7 +51,7 @@ pub(super) fn clear_unfinished(
 ) -> ApplyResult<()> {
     if query::schema_version::current(db)? >= CERTIFICATES {
         db.prepare_cached("DELETE FROM unfinished_recording WHERE interview = ?1 AND person = ?2")?
-            .execute(params![interview.to_string(), person.map(|id| id.to_string())])?;
+            .execute(params![interview, person])?;
     }
     Ok(())
 }
@@ -82,13 +82,13 @@ fn remove(
          WHERE interview = ?1
          AND (seq IN line OR kind = 'transcript.corrected' AND data ->> '$.of' IN line)",
     )?
-    .execute(params![interview.to_string(), import.source, import.at.0, ERASED_TEXT])?;
+    .execute(params![interview, import.source, import.at.0, ERASED_TEXT])?;
     outlines::delete_matching(db, interview)?;
     let what = EventKind::ImportRemoved { listen: import.source };
     let event = Event { seq: room.last_seq + 1, at: envelope.at, by: envelope.by, what };
     room::fold(&mut room, &event);
     rooms::write_event(db, interview, &event)?;
     rooms::write_room(db, &room)?;
-    audit::record(db, envelope, "interview.transcript_removed", &interview.to_string())?;
+    audit::record(db, envelope, "interview.transcript_removed", interview)?;
     Ok(event)
 }

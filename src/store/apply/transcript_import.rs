@@ -43,7 +43,7 @@ pub(super) fn apply(
     }
     rooms::write_room(db, &room)?;
     transcript_files::clear_unfinished(db, interview, envelope.by)?;
-    audit::record(db, envelope, "interview.transcript", &interview.to_string())?;
+    audit::record(db, envelope, "interview.transcript", interview)?;
     Ok(Applied { outcome: Some(CommandOutcome::Done), events: Some((interview, events)) })
 }
 

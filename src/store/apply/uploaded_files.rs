@@ -48,7 +48,7 @@ pub(super) fn store_part(
     db.prepare_cached(
         "INSERT OR REPLACE INTO file_part (file, number, content) VALUES (?1, ?2, ?3)",
     )?
-    .execute(params![file.to_string(), number, content])?;
+    .execute(params![file, number, content])?;
     Ok(CommandOutcome::Done)
 }
 
@@ -63,7 +63,7 @@ pub(super) fn store_cv(
     // Older nodes replace it, and all nodes must decide alike.
     let is_held = "SELECT 1 FROM hold WHERE ended_at IS NULL AND person = ?1";
     if query::schema_version::current(db)? >= PLAN_CHANGES
-        && db.prepare_cached(is_held)?.exists([person.to_string()])?
+        && db.prepare_cached(is_held)?.exists([person])?
         && query::uploaded_file::of(db, person, query::uploaded_file::CV)?.is_some()
     {
         return Err(held("CV", "replaced or deleted").into());
@@ -90,16 +90,16 @@ pub(super) fn complete(
     let is_only = purpose != query::candidate_profile::APPLICATION_CV;
     if let Some(old) = query::uploaded_file::of(db, owner, purpose)?.filter(|_| is_only) {
         remove_parts(db, old.id)?;
-        db.prepare_cached("DELETE FROM file WHERE id = ?1")?.execute([old.id.to_string()])?;
+        db.prepare_cached("DELETE FROM file WHERE id = ?1")?.execute([old.id])?;
     }
-    db.prepare_cached("DELETE FROM upload WHERE file = ?1")?.execute([new.id.to_string()])?;
+    db.prepare_cached("DELETE FROM upload WHERE file = ?1")?.execute([new.id])?;
     db.prepare_cached(
         "INSERT INTO file (id, owner, purpose, name, media_type, bytes, sha256, at)
          VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8)",
     )?
     .execute(params![
-        new.id.to_string(),
-        owner.to_string(),
+        new.id,
+        owner,
         purpose,
         new.name,
         new.media_type,
@@ -118,7 +118,7 @@ fn check_parts(db: &Connection, uploader: PersonId, new: &NewFile) -> ApplyResul
         .prepare_cached(
             "SELECT count(*), coalesce(sum(length(content)), 0) FROM file_part WHERE file = ?1",
         )?
-        .query_row([new.id.to_string()], |row| Ok((row.get(0)?, row.get(1)?)))?;
+        .query_row([new.id], |row| Ok((row.get(0)?, row.get(1)?)))?;
     let wanted = new.bytes.div_ceil(limit::FILE_PART_BYTES as u64);
     if (parts as u64, bytes as u64) != (wanted, new.bytes) {
         return Err(upload_superseded());
@@ -140,26 +140,26 @@ fn begin(db: &Connection, at: Time, person: PersonId, file: FileId) -> ApplyResu
         remove_upload(db, abandoned)?;
     }
     db.prepare_cached("INSERT INTO upload (file, owner, begun_at) VALUES (?1, ?2, ?3)")?
-        .execute(params![file.to_string(), person.to_string(), at.0])?;
+        .execute(params![file, person, at.0])?;
     Ok(())
 }
 
 fn upload_of(db: &Connection, person: PersonId) -> ApplyResult<Option<FileId>> {
     let id: Option<String> = db
         .prepare_cached("SELECT file FROM upload WHERE owner = ?1")?
-        .query_row([person.to_string()], |row| row.get(0))
+        .query_row([person], |row| row.get(0))
         .optional()?;
     Ok(id.and_then(|id| id.parse().ok()))
 }
 
 fn remove_upload(db: &Connection, file: FileId) -> ApplyResult<()> {
     remove_parts(db, file)?;
-    db.prepare_cached("DELETE FROM upload WHERE file = ?1")?.execute([file.to_string()])?;
+    db.prepare_cached("DELETE FROM upload WHERE file = ?1")?.execute([file])?;
     Ok(())
 }
 
 fn remove_parts(db: &Connection, file: FileId) -> ApplyResult<()> {
-    db.prepare_cached("DELETE FROM file_part WHERE file = ?1")?.execute([file.to_string()])?;
+    db.prepare_cached("DELETE FROM file_part WHERE file = ?1")?.execute([file])?;
     Ok(())
 }
 

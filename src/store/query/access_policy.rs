@@ -8,7 +8,7 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 use sha2::{Digest, Sha256};
 
-use super::{Fault, id, schema_version, time, word};
+use super::{Fault, schema_version, time, word};
 use crate::schema::hexadecimal;
 
 /// An identity from an external issuer.
@@ -59,7 +59,7 @@ pub fn identity(
         )?
         .query_row(params![issuer, subject], |row| {
             Ok(ExternalIdentity {
-                person: id(row, "person")?,
+                person: row.get("person")?,
                 role: word(row, "role")?,
                 said_at: time(row, "said_at")?,
             })

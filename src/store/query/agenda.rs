@@ -7,7 +7,7 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 use serde::Deserialize;
 
-use super::{Fault, id, person, position_access, time};
+use super::{Fault, person, position_access, time};
 
 /// Whose interviews an agenda lists.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
@@ -34,13 +34,12 @@ pub fn interviews(
          ORDER BY scheduled_at, id",
     )?;
     let is_all = scope == AgendaScope::All;
-    let mut rows =
-        statement.query(params![period.from.0, period.until.0, viewer.to_string(), is_all])?;
+    let mut rows = statement.query(params![period.from.0, period.until.0, viewer, is_all])?;
     let mut found = Vec::new();
     while found.len() < items_max
         && let Some(row) = rows.next()?
     {
-        let interview = id(row, "id")?;
+        let interview = row.get("id")?;
         if is_listed(db, interview, viewer)? {
             found.push((interview, time(row, "scheduled_at")?));
         }

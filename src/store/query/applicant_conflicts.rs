@@ -4,9 +4,9 @@
 use std::collections::BTreeSet;
 
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
-use rusqlite::Connection;
+use rusqlite::{Connection, params};
 
-use super::{Fault, id, scorecard};
+use super::{Fault, scorecard};
 
 /// The positions that person `?1` applies for, or was interviewed for before being withdrawn.
 const APPLIED_FOR: &str = "SELECT position FROM applicant WHERE person = ?1
@@ -24,7 +24,7 @@ pub fn hidden_positions(db: &Connection, person: PersonId) -> Result<BTreeSet<Po
     }
     let found = db
         .prepare_cached(APPLIED_FOR)?
-        .query_map([person.to_string()], |row| id(row, "position"))?
+        .query_map([person], |row| row.get("position"))?
         .collect::<Result<_, _>>()?;
     Ok(found)
 }
@@ -52,7 +52,7 @@ pub fn hidden_interviews(
     );
     let found = db
         .prepare_cached(&sql)?
-        .query_map([person.to_string()], |row| id(row, "interview"))?
+        .query_map([person], |row| row.get("interview"))?
         .collect::<Result<_, _>>()?;
     Ok(found)
 }
@@ -63,7 +63,7 @@ pub fn is_hidden(db: &Connection, interview: InterviewId, person: PersonId) -> R
         "SELECT EXISTS (SELECT 1 FROM appointment AS own WHERE interview = ?2
              AND position IS NOT NULL AND {IS_NOT_OWN} AND position IN ({APPLIED_FOR}))"
     );
-    let values = [person.to_string(), interview.to_string()];
+    let values = params![person, interview];
     Ok(scorecard::known(db)? && db.prepare_cached(&sql)?.query_row(values, |row| row.get(0))?)
 }
 
@@ -75,7 +75,7 @@ pub fn barred_members(db: &Connection, interview: InterviewId) -> Result<Vec<Per
              JOIN applicant AS c ON c.position = a.position AND c.person = m.person
              WHERE m.interview = ?1 AND m.part <> 'candidate'",
         )?
-        .query_map([interview.to_string()], |row| id(row, "person"))?
+        .query_map([interview], |row| row.get("person"))?
         .collect::<Result<_, _>>()?;
     Ok(found)
 }

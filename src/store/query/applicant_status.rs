@@ -4,9 +4,9 @@ use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::pipeline::CandidateStatus;
 use greenroom_domain::schema_version::{BOOKING, RECRUITING};
 use greenroom_domain::time::Time;
-use rusqlite::{Connection, OptionalExtension};
+use rusqlite::{Connection, OptionalExtension, params};
 
-use super::{Fault, optional_id, schema_version, time, word};
+use super::{Fault, schema_version, time, word};
 
 /// A candidate's status.
 #[derive(Clone, Debug)]
@@ -32,11 +32,11 @@ pub fn of(
     }
     let found = db
         .prepare_cached("SELECT * FROM applicant_status WHERE person = ?1 AND position = ?2")?
-        .query_row([person.to_string(), position.to_string()], |row| {
+        .query_row(params![person, position], |row| {
             Ok(StoredStatus {
                 status: word(row, "status")?,
                 reason: row.get("reason")?,
-                by: optional_id(row, "by")?,
+                by: row.get("by")?,
                 at: time(row, "at")?,
             })
         })
@@ -52,7 +52,7 @@ pub fn is_abandoned(db: &Connection, interview: InterviewId) -> Result<bool, Fau
                    AND s.person = c.person AND s.position = a.position AND s.status <> 'new')
                AND NOT EXISTS (SELECT 1 FROM contest WHERE interview = ?1)";
     Ok(schema_version::current(db)? >= RECRUITING
-        && db.prepare_cached(sql)?.query_row([interview.to_string()], |row| row.get(0))?)
+        && db.prepare_cached(sql)?.query_row([interview], |row| row.get(0))?)
 }
 
 /// How many of a position's candidates were hired and how many declined an offer, unless none.
@@ -67,6 +67,6 @@ pub(crate) fn offer_totals(
         "SELECT status, count(*) FROM applicant JOIN applicant_status USING (person, position)
          WHERE position = ?1 AND status IN ('hired', 'offer_declined') GROUP BY 1 ORDER BY 1",
     )?;
-    let rows = statement.query_map([position.to_string()], |row| Ok((row.get(0)?, row.get(1)?)))?;
+    let rows = statement.query_map([position], |row| Ok((row.get(0)?, row.get(1)?)))?;
     Ok(rows.collect::<Result<_, _>>()?)
 }

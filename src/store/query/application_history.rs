@@ -7,7 +7,7 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use super::pipeline::ApplicationInterview;
-use super::{Fault, applicant_status, id, optional_id, position, position_access};
+use super::{Fault, applicant_status, position, position_access};
 use super::{room, scorecard, time, word};
 
 /// An entry in the history of an application.
@@ -62,8 +62,8 @@ fn events(
     };
     let mut found: Vec<ApplicationEvent> = db
         .prepare_cached(sql)?
-        .query_map([person.to_string(), position.to_string()], |row| {
-            let (kind, by) = (word(row, "kind")?, optional_id(row, "by")?);
+        .query_map(params![person, position], |row| {
+            let (kind, by) = (word(row, "kind")?, row.get("by")?);
             Ok(ApplicationEvent { kind, reason: row.get("reason")?, by, at: time(row, "at")? })
         })?
         .collect::<Result<_, _>>()?;
@@ -85,7 +85,7 @@ pub fn positions(db: &Connection, person: PersonId) -> Result<Vec<(PositionId, S
     );
     let found = db
         .prepare_cached(&sql)?
-        .query_map([person.to_string()], |row| Ok((id(row, "id")?, row.get("title")?)))?
+        .query_map([person], |row| Ok((row.get("id")?, row.get("title")?)))?
         .collect::<Result<_, _>>()?;
     Ok(found)
 }
@@ -195,9 +195,9 @@ pub fn due_cancellations(db: &Connection, now: Time) -> Result<Vec<DueCancellati
     )?;
     let (mut rows, mut due) = (statement.query(params![now.0])?, Vec::new());
     while let Some(row) = rows.next()? {
-        let (interview, application) = (id(row, "id")?, (id(row, "position")?, id(row, "person")?));
+        let (interview, application) = (row.get("id")?, (row.get("position")?, row.get("person")?));
         if blind_witnesses(db, application, interview)?.is_empty() {
-            let (by, lead) = (optional_id(row, "by")?, id(row, "owner")?);
+            let (by, lead) = (row.get("by")?, row.get("owner")?);
             due.push(DueCancellation { interview, by, lead });
         }
     }

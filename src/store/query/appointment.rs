@@ -11,7 +11,7 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row, params};
 use uuid::Uuid;
 
-use super::{Fault, id, optional_id, optional_time, scorecard, time, word};
+use super::{Fault, id, optional_time, scorecard, time, word};
 
 /// An appointment with its revision.
 #[derive(Clone, Debug)]
@@ -54,7 +54,7 @@ pub fn of(db: &Connection, interview: InterviewId) -> Result<Option<StoredAppoin
     }
     let found = db
         .prepare_cached("SELECT * FROM appointment WHERE interview = ?1")?
-        .query_row([interview.to_string()], appointed)
+        .query_row([interview], appointed)
         .optional()?;
     Ok(found)
 }
@@ -62,12 +62,12 @@ pub fn of(db: &Connection, interview: InterviewId) -> Result<Option<StoredAppoin
 fn appointed(row: &Row<'_>) -> Result<StoredAppointment, rusqlite::Error> {
     Ok(StoredAppointment {
         appointment: Appointment {
-            interview: id(row, "interview")?,
+            interview: row.get("interview")?,
             starts_at: time(row, "starts_at")?,
             minutes: row.get("minutes")?,
             time_zone: row.get("time_zone")?,
             place: row.get("place")?,
-            position: optional_id(row, "position")?,
+            position: row.get("position")?,
             round: row.get("round")?,
         },
         sequence: row.get("sequence")?,
@@ -92,7 +92,7 @@ pub fn ahead(
              JOIN interview AS i ON i.id = m.interview
              WHERE m.person = ?1 AND a.starts_at >= ?2 ORDER BY a.starts_at, a.interview LIMIT ?3",
         )?
-        .query_map(params![person.to_string(), after.0, items_max as i64], |row| {
+        .query_map(params![person, after.0, items_max as i64], |row| {
             Ok((appointed(row)?, word(row, "state")?, word(row, "part")?))
         })?
         .collect::<Result<_, _>>()?;
@@ -106,7 +106,7 @@ pub fn calendar_of(db: &Connection, calendar: Uuid) -> Result<Option<PersonId>, 
     }
     let found = db
         .prepare_cached("SELECT person FROM calendar_feed WHERE id = ?1")?
-        .query_row([calendar.to_string()], |row| id(row, "person"))
+        .query_row([calendar.to_string()], |row| row.get("person"))
         .optional()?;
     Ok(found)
 }
@@ -118,7 +118,7 @@ pub fn calendar(db: &Connection, person: PersonId) -> Result<Option<Uuid>, Fault
     }
     let found = db
         .prepare_cached("SELECT id FROM calendar_feed WHERE person = ?1")?
-        .query_row([person.to_string()], |row| id(row, "id"))
+        .query_row([person], |row| id(row, "id"))
         .optional()?;
     Ok(found)
 }
@@ -174,7 +174,7 @@ pub fn upcoming(
          WHERE a.position = ?1 AND a.starts_at + a.minutes * 60000 > ?2 AND i.id = a.interview
          AND i.state IN ('scheduled', 'lobby') ORDER BY a.starts_at",
     )?;
-    let rows = statement.query_map(params![position.to_string(), now.0], |row| id(row, "id"))?;
+    let rows = statement.query_map(params![position, now.0], |row| row.get("id"))?;
     Ok(rows.collect::<Result<_, _>>()?)
 }
 
@@ -188,8 +188,8 @@ pub fn founders(
              SELECT 1 FROM event WHERE interview = ?1 AND kind = 'member.added'
              AND json_extract(data, '$.person_id') = m.person)",
     )?;
-    let member = |row: &Row<'_>| Ok((id(row, "person")?, word(row, "part")?));
-    let rows = statement.query_map([interview.to_string()], member)?;
+    let member = |row: &Row<'_>| Ok((row.get("person")?, word(row, "part")?));
+    let rows = statement.query_map([interview], member)?;
     Ok(rows.collect::<Result<_, _>>()?)
 }
 
@@ -203,7 +203,7 @@ pub fn letters(db: &Connection, interview: InterviewId) -> Result<Vec<StoredDeli
          AND event IN ('appointment', 'moved', 'cancelled')
          ORDER BY at DESC, id DESC",
     )?;
-    let rows = statement.query_map([interview.to_string()], delivery)?;
+    let rows = statement.query_map([interview], delivery)?;
     Ok(rows.collect::<Result<_, _>>()?)
 }
 
@@ -216,9 +216,9 @@ fn deliveries(db: &Connection, sql: &str, of: (i64, i64)) -> Result<Vec<StoredDe
 fn delivery(row: &Row<'_>) -> Result<StoredDelivery, rusqlite::Error> {
     Ok(StoredDelivery {
         id: id(row, "id")?,
-        interview: id(row, "interview")?,
+        interview: row.get("interview")?,
         event: row.get("event")?,
-        person: optional_id(row, "person")?,
+        person: row.get("person")?,
         hook: row.get("hook")?,
         at: time(row, "at")?,
         attempts: row.get("attempts")?,

@@ -10,7 +10,7 @@ use greenroom_domain::schema_version::BOOKING;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 
-use super::{Fault, id, optional_time, schema_version, time, word};
+use super::{Fault, optional_time, schema_version, time, word};
 
 /// A calendar that busy times are read from.
 pub struct ExternalCalendar {
@@ -44,7 +44,7 @@ pub fn hours(db: &Connection, person: PersonId) -> Result<Option<(Availability, 
     }
     let found: Option<(String, u32)> = db
         .prepare_cached("SELECT body, revision FROM availability WHERE person = ?1")?
-        .query_row([person.to_string()], |row| Ok((row.get(0)?, row.get(1)?)))
+        .query_row([person], |row| Ok((row.get(0)?, row.get(1)?)))
         .optional()?;
     let Some((body, revision)) = found else { return Ok(None) };
     Ok(Some((serde_json::from_str(&body)?, revision)))
@@ -53,7 +53,7 @@ pub fn hours(db: &Connection, person: PersonId) -> Result<Option<(Availability, 
 /// Whether a person has hours on any day.
 pub fn has_hours(db: &Connection, person: PersonId) -> Result<bool, Fault> {
     let sql = "SELECT 1 FROM availability WHERE person = ?1 AND has_hours";
-    Ok(known(db)? && db.prepare_cached(sql)?.exists([person.to_string()])?)
+    Ok(known(db)? && db.prepare_cached(sql)?.exists([person])?)
 }
 
 /// A person's calendar.
@@ -62,7 +62,7 @@ pub fn calendar(db: &Connection, person: PersonId) -> Result<Option<ExternalCale
         return Ok(None);
     }
     let mut statement = db.prepare_cached("SELECT * FROM external_calendar WHERE person = ?1")?;
-    let mut rows = statement.query([person.to_string()])?;
+    let mut rows = statement.query([person])?;
     let Some(row) = rows.next()? else { return Ok(None) };
     Ok(Some(ExternalCalendar {
         url: row.get("url")?,
@@ -84,7 +84,7 @@ pub fn stale_calendars(db: &Connection, now: Time, age_ms: i64) -> Result<Vec<Pe
          WHERE abs(?1 - c.checked_at) >= ?2 AND p.id = c.person AND NOT p.disabled
          AND p.role IN ('admin', 'manager', 'interviewer') ORDER BY c.checked_at",
     )?;
-    let rows = statement.query_map([now.0, age_ms], |row| id(row, "person"))?;
+    let rows = statement.query_map([now.0, age_ms], |row| row.get("person"))?;
     Ok(rows.collect::<Result<_, _>>()?)
 }
 
@@ -99,7 +99,7 @@ pub fn busy_times(db: &Connection, person: PersonId, range: Period) -> Result<Ve
         "SELECT starts_at, ends_at FROM busy_time WHERE person = ?1 AND ends_at > ?2
          ORDER BY ends_at",
     )?;
-    let mut rows = statement.query(params![person.to_string(), range.from.0])?;
+    let mut rows = statement.query(params![person, range.from.0])?;
     let mut busy = Vec::new();
     while let Some(row) = rows.next()? {
         let period = Period { from: Time(row.get(0)?), until: Time(row.get(1)?) };
@@ -126,11 +126,10 @@ pub fn interviews(
          ORDER BY a.starts_at, a.interview",
     )?;
     let earliest = range.from.plus_ms(-i64::from(limit::INTERVIEW_MINUTES_MAX) * MINUTE_MS);
-    let key = person.to_string();
     let rows =
-        statement.query_map(params![key, range.from.0, range.until.0, earliest.0], |row| {
+        statement.query_map(params![person, range.from.0, range.until.0, earliest.0], |row| {
             let period = Period { from: Time(row.get(1)?), until: Time(row.get(2)?) };
-            Ok(BookedInterview { id: id(row, "interview")?, period, is_over: row.get(3)? })
+            Ok(BookedInterview { id: row.get("interview")?, period, is_over: row.get(3)? })
         })?;
     Ok(rows.collect::<Result<_, _>>()?)
 }
@@ -142,8 +141,7 @@ pub fn latest_interviews(db: &Connection, person: PersonId) -> Result<Vec<Interv
     let mut statement = db.prepare_cached(
         "SELECT interview FROM member WHERE person = ?1 ORDER BY interview DESC LIMIT ?2",
     )?;
-    let key = person.to_string();
-    let rows = statement.query_map(params![key, INTERVIEWS_MAX], |row| id(row, "interview"))?;
+    let rows = statement.query_map(params![person, INTERVIEWS_MAX], |row| row.get("interview"))?;
     Ok(rows.collect::<Result<_, _>>()?)
 }
 

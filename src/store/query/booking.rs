@@ -22,7 +22,7 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Params, Row, params};
 use uuid::Uuid;
 
-use super::{Fault, id, optional_id, optional_time, time, word};
+use super::{Fault, id, optional_time, time, word};
 use crate::query;
 
 /// The sendings, to any candidate, that are searched for a link's senders: far more than an
@@ -105,31 +105,31 @@ pub fn of_round(
     (position, person): (PositionId, PersonId),
     round: &str,
 ) -> Result<Option<BookingLink>, Fault> {
-    let key = params![person.to_string(), position.to_string(), round];
+    let key = params![person, position, round];
     Ok(select(db, "person = ?1 AND position = ?2 AND round = ?3", key)?.pop())
 }
 
 /// The link with which an interview was booked.
 pub fn of_interview(db: &Connection, interview: InterviewId) -> Result<Option<BookingLink>, Fault> {
-    Ok(select(db, "interview = ?1", [interview.to_string()])?.pop())
+    Ok(select(db, "interview = ?1", [interview])?.pop())
 }
 
 pub(crate) fn in_scope(db: &Connection, scope: LinkScope) -> Result<Vec<BookingLink>, Fault> {
     match scope {
-        LinkScope::Person(person) => select(db, "person = ?1", [person.to_string()]),
+        LinkScope::Person(person) => select(db, "person = ?1", [person]),
         LinkScope::Application(position, person) => {
-            select(db, "person = ?1 AND position = ?2", [person.to_string(), position.to_string()])
+            select(db, "person = ?1 AND position = ?2", params![person, position])
         }
-        LinkScope::Interview(interview) => select(db, "interview = ?1", [interview.to_string()]),
+        LinkScope::Interview(interview) => select(db, "interview = ?1", [interview]),
         LinkScope::Unused(position) => {
             let filter = "position = ?1 AND interview IS NULL AND ended_at IS NULL";
-            select(db, filter, [position.to_string()])
+            select(db, filter, [position])
         }
         LinkScope::Offering { interviewer, position, after } => select(
             db,
             "expires_at > ?3 AND ended_at IS NULL AND coalesce(position = ?2, 1)
              AND ?1 IN (SELECT value FROM json_each(offer, '$.interviewers'))",
-            params![interviewer.to_string(), position.map(|id| id.to_string()), after.0],
+            params![interviewer, position, after.0],
         ),
     }
 }
@@ -140,7 +140,7 @@ pub fn retired(db: &Connection, link: Uuid) -> Result<Option<(PositionId, LinkEn
         return Ok(None);
     }
     let mut statement = db.prepare_cached("SELECT * FROM retired_booking_link WHERE id = ?1")?;
-    let read = |row: &Row<'_>| Ok((id(row, "position")?, word(row, "reason")?));
+    let read = |row: &Row<'_>| Ok((row.get("position")?, word(row, "reason")?));
     Ok(statement.query_row([link.to_string()], read).optional()?)
 }
 
@@ -157,8 +157,8 @@ fn select(db: &Connection, filter: &str, key: impl Params) -> Result<Vec<Booking
     while let Some(row) = rows.next()? {
         let state = state_of(row)?;
         links.push(BookingLink {
-            person: id(row, "person")?,
-            position: id(row, "position")?,
+            person: row.get("person")?,
+            position: row.get("position")?,
             round: row.get("round")?,
             is_used: state.booked_at.is_some(),
             times_request: state.no_time_at.and(state.no_time_note.clone()),
@@ -174,12 +174,12 @@ fn state_of(row: &Row<'_>) -> Result<Booking, Fault> {
     Ok(Booking {
         id: id(row, "id")?,
         generation: row.get("generation")?,
-        by: optional_id(row, "by")?,
+        by: row.get("by")?,
         earlier_senders: serde_json::from_str(&row.get::<_, String>("senders")?)?,
         sent_at: time(row, "sent_at")?,
         expires_at: time(row, "expires_at")?,
         offer: serde_json::from_str(&row.get::<_, String>("offer")?)?,
-        interview: optional_id(row, "interview")?,
+        interview: row.get("interview")?,
         booked_at: optional_time(row, "booked_at")?,
         moves: row.get("moves")?,
         ended: optional_time(row, "ended_at")?.zip(Some(word(row, "reason")?)),
@@ -220,8 +220,8 @@ pub fn upcoming_interview(
          AND NOT EXISTS (SELECT 1 FROM interview_candidate WHERE interview = i.id AND person <> ?1)
          ORDER BY a.starts_at, i.id LIMIT 1",
     )?;
-    let key = params![person.to_string(), position.to_string(), round, now.0];
-    let found = statement.query_map(key, |row| id(row, "id"))?.next().transpose()?;
+    let key = params![person, position, round, now.0];
+    let found = statement.query_map(key, |row| row.get("id"))?.next().transpose()?;
     Ok(found)
 }
 
@@ -256,7 +256,7 @@ impl BookingLink {
                 return Ok(Some(senders));
             }
             if row.get("matches")? {
-                senders.insert(id(row, "by")?);
+                senders.insert(row.get("by")?);
             }
         }
         Ok(None)

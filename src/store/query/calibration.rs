@@ -5,7 +5,7 @@ use greenroom_domain::schema_version::CALIBRATIONS;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row};
 
-use super::{Fault, optional_id, schema_version, time};
+use super::{Fault, schema_version, time};
 
 /// An uploaded calibration.
 #[derive(Clone, Debug)]
@@ -80,7 +80,7 @@ pub fn activations(db: &Connection, items_max: usize) -> Result<Vec<Activation>,
         .query_map([items_max as i64], |row| {
             Ok(Activation {
                 version: row.get("version")?,
-                by: optional_id(row, "by")?,
+                by: row.get("by")?,
                 at: time(row, "at")?,
             })
         })?
@@ -94,7 +94,7 @@ fn stored(row: &Row<'_>) -> Result<StoredCalibration, rusqlite::Error> {
         sha256: row.get("sha256")?,
         toml: row.get("toml")?,
         golden: row.get("golden")?,
-        by: optional_id(row, "by")?,
+        by: row.get("by")?,
         at: time(row, "at")?,
     })
 }

@@ -14,10 +14,10 @@ use greenroom_domain::permission::{AccessRequest, Permission, may};
 use greenroom_domain::person::{BY_INTERVIEW, Person, Role};
 use greenroom_domain::schema_version::RECRUITING;
 use greenroom_domain::time::Time;
-use rusqlite::Connection;
+use rusqlite::{Connection, params};
 
 use super::candidate_profile::{self, StoredComment, StoredCv};
-use super::{Fault, application_history, id, optional_id, optional_time, position_access};
+use super::{Fault, application_history, optional_time, position_access};
 use super::{scorecard, time, word};
 
 /// A person who looks at candidates.
@@ -329,11 +329,11 @@ pub fn candidacies(
              WHERE m.person = ?1 AND m.part = 'candidate' AND i.kind = 'live'
              ORDER BY m.interview DESC"
         ))?
-        .query_map([person.to_string(), viewer.to_string()], |row| {
+        .query_map(params![person, viewer], |row| {
             let part: Option<String> = row.get("part")?;
             Ok(Candidacy {
-                interview: id(row, "id")?,
-                position: optional_id(row, "position")?,
+                interview: row.get("id")?,
+                position: row.get("position")?,
                 is_approved: row.get("approved")?,
                 viewer_part: part.map(|_| word(row, "part")).transpose()?,
             })
@@ -349,9 +349,9 @@ fn applications(db: &Connection, person: PersonId) -> Result<Vec<Application>, F
              FROM applicant AS a CROSS JOIN position AS p ON p.id = a.position
              WHERE a.person = ?1 ORDER BY a.at DESC, p.id DESC",
         )?
-        .query_map([person.to_string()], |row| {
+        .query_map([person], |row| {
             Ok(Application {
-                position: id(row, "id")?,
+                position: row.get("id")?,
                 title: row.get("title")?,
                 closed_at: optional_time(row, "closed_at")?,
                 at: time(row, "at")?,

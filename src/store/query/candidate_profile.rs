@@ -10,7 +10,7 @@ use rusqlite::{Connection, OptionalExtension, params};
 use uuid::Uuid;
 
 use super::uploaded_file::{self, StoredFile};
-use super::{Fault, id, optional_id, position_access, schema_version, time, word};
+use super::{Fault, id, position_access, schema_version, time, word};
 use crate::tables::candidate_details;
 
 /// The purpose of the file that staff may read. The practice CV has another, and stays private.
@@ -84,7 +84,7 @@ pub fn details_in(
         "SELECT * FROM candidate_profile WHERE person = ?1 AND {} ORDER BY updated_at DESC",
         in_scope(db)?
     ))?;
-    let mut rows = statement.query(params![person.to_string(), scope.map(|s| s.to_string())])?;
+    let mut rows = statement.query(params![person, scope.map(|s| s.to_string())])?;
     let Some(row) = rows.next()? else { return Ok(CandidateDetails::default()) };
     candidate_details::of_row(row, version)
 }
@@ -110,9 +110,9 @@ pub fn cv_in(
          ORDER BY c.at DESC",
         in_scope(db)?
     );
-    let key = params![person.to_string(), scope.map(|s| s.to_string()), APPLICATION_CV];
+    let key = params![person, scope.map(|s| s.to_string()), APPLICATION_CV];
     let found = db.prepare_cached(&sql)?.query_row(key, |row| {
-        let (by, interview) = (id(row, "by")?, optional_id(row, "interview")?);
+        let (by, interview) = (row.get("by")?, row.get("interview")?);
         Ok(StoredCv { file: uploaded_file::of_row(row)?, by, interview, text: row.get("text")? })
     });
     Ok(found.optional()?)
@@ -128,7 +128,7 @@ pub(crate) fn other_positions(db: &Connection, comment: Uuid) -> Result<Vec<Posi
             "SELECT value FROM candidate_comment AS c, json_each(c.other_positions)
              WHERE c.id = ?1",
         )?
-        .query_map([comment.to_string()], |row| id(row, "value"))?
+        .query_map([comment.to_string()], |row| row.get("value"))?
         .collect::<Result<_, _>>()?;
     Ok(found)
 }
@@ -142,11 +142,11 @@ pub fn comments(db: &Connection, person: PersonId) -> Result<Vec<StoredComment>,
         .prepare_cached(
             "SELECT * FROM candidate_comment WHERE person = ?1 ORDER BY at DESC, id DESC",
         )?
-        .query_map([person.to_string()], |row| {
+        .query_map([person], |row| {
             Ok(StoredComment {
                 id: id(row, "id")?,
-                position: optional_id(row, "position")?,
-                by: id(row, "by")?,
+                position: row.get("position")?,
+                by: row.get("by")?,
                 at: time(row, "at")?,
                 text: row.get("text")?,
             })
@@ -179,8 +179,8 @@ pub fn changes_in(
         format!("SELECT * FROM candidate_change WHERE person = ?1 AND ({applies}) ORDER BY number");
     let found = db
         .prepare_cached(&sql)?
-        .query_map(params![person.to_string(), scopes.map(as_json).transpose()?], |row| {
-            let (kind, by) = (word(row, "kind")?, optional_id(row, "by")?);
+        .query_map(params![person, scopes.map(as_json).transpose()?], |row| {
+            let (kind, by) = (word(row, "kind")?, row.get("by")?);
             Ok(StoredChange { kind, by, at: time(row, "at")? })
         })?
         .collect::<Result<_, _>>()?;

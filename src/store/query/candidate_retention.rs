@@ -5,7 +5,7 @@ use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
-use super::{Fault, candidate_profile, id, position_access};
+use super::{Fault, candidate_profile, position_access};
 
 const DAY_MS: i64 = 24 * 60 * 60 * 1_000;
 
@@ -75,7 +75,7 @@ pub fn due(db: &Connection, now: Time, cv_days: Option<u32>) -> Result<ProfilesD
             format!("SELECT DISTINCT person FROM {from} AND NOT {IS_HELD} ORDER BY 1 LIMIT ?2");
         let found = db
             .prepare_cached(&sql)?
-            .query_map([now.plus_ms(-days * DAY_MS).0, EXPIRED_MAX], |row| id(row, "person"))?
+            .query_map([now.plus_ms(-days * DAY_MS).0, EXPIRED_MAX], |row| row.get("person"))?
             .collect::<Result<_, _>>()?;
         Ok(found)
     };
@@ -100,7 +100,7 @@ pub(crate) fn old_cv_scopes(
     let scope = if position_access::known(db)? { "scope" } else { "NULL" };
     let found = db
         .prepare_cached(&format!("SELECT {scope} FROM {OLD_CVS} AND person = ?2 ORDER BY 1"))?
-        .query_map(params![now.0 - i64::from(days) * DAY_MS, person.to_string()], |row| row.get(0))?
+        .query_map(params![now.0 - i64::from(days) * DAY_MS, person], |row| row.get(0))?
         .collect::<Result<_, _>>()?;
     Ok(found)
 }
@@ -117,7 +117,7 @@ pub fn orphans(db: &Connection, now: Time) -> Result<Vec<(PersonId, String)>, Fa
     let found = db
         .prepare_cached(&sql)?
         .query_map([now.0 - UNUSED_PROFILE_DAYS * DAY_MS, EXPIRED_MAX], |row| {
-            Ok((id(row, "person")?, row.get("scope")?))
+            Ok((row.get("person")?, row.get("scope")?))
         })?
         .collect::<Result<_, _>>()?;
     Ok(found)

@@ -105,7 +105,7 @@ fn chat(db: &Connection, interview: InterviewId) -> Result<Vec<ChatLine>, Fault>
          FROM event AS e LEFT JOIN person AS p ON p.id = e.by
          WHERE e.interview = ?1 AND e.kind = 'chat.message' ORDER BY e.seq",
     )?;
-    let mut rows = statement.query([interview.to_string()])?;
+    let mut rows = statement.query([interview])?;
     let (mut lines, mut bytes) = (Vec::new(), 0);
     while let Some(row) = rows.next()? {
         let (at, text): (Time, String) = (time(row, "at")?, row.get("text")?);

@@ -12,7 +12,7 @@ use rusqlite::Connection;
 use super::application_history::owes_scorecard;
 use super::pipeline::ApplicationInterview;
 use super::pipeline_index::{PipelineFilter, PipelineGroup, PipelineView};
-use super::{Fault, id, person, position_access::owner, room, schema_version, scorecard, time};
+use super::{Fault, person, position_access::owner, room, schema_version, scorecard, time};
 
 /// How long a closed position's active candidates are a task. After half a year they expect no
 /// reply, and only the position's page shows them.
@@ -47,7 +47,7 @@ pub fn unfinished(
     )?;
     let mut rows = statement.query([now.plus_ms(-TASK_MS).0])?;
     while let Some(row) = rows.next()? {
-        if !owner::is_in_charge(db, id(row, "id")?, &account)? {
+        if !owner::is_in_charge(db, row.get("id")?, &account)? {
             continue;
         }
         let position: Position = serde_json::from_str(&row.get::<_, String>("body")?)?;

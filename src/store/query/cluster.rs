@@ -6,7 +6,7 @@ use greenroom_domain::schema_version::{KEYS, LOCKS};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension};
 
-use super::{Fault, id, schema_version};
+use super::{Fault, schema_version};
 
 /// The cluster's id and secrets.
 #[derive(Clone)]
@@ -57,7 +57,7 @@ pub fn identity(db: &Connection) -> Result<Option<ClusterIdentity>, Fault> {
         .prepare_cached("SELECT id, signing_key, link_key, organisation FROM cluster")?
         .query_row([], |row| {
             Ok(ClusterIdentity {
-                cluster_id: id(row, "id")?,
+                cluster_id: row.get("id")?,
                 signing_key: row.get("signing_key")?,
                 link_key: row.get("link_key")?,
                 organisation: row.get("organisation")?,
@@ -74,7 +74,7 @@ fn site(db: &Connection) -> Result<Option<SiteCaKey>, Fault> {
     }
     let found = db
         .prepare_cached("SELECT cluster, key FROM site_authority")?
-        .query_row([], |row| Ok(SiteCaKey { cluster: id(row, "cluster")?, key: row.get("key")? }))
+        .query_row([], |row| Ok(SiteCaKey { cluster: row.get("cluster")?, key: row.get("key")? }))
         .optional()?;
     Ok(found)
 }

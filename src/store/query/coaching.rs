@@ -10,7 +10,7 @@ use rusqlite::{Connection, OptionalExtension, Params, Row, params};
 use serde::de::DeserializeOwned;
 
 use super::interview::StoredAnswer;
-use super::{Fault, id, schema_version};
+use super::{Fault, schema_version};
 
 /// The dismissed inconsistencies and advice of one or more practices.
 #[derive(Debug)]
@@ -23,10 +23,10 @@ impl Dismissals {
         practices: impl IntoIterator<Item = InterviewId>,
     ) -> Result<Dismissals, Fault> {
         let sql = "SELECT * FROM conflict_dismissal WHERE interview = ?1 AND dismissed";
-        let read = |row: &Row<'_>| Ok((id(row, "answer")?, row.get("conflict_id")?));
+        let read = |row: &Row<'_>| Ok((row.get("answer")?, row.get("conflict_id")?));
         let mut found = Vec::new();
         for practice in practices {
-            found.extend(rows(db, sql, [practice.to_string()], read)?);
+            found.extend(rows(db, sql, [practice], read)?);
         }
         Ok(Dismissals(found))
     }
@@ -54,19 +54,19 @@ impl Dismissals {
 /// Whether an inconsistency of a practice was ever dismissed.
 pub fn has_dismissals(db: &Connection, interview: InterviewId) -> Result<bool, Fault> {
     let sql = "SELECT 1 FROM conflict_dismissal WHERE interview = ?1 LIMIT 1";
-    Ok(!rows(db, sql, [interview.to_string()], |_| Ok(()))?.is_empty())
+    Ok(!rows(db, sql, [interview], |_| Ok(()))?.is_empty())
 }
 
 /// The detail of an answer's content check.
 pub fn detail(db: &Connection, answer: AnswerId) -> Result<Option<ContentDetail>, Fault> {
     let sql = "SELECT detail FROM content_check WHERE answer = ?1 AND detail IS NOT NULL";
-    document(db, sql, [answer.to_string()])
+    document(db, sql, [answer])
 }
 
 /// The revision of the key points that an answer is queued for, if they were chosen after it.
 pub fn check_revision(db: &Connection, answer: AnswerId) -> Result<Option<u32>, Fault> {
     let sql = "SELECT revision FROM content_check WHERE answer = ?1 AND revision IS NOT NULL";
-    Ok(rows(db, sql, [answer.to_string()], |row| row.get(0))?.pop())
+    Ok(rows(db, sql, [answer], |row| row.get(0))?.pop())
 }
 
 /// The unsure key points to which the person said No.
@@ -77,7 +77,7 @@ pub fn denials(
 ) -> Result<Vec<usize>, Fault> {
     let sql = "SELECT point FROM point_claim WHERE interview = ?1 AND answer = ?2 AND denied";
     let read = |row: &Row<'_>| Ok(row.get::<_, u32>(0)? as usize);
-    rows(db, sql, [interview.to_string(), answer.to_string()], read)
+    rows(db, sql, params![interview, answer], read)
 }
 
 /// The key points that were last chosen for a question.
@@ -88,7 +88,7 @@ pub fn chosen_rubric(
 ) -> Result<Option<ChosenRubric>, Fault> {
     let sql = "SELECT body FROM chosen_rubric WHERE interview = ?1 AND question_id = ?2
                ORDER BY revision DESC LIMIT 1";
-    document(db, sql, [interview.to_string(), question.to_string()])
+    document(db, sql, params![interview, question])
 }
 
 /// The answer that a practice retries, with its own practice, unless that was deleted.
@@ -98,8 +98,8 @@ pub fn retried_answer(
 ) -> Result<Option<(InterviewId, AnswerId)>, Fault> {
     let sql = "SELECT a.interview, a.id FROM practice_retry AS r
                JOIN answer AS a ON a.id = r.answer WHERE r.interview = ?1";
-    let read = |row: &Row<'_>| Ok((id(row, "interview")?, id(row, "id")?));
-    Ok(rows(db, sql, [interview.to_string()], read)?.pop())
+    let read = |row: &Row<'_>| Ok((row.get("interview")?, row.get("id")?));
+    Ok(rows(db, sql, [interview], read)?.pop())
 }
 
 /// The last run of a question's code that ran its tests or failed before them, before an event.
@@ -116,7 +116,7 @@ pub fn last_test_run(
          ORDER BY seq DESC LIMIT 1",
     )?;
     let before = i64::try_from(before_seq).unwrap_or(i64::MAX);
-    let values = params![interview.to_string(), question.to_string(), before];
+    let values = params![interview, question, before];
     let run: Option<String> = statement.query_row(values, |row| row.get(0)).optional()?;
     Ok(run.map(|text| serde_json::from_str(&text)).transpose()?)
 }

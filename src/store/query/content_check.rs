@@ -8,7 +8,7 @@ use greenroom_domain::schema_version::{COACHING, RUBRICS};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
-use super::{Fault, id, schema_version};
+use super::{Fault, schema_version};
 
 /// An answer that waits for a content check.
 #[derive(Clone, Copy, Debug)]
@@ -67,8 +67,8 @@ pub fn pending_since(
         .query_map(
             params![now.0 - limit::CONTENT_PENDING_MS, since.0, practice_only, max],
             |row| {
-                let (answer, interview) = (id(row, "answer")?, id(row, "interview")?);
-                Ok(PendingCheck { answer, interview, person: id(row, "person")? })
+                let (answer, interview) = (row.get("answer")?, row.get("interview")?);
+                Ok(PendingCheck { answer, interview, person: row.get("person")? })
             },
         )?
         .collect::<Result<_, _>>()?;
@@ -90,8 +90,8 @@ pub fn unchecked(
         "SELECT c.answer, {IS_DUE} FROM content_check AS c JOIN interview AS i ON i.id = c.interview
          WHERE c.interview = ?3 AND c.analysis IS NULL"
     ))?;
-    let values = params![now.0 - limit::CONTENT_PENDING_MS, since.0, interview.to_string()];
-    for row in statement.query_map(values, |row| Ok((id(row, "answer")?, row.get(1)?)))? {
+    let values = params![now.0 - limit::CONTENT_PENDING_MS, since.0, interview];
+    for row in statement.query_map(values, |row| Ok((row.get("answer")?, row.get(1)?)))? {
         match row? {
             (answer, true) => found.pending.push(answer),
             (_, false) => found.has_others = true,
@@ -104,7 +104,7 @@ pub fn unchecked(
 pub fn is_pending(db: &Connection, answer: AnswerId, now: Time) -> Result<bool, Fault> {
     let sql = "SELECT EXISTS (SELECT 1 FROM content_check
                WHERE answer = ?1 AND analysis IS NULL AND at > ?2)";
-    let values = params![answer.to_string(), now.0 - limit::CONTENT_PENDING_MS];
+    let values = params![answer, now.0 - limit::CONTENT_PENDING_MS];
     Ok(schema_version::current(db)? >= RUBRICS && db.query_row(sql, values, |row| row.get(0))?)
 }
 
@@ -124,7 +124,7 @@ pub(super) fn results(
             "SELECT answer, {newest} AS newest FROM content_check
              WHERE interview = ?1 AND newest IS NOT NULL",
         ))?
-        .query_map([interview.to_string()], |row| Ok((id(row, "answer")?, row.get("newest")?)))?
+        .query_map([interview], |row| Ok((row.get("answer")?, row.get("newest")?)))?
         .collect::<Result<_, _>>()?;
     Ok(found)
 }
@@ -136,7 +136,7 @@ pub fn stale_reports(db: &Connection, items_max: usize) -> Result<Vec<InterviewI
     }
     let found = db
         .prepare_cached("SELECT interview FROM stale_report ORDER BY interview LIMIT ?1")?
-        .query_map([items_max as i64], |row| id(row, "interview"))?
+        .query_map([items_max as i64], |row| row.get("interview"))?
         .collect::<Result<_, _>>()?;
     Ok(found)
 }

@@ -11,7 +11,7 @@ use greenroom_domain::schema_version::{BOOKING, HIRING};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
-use super::{Fault, id, schema_version, stored_files, time, word};
+use super::{Fault, schema_version, stored_files, time, word};
 
 /// One person's link.
 #[derive(Clone, Debug)]
@@ -84,8 +84,7 @@ pub fn to_send(db: &Connection, now: Time, items_max: usize) -> Result<Vec<Ended
 /// Whether the email that was queued for this person at this time replaces an ended link.
 pub fn is_replacement(db: &Connection, person: PersonId, queued_at: Time) -> Result<bool, Fault> {
     let sql = "SELECT 1 FROM ended_link WHERE person = ?1 AND sent_at = ?2";
-    Ok(stored_files::known(db)?
-        && db.prepare_cached(sql)?.exists(params![person.to_string(), queued_at.0])?)
+    Ok(stored_files::known(db)? && db.prepare_cached(sql)?.exists(params![person, queued_at.0])?)
 }
 
 fn select(
@@ -102,7 +101,7 @@ fn select(
     let items_max = i64::try_from(items_max).unwrap_or(i64::MAX);
     let rows = statement.query_map([now.0, items_max], |row| {
         Ok(EndedLink {
-            person: id(row, "person")?,
+            person: row.get("person")?,
             name: row.get("display_name")?,
             email: row.get("email")?,
             kind: word(row, "kind")?,

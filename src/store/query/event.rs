@@ -14,7 +14,7 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 pub use transcript::{AssembledAnswer, Utterance, heard, heard_until, said, speaker};
 
-use super::{Fault, optional_id, time};
+use super::{Fault, time};
 
 /// An event with its data as JSON text: what was stored is what is sent, byte for byte.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -67,7 +67,7 @@ pub fn after(
         "SELECT seq, at, by, kind, data FROM event
          WHERE interview = ?1 AND seq > ?2 ORDER BY seq LIMIT ?3",
     )?;
-    let mut rows = statement.query(params![interview.to_string(), seq, items_max as i64])?;
+    let mut rows = statement.query(params![interview, seq, items_max as i64])?;
     let (mut events, mut bytes) = (Vec::new(), 0);
     while bytes < limit::EVENTS_PAGE_BYTES
         && let Some(row) = rows.next()?
@@ -77,7 +77,7 @@ pub fn after(
         events.push(StoredEvent {
             seq: row.get::<_, i64>("seq")? as u64,
             at: time(row, "at")?,
-            by: optional_id(row, "by")?,
+            by: row.get("by")?,
             kind: row.get::<_, String>("kind")?.into(),
             data: data.into(),
         });
@@ -97,9 +97,9 @@ pub fn begun(db: &Connection, room: &Room) -> Result<BTreeSet<QuestionId>, Fault
         "SELECT DISTINCT json_extract(data, '$.question_id') AS question FROM event
          WHERE interview = ?1 AND seq > ?2 AND seq <= ?3 AND kind = 'transcript.final'",
     )?;
-    let key = params![room.plan.id.to_string(), since as i64, room.last_seq as i64];
-    let rows = statement.query_map(key, |row| optional_id(row, "question"))?;
-    Ok(rows.collect::<Result<Vec<_>, _>>()?.into_iter().flatten().collect())
+    let key = params![room.plan.id, since as i64, room.last_seq as i64];
+    let rows = statement.query_map(key, |row| row.get("question"))?;
+    Ok(rows.collect::<Result<Vec<Option<_>>, _>>()?.into_iter().flatten().collect())
 }
 
 /// The person who last added a member to an interview.
@@ -112,8 +112,8 @@ pub fn added_by(
         "SELECT by FROM event WHERE interview = ?1 AND kind = 'member.added'
          AND json_extract(data, '$.person_id') = ?2 ORDER BY seq DESC LIMIT 1",
     )?;
-    let key = [interview.to_string(), member.to_string()];
-    Ok(statement.query_row(key, |row| optional_id(row, "by")).optional()?.flatten())
+    let key = params![interview, member];
+    Ok(statement.query_row(key, |row| row.get("by")).optional()?.flatten())
 }
 
 /// The questions that the coach chose, with the reason for each.
@@ -130,7 +130,7 @@ pub fn chosen(
         "SELECT data FROM event WHERE interview = ?1 AND kind = 'question.asked'
          AND json_extract(data, '$.because') IS NOT NULL ORDER BY seq",
     )?;
-    let rows = statement.query_map([interview.to_string()], |row| row.get::<_, String>(0))?;
+    let rows = statement.query_map([interview], |row| row.get::<_, String>(0))?;
     let mut chosen = BTreeMap::new();
     for row in rows {
         let ChosenQuestionData { question_id, because } = serde_json::from_str(&row?)?;
@@ -155,12 +155,12 @@ pub(super) fn up_to(
          ))
          ORDER BY seq",
     )?;
-    let rows = statement.query_map(params![interview.to_string(), seq as i64], |row| {
+    let rows = statement.query_map(params![interview, seq as i64], |row| {
         let kind: String = row.get("kind")?;
         let data: String = row.get("data")?;
         let json = format!("{{\"kind\":{kind:?},\"data\":{data}}}");
         let (seq, at) = (row.get::<_, i64>("seq")? as u64, time(row, "at")?);
-        Ok((seq, at, optional_id(row, "by")?, json))
+        Ok((seq, at, row.get("by")?, json))
     })?;
     let mut events = Vec::new();
     for row in rows {
@@ -224,12 +224,12 @@ pub fn words_after(
          ORDER BY seq LIMIT ?3",
     )?;
     let seq = i64::try_from(seq).unwrap_or(i64::MAX);
-    let key = params![interview.to_string(), person.to_string(), items_max as i64, seq];
+    let key = params![interview, person, items_max as i64, seq];
     let rows = statement.query_map(key, |row| {
         Ok(TranscriptPassage {
             seq: row.get::<_, i64>("seq")? as u64,
             at: time(row, "at")?,
-            question_id: optional_id(row, "question")?,
+            question_id: row.get("question")?,
             text: row.get("text")?,
         })
     })?;

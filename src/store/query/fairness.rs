@@ -7,12 +7,12 @@ use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::schema_version::BOOKING;
 use greenroom_domain::scorecard::HiringDecision;
 use greenroom_domain::time::Time;
-use rusqlite::{Connection, OptionalExtension};
+use rusqlite::{Connection, OptionalExtension, params};
 
 use super::privacy::NOBODY;
 use super::scorecard::{self, ARE_ALL_IN};
 use super::{
-    Fault, application_history, id, optional_time, position_access, schema_version, time, word,
+    Fault, application_history, optional_time, position_access, schema_version, time, word,
 };
 
 /// A decision that is the viewer's own, or that no scorecard is still blind to.
@@ -54,16 +54,14 @@ pub fn open_decisions(
              ON o.interview = d.interview AND o.person = '{NOBODY}' AND o.at >= d.at
          WHERE d.by = ?2 OR o.at IS NOT NULL OR {ARE_ALL_IN} ORDER BY d.at, d.number"
     ))?;
-    let (mut rows, mut found) = (
-        statement.query([position.map(|id| id.to_string()), Some(viewer.to_string())])?,
-        Vec::new(),
-    );
+    let (mut rows, mut found) =
+        (statement.query(params![position, Some(viewer.to_string())])?, Vec::new());
     while let Some(row) = rows.next()? {
         let body: Option<String> = row.get("body")?;
         let answers: Option<Demographics> = body.map(|b| serde_json::from_str(&b)).transpose()?;
         found.push(OpenDecision {
-            position: id(row, "position")?,
-            person: id(row, "person")?,
+            position: row.get("position")?,
+            person: row.get("person")?,
             outcome: word(row, "outcome")?,
             answers: answers.filter(|one| one.sex.is_some() || one.ethnicity.is_some()),
             since: time(row, "since")?,
@@ -96,10 +94,10 @@ fn implied_offers(
          FROM application_event AS e WHERE e.kind IN ('hired', 'offer_declined')
          ORDER BY e.position, e.at",
     )?;
-    let mut rows = statement.query([viewer.to_string()])?;
+    let mut rows = statement.query([viewer])?;
     let mut offers = Vec::new();
     while let Some(row) = rows.next()? {
-        let Some(&&last) = latest.get(&(id(row, "position")?, id(row, "person")?)) else {
+        let Some(&&last) = latest.get(&(row.get("position")?, row.get("person")?)) else {
             continue;
         };
         if matches!(last.outcome, HiringDecision::Advance | HiringDecision::Offer) {
@@ -127,6 +125,6 @@ pub fn cutoff(
     }
     let found = db
         .prepare_cached("SELECT at FROM fairness_cutoff WHERE person = ?1 AND position = ?2")?
-        .query_row([person.to_string(), position.to_string()], |row| time(row, "at"));
+        .query_row(params![person, position], |row| time(row, "at"));
     Ok(found.optional()?)
 }

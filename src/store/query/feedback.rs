@@ -4,7 +4,7 @@ use greenroom_domain::id::{FeedbackId, InterviewId, PersonId};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
-use super::{Fault, id, time};
+use super::{Fault, time};
 
 /// Feedback on one report.
 #[derive(Clone, Debug)]
@@ -31,10 +31,10 @@ pub fn of_person(
         .prepare_cached(
             "SELECT * FROM feedback WHERE person = ?1 ORDER BY at DESC, id DESC LIMIT ?2",
         )?
-        .query_map(params![person.to_string(), items_max as i64], |row| {
+        .query_map(params![person, items_max as i64], |row| {
             Ok(StoredFeedback {
-                id: id(row, "id")?,
-                interview: id(row, "interview")?,
+                id: row.get("id")?,
+                interview: row.get("interview")?,
                 at: time(row, "at")?,
                 accurate: row.get("accurate")?,
                 note: row.get("note")?,

@@ -6,7 +6,7 @@ use std::ops::{AddAssign, Neg};
 use greenroom_domain::id::{PersonId, PositionId};
 use rusqlite::Connection;
 
-use super::{Fault, id, position_access};
+use super::{Fault, position_access};
 
 /// The step from applying to the first interview.
 pub const APPLIED: &str = "applied";
@@ -97,14 +97,14 @@ pub fn positions(
             seconds: row.get(6)?,
         };
         let sums = FunnelRow { source: row.get(1)?, step: row.get(2)?, total };
-        found.entry(id(row, "position")?).or_default().push(sums);
+        found.entry(row.get("position")?).or_default().push(sums);
     }
     let hidden = position_access::hidden_positions(db, viewer)?;
     let mut about = db
         .prepare_cached("SELECT body ->> 'title', closed_at NOTNULL FROM position WHERE id = ?1")?;
     let mut positions = Vec::new();
     for (id, rows) in found.into_iter().rev().filter(|(id, _)| !hidden.contains(id)) {
-        positions.push(about.query_row([id.to_string()], |row| {
+        positions.push(about.query_row([id], |row| {
             Ok(PositionFunnel { id, title: row.get(0)?, is_closed: row.get(1)?, rows })
         })?);
     }

@@ -7,7 +7,7 @@ use greenroom_domain::id::{ContestId, InterviewId, PersonId, PositionId};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 
-use super::{Fault, id, scorecard, time};
+use super::{Fault, scorecard, time};
 
 /// A transcript passage that a candidate disputes.
 #[derive(Clone, Debug)]
@@ -35,7 +35,7 @@ pub fn adjustments(
     }
     let body: Option<String> = db
         .prepare_cached("SELECT body FROM adjustment WHERE interview = ?1 AND person = ?2")?
-        .query_row([interview.to_string(), person.to_string()], |row| row.get(0))
+        .query_row(params![interview, person], |row| row.get(0))
         .optional()?;
     Ok(body.map(|body| serde_json::from_str(&body)).transpose()?.unwrap_or_default())
 }
@@ -50,7 +50,7 @@ pub fn no_delivery(db: &Connection, interview: InterviewId) -> Result<bool, Faul
             "SELECT EXISTS (SELECT 1 FROM adjustment WHERE interview = ?1
              AND json_extract(body, '$.no_delivery'))",
         )?
-        .query_row([interview.to_string()], |row| row.get(0))?;
+        .query_row([interview], |row| row.get(0))?;
     Ok(found)
 }
 
@@ -63,15 +63,14 @@ pub fn contests(
     if !scorecard::known(db)? {
         return Ok(Vec::new());
     }
-    let person = person.map(|id| id.to_string());
     let found = db
         .prepare_cached(
             "SELECT * FROM contest WHERE interview = ?1 AND person = coalesce(?2, person)
              ORDER BY at, id",
         )?
-        .query_map(params![interview.to_string(), person], |row| {
+        .query_map(params![interview, person], |row| {
             Ok(StoredContest {
-                id: id(row, "id")?,
+                id: row.get("id")?,
                 seq: row.get::<_, i64>("seq")? as u64,
                 passage: row.get("passage")?,
                 text: row.get("text")?,
@@ -86,7 +85,7 @@ pub fn contests(
 pub fn demographics(db: &Connection, person: PersonId) -> Result<Demographics, Fault> {
     let body: Option<String> = db
         .prepare_cached("SELECT body FROM demographics WHERE person = ?1")?
-        .query_row([person.to_string()], |row| row.get(0))
+        .query_row([person], |row| row.get(0))
         .optional()?;
     Ok(body.map(|body| serde_json::from_str(&body)).transpose()?.unwrap_or_default())
 }
@@ -98,13 +97,12 @@ pub fn all_demographics(
 ) -> Result<BTreeMap<PersonId, Demographics>, Fault> {
     // Two statements, because a condition that fits both cases cannot use the index.
     let filter = if position.is_some() { "position = ?1" } else { "?1 IS NULL" };
-    let position = position.map(|id| id.to_string());
     let mut statement = db.prepare_cached(&format!(
         "SELECT person, body FROM demographics WHERE person IN
              (SELECT person FROM applicant WHERE {filter})"
     ))?;
     let rows = statement
-        .query_map([position], |row| Ok((id(row, "person")?, row.get::<_, String>("body")?)))?;
+        .query_map([position], |row| Ok((row.get("person")?, row.get::<_, String>("body")?)))?;
     rows.map(|row| {
         let (person, body): (PersonId, String) = row?;
         Ok((person, serde_json::from_str(&body)?))

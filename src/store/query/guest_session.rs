@@ -2,7 +2,7 @@
 
 use greenroom_domain::id::{InterviewId, PersonId, SessionId};
 use greenroom_domain::schema_version::ACCESS;
-use rusqlite::{Connection, OptionalExtension};
+use rusqlite::{Connection, OptionalExtension, params};
 
 use super::{Fault, schema_version};
 
@@ -17,7 +17,7 @@ pub fn link_generation(
     }
     let generation = db
         .prepare_cached("SELECT generation FROM guest_link WHERE interview = ?1 AND person = ?2")?
-        .query_row([interview.to_string(), person.to_string()], |row| row.get(0))
+        .query_row(params![interview, person], |row| row.get(0))
         .optional()?;
     Ok(generation.unwrap_or(0))
 }
@@ -40,7 +40,7 @@ pub fn consent_reversed(
                  AND now.guest_session IS NOT NULL
                  AND now.guest_session IS NOT declined.guest_session)",
         )?
-        .query_row([interview.to_string(), person.to_string()], |row| row.get(0))?;
+        .query_row(params![interview, person], |row| row.get(0))?;
     Ok(reversed)
 }
 
@@ -58,7 +58,7 @@ pub fn hides_demographics(
     let column = if schema_version::current(db)? < ACCESS { "NULL" } else { "reader" };
     let reader: Option<Option<String>> = db
         .prepare_cached(&format!("SELECT {column} FROM demographics WHERE person = ?1"))?
-        .query_row([person.to_string()], |row| row.get(0))
+        .query_row([person], |row| row.get(0))
         .optional()?;
     Ok(reader.is_some_and(|reader| reader != guest_session.map(|id| id.to_string())))
 }

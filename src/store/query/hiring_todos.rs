@@ -11,9 +11,7 @@ use rusqlite::{Connection, OptionalExtension, params};
 use super::schema_version::RAISED;
 use super::schema_version::has_scorecards;
 use super::scorecard::{ARE_ALL_IN, OpenInterviewTask};
-use super::{
-    Fault, applicant_status, application_history, id, optional_time, position_access, time,
-};
+use super::{Fault, applicant_status, application_history, optional_time, position_access, time};
 
 /// A finished interview that may need something from a person.
 #[derive(Clone, Copy, Debug)]
@@ -118,9 +116,8 @@ pub fn pending(db: &Connection, person: PersonId) -> Result<Vec<PendingInterview
     if !has_scorecards(db)? {
         return Ok(Vec::new());
     }
-    let oversees: bool = db
-        .prepare_cached(&format!("SELECT {OVERSEES}"))?
-        .query_row([person.to_string()], |row| row.get(0))?;
+    let oversees: bool =
+        db.prepare_cached(&format!("SELECT {OVERSEES}"))?.query_row([person], |row| row.get(0))?;
     pending_of(db, person, oversees, None)
 }
 
@@ -154,10 +151,9 @@ pub(super) fn pending_of(
          ORDER BY due DESC, finished_at, id"
     ))?;
     let since = scorecards_since(db)?.map(|at| at.0);
-    let only = only.map(|id| id.to_string());
-    let rows = statement.query_map(params![person.to_string(), oversees, since, only], |row| {
+    let rows = statement.query_map(params![person, oversees, since, only], |row| {
         Ok(PendingInterview {
-            interview: id(row, "id")?,
+            interview: row.get("id")?,
             at: time(row, "finished_at")?,
             rates: row.get("due")?,
             moot: optional_time(row, "moot_since")?.is_some(),
@@ -201,11 +197,11 @@ pub(super) fn first_unstarted(
          WHERE i.id = w.interview AND i.kind = 'live' AND i.state IN ('scheduled', 'lobby')
          AND a.interview = i.id AND a.starts_at + max(a.minutes, 60) * 60000 <= ?2"
     ))?;
-    let (mut rows, mut found) = (statement.query(params![person.to_string(), now.0])?, Vec::new());
+    let (mut rows, mut found) = (statement.query(params![person, now.0])?, Vec::new());
     while found.len() < items_max
         && let Some(row) = rows.next()?
     {
-        let (interview, at) = (id(row, "id")?, time(row, "ended_at")?);
+        let (interview, at) = (row.get("id")?, time(row, "ended_at")?);
         if !is_moot_for(db, interview, Some(person))?
             && !position_access::hides_interview(db, interview, person)?
         {
@@ -238,7 +234,7 @@ pub fn is_moot_for(
     viewer: Option<PersonId>,
 ) -> Result<bool, Fault> {
     let sql = format!("SELECT {} IS NOT NULL FROM interview AS i WHERE i.id = ?2", moot_since());
-    let key = params![viewer.map(|id| id.to_string()), interview.to_string()];
+    let key = params![viewer, interview];
     let moot = db.prepare_cached(&sql)?.query_row(key, |row| row.get(0)).optional()?;
     Ok(moot.unwrap_or(true) || is_abandoned(db, interview, viewer)?)
 }
@@ -257,7 +253,7 @@ fn is_abandoned(
     };
     let mut candidates =
         db.prepare_cached("SELECT person FROM interview_candidate WHERE interview = ?1")?;
-    for candidate in candidates.query_map([interview.to_string()], |row| id(row, "person"))? {
+    for candidate in candidates.query_map([interview], |row| row.get("person"))? {
         if application_history::hides_rejection(db, (position, candidate?), viewer)? {
             return Ok(false);
         }
@@ -269,7 +265,7 @@ fn is_abandoned(
 pub fn owes_card(db: &Connection, interview: InterviewId, person: PersonId) -> Result<bool, Fault> {
     let is_open = db
         .prepare_cached(&format!("{OWN_CARDS} AND m.interview = ?2"))?
-        .exists([person.to_string(), interview.to_string()])?;
+        .exists(params![person, interview])?;
     Ok(is_open && !is_moot_for(db, interview, Some(person))?)
 }
 

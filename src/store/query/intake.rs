@@ -12,7 +12,7 @@ use greenroom_domain::text_validation::Email;
 use greenroom_domain::time::{Day, Time};
 use rusqlite::{Connection, OptionalExtension, Row, params};
 
-use super::{Fault, id, optional_time, person, pipeline, position, schema_version, time};
+use super::{Fault, optional_time, person, pipeline, position, schema_version, time};
 
 const OPENINGS: &str = "SELECT p.id, p.body ->> 'title' AS title, a.body, a.published_at,
         p.body ->> 'retention_days' AS retention_days, coalesce(d.text, '') AS description,
@@ -86,7 +86,7 @@ pub fn page(db: &Connection, position: PositionId) -> Result<StoredPage, Fault> 
         return Ok(StoredPage::default());
     }
     let mut statement = db.prepare_cached("SELECT * FROM application_page WHERE position = ?1")?;
-    let mut rows = statement.query([position.to_string()])?;
+    let mut rows = statement.query([position])?;
     let Some(row) = rows.next()? else { return Ok(StoredPage::default()) };
     Ok(StoredPage {
         page: serde_json::from_str(&row.get::<_, String>("body")?)?,
@@ -98,7 +98,7 @@ pub fn page(db: &Connection, position: PositionId) -> Result<StoredPage, Fault> 
 /// A position's title, without loading its kits.
 pub fn title(db: &Connection, position: PositionId) -> Result<Option<String>, Fault> {
     let mut statement = db.prepare_cached("SELECT body ->> 'title' FROM position WHERE id = ?1")?;
-    Ok(statement.query_row([position.to_string()], |row| row.get(0)).optional()?)
+    Ok(statement.query_row([position], |row| row.get(0)).optional()?)
 }
 
 /// The position, if it takes applications.
@@ -107,7 +107,7 @@ pub fn opening(db: &Connection, position: PositionId) -> Result<Option<Opening>,
         return Ok(None);
     }
     let mut statement = db.prepare_cached(&format!("{OPENINGS} AND a.position = ?1"))?;
-    let mut rows = statement.query([position.to_string()])?;
+    let mut rows = statement.query([position])?;
     rows.next()?.map(|row| opening_of(db, row)).transpose()
 }
 
@@ -137,11 +137,11 @@ pub fn openings(
 }
 
 fn opening_of(db: &Connection, row: &Row<'_>) -> Result<Opening, Fault> {
-    let position: PositionId = id(row, "id")?;
+    let position: PositionId = row.get("id")?;
     let mut listing = careers_page::listing(db, position)?;
     let is_restricted = "SELECT 1 FROM position_access WHERE position = ?1 AND restricted";
     if listing.listed.is_none() {
-        listing.listed = Some(!db.prepare_cached(is_restricted)?.exists([position.to_string()])?);
+        listing.listed = Some(!db.prepare_cached(is_restricted)?.exists([position])?);
     }
     Ok(Opening {
         id: position,
@@ -171,7 +171,7 @@ pub fn forms(
     db.prepare_cached(
         "SELECT * FROM application_form WHERE person = ?1 AND position = ?2 ORDER BY number DESC",
     )?
-    .query_and_then([person.to_string(), position.to_string()], form)?
+    .query_and_then(params![person, position], form)?
     .collect()
 }
 
@@ -202,7 +202,7 @@ pub fn applicant_state(
 pub fn bytes_on(db: &Connection, position: PositionId, day: Day) -> Result<u64, Fault> {
     let bytes: Option<i64> = db
         .prepare_cached("SELECT day_bytes FROM application_page WHERE position = ?1 AND day = ?2")?
-        .query_row(params![position.to_string(), day.0], |row| row.get(0))
+        .query_row(params![position, day.0], |row| row.get(0))
         .optional()?;
     Ok(bytes.unwrap_or(0) as u64)
 }

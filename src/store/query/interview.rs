@@ -7,7 +7,7 @@ use greenroom_domain::interview::{InterviewKind, InterviewState};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row, params};
 
-use super::{Fault, id, optional_id, optional_time, room, time, word};
+use super::{Fault, optional_time, room, time, word};
 
 /// An interview as shown in lists.
 #[derive(Clone, Debug)]
@@ -81,7 +81,7 @@ pub fn named(db: &Connection, interview: InterviewId) -> Result<String, Fault> {
     let sql = format!("SELECT i.title, ({CANDIDATES}) FROM interview AS i WHERE i.id = ?1");
     let found = db
         .prepare_cached(&sql)?
-        .query_row([interview.to_string()], |row| {
+        .query_row([interview], |row| {
             let (title, with): (String, Option<String>) = (row.get(0)?, row.get(1)?);
             Ok(with.map_or(title.clone(), |with| format!("{title}: {with}")))
         })
@@ -111,7 +111,7 @@ pub fn of_member(
     );
     let summaries = db
         .prepare_cached(&sql)?
-        .query_map(params![person.to_string(), before, items_max as i64], summary)?
+        .query_map(params![person, before, items_max as i64], summary)?
         .collect::<Result<_, _>>()?;
     Ok(summaries)
 }
@@ -129,7 +129,7 @@ pub fn reported_practices(
              JOIN report AS r ON r.interview = i.id
              WHERE m.person = ?1 AND i.kind = 'practice' ORDER BY m.interview DESC LIMIT ?2",
         )?
-        .query_map(params![person.to_string(), items_max as i64], summary)?
+        .query_map(params![person, items_max as i64], summary)?
         .collect::<Result<_, _>>()?;
     Ok(summaries)
 }
@@ -142,10 +142,10 @@ pub fn answers(db: &Connection, interview: InterviewId) -> Result<Vec<StoredAnsw
          WHERE a.interview = ?1 ORDER BY a.seq",
     )?;
     let mut answers = Vec::new();
-    let rows = statement.query_map([interview.to_string()], |row| {
+    let rows = statement.query_map([interview], |row| {
         let answer = StoredAnswer {
-            id: id(row, "id")?,
-            question_id: id(row, "question_id")?,
+            id: row.get("id")?,
+            question_id: row.get("question_id")?,
             question: row.get("question")?,
             seq: row.get::<_, i64>("seq")? as u64,
             at: time(row, "at")?,
@@ -168,7 +168,7 @@ pub fn answers(db: &Connection, interview: InterviewId) -> Result<Vec<StoredAnsw
 pub fn analysis(db: &Connection, answer: AnswerId) -> Result<Option<Analysis>, Fault> {
     let text: Option<Option<String>> = db
         .prepare_cached("SELECT analysis FROM answer WHERE id = ?1")?
-        .query_row([answer.to_string()], |row| row.get(0))
+        .query_row([answer], |row| row.get(0))
         .optional()?;
     Ok(text.flatten().map(|text| serde_json::from_str(&text)).transpose()?)
 }
@@ -198,10 +198,10 @@ pub fn own_answers(
              FROM answer AS a JOIN interview AS i ON i.id = a.interview
              WHERE a.person = ?1 AND i.kind = ?2 ORDER BY a.at DESC, a.id DESC LIMIT ?3",
         )?
-        .query_map(params![person.to_string(), kind.as_str(), items_max as i64], |row| {
+        .query_map(params![person, kind.as_str(), items_max as i64], |row| {
             Ok(OwnAnswer {
-                id: id(row, "id")?,
-                interview: id(row, "interview")?,
+                id: row.get("id")?,
+                interview: row.get("interview")?,
                 text: row.get("text")?,
             })
         })?
@@ -246,13 +246,12 @@ pub fn answers_before(
          WHERE ?1 IS NULL OR a.id < ?1 ORDER BY a.id DESC LIMIT ?2",
     )?;
     let mut answers = Vec::new();
-    let before = before.map(|id| id.to_string());
     let mut rows = statement.query(params![before, items_max as i64])?;
     while let Some(row) = rows.next()? {
         let (words, analysis): (Option<String>, Option<String>) =
             (row.get("words")?, row.get("analysis")?);
         answers.push(ScoredAnswer {
-            id: id(row, "id")?,
+            id: row.get("id")?,
             question: row.get("question")?,
             asks: room::asks(row)?,
             text: row.get("text")?,
@@ -273,7 +272,7 @@ pub fn unreported(db: &Connection, items_max: usize) -> Result<Vec<InterviewId>,
             "SELECT id FROM interview AS i WHERE state = 'finished'
              AND NOT EXISTS (SELECT 1 FROM report WHERE interview = i.id) ORDER BY id LIMIT ?1",
         )?
-        .query_map([items_max as i64], |row| id(row, "id"))?
+        .query_map([items_max as i64], |row| row.get("id"))?
         .collect::<Result<_, _>>()?;
     Ok(ids)
 }
@@ -310,7 +309,7 @@ pub fn forgotten(
         )?
         .query_map(params![quiet_since.0, due_before.0, items_max as i64], |row| {
             let seen = row.get::<_, i64>("last_seq")? as u64;
-            Ok(AbandonedInterview { interview: id(row, "id")?, seen })
+            Ok(AbandonedInterview { interview: row.get("id")?, seen })
         })?
         .collect::<Result<_, _>>()?;
     Ok(found)
@@ -320,13 +319,13 @@ pub fn forgotten(
 pub fn notes(db: &Connection, interview: InterviewId) -> Result<Vec<StoredNote>, Fault> {
     let notes = db
         .prepare_cached("SELECT * FROM note WHERE interview = ?1 ORDER BY at, id")?
-        .query_map([interview.to_string()], |row| {
+        .query_map([interview], |row| {
             Ok(StoredNote {
-                id: id(row, "id")?,
+                id: row.get("id")?,
                 at: time(row, "at")?,
-                by: id(row, "by")?,
+                by: row.get("by")?,
                 text: row.get("text")?,
-                question_id: optional_id(row, "question_id")?,
+                question_id: row.get("question_id")?,
             })
         })?
         .collect::<Result<_, _>>()?;
@@ -335,7 +334,7 @@ pub fn notes(db: &Connection, interview: InterviewId) -> Result<Vec<StoredNote>,
 
 fn summary(row: &Row<'_>) -> Result<InterviewSummary, rusqlite::Error> {
     Ok(InterviewSummary {
-        id: id(row, "id")?,
+        id: row.get("id")?,
         kind: word(row, "kind")?,
         state: word(row, "state")?,
         title: row.get("title")?,
@@ -357,6 +356,6 @@ pub fn candidates(db: &Connection, interview: InterviewId) -> Result<Vec<PersonI
     let mut statement = db.prepare_cached(
         "SELECT person FROM member WHERE interview = ?1 AND part = 'candidate' ORDER BY person",
     )?;
-    let rows = statement.query_map([interview.to_string()], |row| id(row, "person"))?;
+    let rows = statement.query_map([interview], |row| row.get("person"))?;
     Ok(rows.collect::<Result<_, _>>()?)
 }

@@ -6,7 +6,7 @@ use greenroom_domain::schema_version::JOB_ADS;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row, params};
 
-use super::{Fault, id, schema_version, time};
+use super::{Fault, schema_version, time};
 
 /// Ads that one retention command deletes. The job repeats the command until none is due.
 const EXPIRED_MAX: i64 = 200;
@@ -18,7 +18,7 @@ pub fn of(db: &Connection, person: PersonId) -> Result<Vec<JobAd>, Fault> {
     }
     let mut statement =
         db.prepare_cached("SELECT * FROM job_ad WHERE person = ?1 ORDER BY id DESC")?;
-    let rows = statement.query_map([person.to_string()], job_ad)?;
+    let rows = statement.query_map([person], job_ad)?;
     Ok(rows.collect::<Result<_, _>>()?)
 }
 
@@ -28,7 +28,7 @@ pub fn find(db: &Connection, person: PersonId, ad: JobAdId) -> Result<Option<Job
         return Ok(None);
     }
     let mut statement = db.prepare_cached("SELECT * FROM job_ad WHERE id = ?1 AND person = ?2")?;
-    Ok(statement.query_row([ad.to_string(), person.to_string()], job_ad).optional()?)
+    Ok(statement.query_row(params![ad, person], job_ad).optional()?)
 }
 
 /// The questions of a practice, if it was made for an ad.
@@ -48,7 +48,7 @@ pub fn started(db: &Connection, ad: JobAdId, items_max: u32) -> Result<Vec<JobPr
         "SELECT p.body FROM job_practice AS p JOIN interview AS i ON i.id = p.interview
          WHERE p.job_ad = ?1 AND i.started_at IS NOT NULL ORDER BY p.interview DESC LIMIT ?2",
     )?;
-    let rows = statement.query_map(params![ad.to_string(), items_max], |row| row.get(0))?;
+    let rows = statement.query_map(params![ad, items_max], |row| row.get(0))?;
     rows.map(|body: Result<String, _>| Ok(serde_json::from_str(&body?)?)).collect()
 }
 
@@ -62,7 +62,7 @@ pub(super) fn due(db: &Connection, before: Time) -> Result<Vec<JobAdId>, Fault> 
            AND NOT EXISTS (SELECT 1 FROM hold WHERE ended_at IS NULL AND person = a.person)
          ORDER BY updated_at, id LIMIT ?2",
     )?;
-    let rows = statement.query_map([before.0, EXPIRED_MAX], |row| id(row, "id"))?;
+    let rows = statement.query_map([before.0, EXPIRED_MAX], |row| row.get("id"))?;
     Ok(rows.collect::<Result<_, _>>()?)
 }
 
@@ -70,12 +70,12 @@ fn column(db: &Connection, sql: &str, interview: InterviewId) -> Result<Option<S
     if schema_version::current(db)? < JOB_ADS {
         return Ok(None);
     }
-    Ok(db.prepare_cached(sql)?.query_row([interview.to_string()], |row| row.get(0)).optional()?)
+    Ok(db.prepare_cached(sql)?.query_row([interview], |row| row.get(0)).optional()?)
 }
 
 fn job_ad(row: &Row<'_>) -> Result<JobAd, rusqlite::Error> {
     Ok(JobAd {
-        id: id(row, "id")?,
+        id: row.get("id")?,
         title: row.get("title")?,
         text: row.get("text")?,
         updated_at: time(row, "updated_at")?,

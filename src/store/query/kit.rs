@@ -80,7 +80,7 @@ pub fn essential_points(
              WHERE i.id = ?1 AND (i.finished_at IS NULL OR k.at < i.finished_at)
              ORDER BY k.version DESC LIMIT 1",
         )?
-        .query_row([practice.to_string()], |row| row.get(0))
+        .query_row([practice], |row| row.get(0))
         .optional()?;
     let Some(body) = body else { return Ok(None) };
     let kit: Kit = serde_json::from_str(&body)?;
@@ -107,7 +107,7 @@ pub fn count(db: &Connection) -> Result<usize, Fault> {
 pub fn created_by(db: &Connection, person: PersonId) -> Result<usize, Fault> {
     let count: i64 = db
         .prepare_cached("SELECT count(*) FROM kit WHERE version = 1 AND by = ?1")?
-        .query_row([person.to_string()], |row| row.get(0))?;
+        .query_row([person], |row| row.get(0))?;
     Ok(count as usize)
 }
 
@@ -115,7 +115,7 @@ pub fn created_by(db: &Connection, person: PersonId) -> Result<usize, Fault> {
 pub fn creator(db: &Connection, kit: &str) -> Result<Option<PersonId>, Fault> {
     let creator = db
         .prepare_cached("SELECT by FROM kit WHERE id = ?1 ORDER BY version LIMIT 1")?
-        .query_row([kit], |row| super::id(row, "by"))
+        .query_row([kit], |row| row.get("by"))
         .optional()?;
     Ok(creator)
 }
@@ -147,7 +147,7 @@ pub fn bytes_by(db: &Connection, person: PersonId, except: &str) -> Result<usize
              WHERE by = ?1 AND id <> ?2
              AND version = (SELECT max(version) FROM kit WHERE id = k.id)"
         ))?
-        .query_row(params![person.to_string(), except], |row| row.get(0))?;
+        .query_row(params![person, except], |row| row.get(0))?;
     Ok(bytes as usize)
 }
 

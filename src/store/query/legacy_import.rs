@@ -7,7 +7,7 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row, params};
 use uuid::Uuid;
 
-use super::{Fault, access_policy, id, optional_id, person, schema_version, time};
+use super::{Fault, access_policy, id, person, schema_version, time};
 
 /// The account that matches a legacy user.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -48,7 +48,7 @@ pub fn has_place(db: &Connection) -> Result<bool, Fault> {
 pub fn who(db: &Connection, imported: &ImportedPerson) -> Result<LegacyMatch, Fault> {
     let known: Option<PersonId> = db
         .prepare_cached("SELECT person FROM imported_person WHERE subject = ?1")?
-        .query_row([&imported.subject], |row| id(row, "person"))
+        .query_row([&imported.subject], |row| row.get("person"))
         .optional()?;
     if let Some(person) = known {
         return Ok(LegacyMatch::Here(person));
@@ -95,7 +95,7 @@ pub fn is_known(db: &Connection, item: Uuid) -> Result<bool, Fault> {
 pub fn became(db: &Connection, session: Uuid) -> Result<Option<InterviewId>, Fault> {
     let found = db
         .prepare_cached("SELECT became FROM import_trace WHERE id = ?1")?
-        .query_row([session.to_string()], |row| optional_id(row, "became"))
+        .query_row([session.to_string()], |row| row.get("became"))
         .optional()?;
     Ok(found.flatten())
 }
@@ -158,7 +158,7 @@ fn row(row: &Row<'_>) -> Result<UnownedRecord, rusqlite::Error> {
         kind: row.get("kind")?,
         name: row.get("name")?,
         hint: row.get("hint")?,
-        probably: optional_id(row, "probably")?,
+        probably: row.get("probably")?,
         at: time(row, "at")?,
         body: row.get("body")?,
     })

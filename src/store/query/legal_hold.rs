@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::schema_version::{ACCESS, EVIDENCE, TRUST};
 use greenroom_domain::time::Time;
-use rusqlite::Connection;
+use rusqlite::{Connection, params};
 use uuid::Uuid;
 
-use super::{Fault, id, schema_version};
-use super::{optional_id, optional_time, time};
+use super::{Fault, schema_version};
+use super::{optional_time, time};
 
 /// Every interview that a person took part in, as `(person, interview, is_candidate)`. Membership
 /// alone is not enough: members can be removed, and a manager decides without being one.
@@ -76,7 +76,7 @@ pub(crate) fn was_candidate(
         "WITH {TOOK_PART} SELECT 1 FROM took_part
          WHERE person = ?1 AND interview = ?2 AND is_candidate"
     );
-    Ok(db.prepare_cached(&sql)?.exists([person.to_string(), interview.to_string()])?)
+    Ok(db.prepare_cached(&sql)?.exists(params![person, interview])?)
 }
 
 /// The interviews that retention must keep because a held person took part in them.
@@ -125,9 +125,7 @@ fn participation(
     }
     let rows = db
         .prepare_cached(&sql)?
-        .query_map([person.to_string()], |row| {
-            Ok((id(row, "interview")?, row.get("is_candidate")?))
-        })?
+        .query_map([person], |row| Ok((row.get("interview")?, row.get("is_candidate")?)))?
         .collect::<Result<_, _>>()?;
     Ok(rows)
 }
@@ -158,8 +156,8 @@ pub fn holds(db: &Connection) -> Result<Vec<LegalHold>, Fault> {
     let rows = statement.query_map([], |row| {
         Ok(LegalHold {
             id: super::parse(&row.get::<_, String>("id")?)?,
-            person: optional_id(row, "person")?,
-            interview: optional_id(row, "interview")?,
+            person: row.get("person")?,
+            interview: row.get("interview")?,
             reason: row.get("reason")?,
             at: time(row, "at")?,
             ended_at: optional_time(row, "ended_at")?,

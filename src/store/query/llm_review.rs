@@ -4,7 +4,7 @@ use greenroom_domain::id::InterviewId;
 use greenroom_domain::llm_review::ReviewedAnswer;
 use rusqlite::Connection;
 
-use super::{Fault, id, schema_version};
+use super::{Fault, schema_version};
 
 /// The schema version that adds reviews.
 const LLM_REVIEWS_SINCE: u32 = 11;
@@ -16,9 +16,8 @@ pub fn of(db: &Connection, interview: InterviewId) -> Result<Vec<ReviewedAnswer>
     }
     let mut statement =
         db.prepare_cached("SELECT answer, body FROM reading WHERE interview = ?1 ORDER BY at")?;
-    let found = statement.query_map([interview.to_string()], |row| {
-        Ok((id(row, "answer")?, row.get::<_, String>("body")?))
-    })?;
+    let found = statement
+        .query_map([interview], |row| Ok((row.get("answer")?, row.get::<_, String>("body")?)))?;
     found
         .map(|row| {
             let (answer, body) = row?;

@@ -11,7 +11,7 @@ use super::application_history::blind_since;
 use super::appointment::StoredDelivery;
 use super::audit::AuditEntry;
 use super::pipeline::ApplicationInterview;
-use super::{Fault, candidate_profile, id, mail, optional_id, position_access, room, scorecard};
+use super::{Fault, candidate_profile, mail, position_access, room, scorecard};
 
 /// Whether a delivery must be left out for this admin.
 pub fn hides_delivery(
@@ -87,7 +87,7 @@ fn hides_email(
             "SELECT position, person, by FROM decision_email WHERE {condition}"
         ))?
         .query_row(params![key, at.0], |row| {
-            Ok(((id(row, "position")?, id(row, "person")?), optional_id(row, "by")?))
+            Ok(((row.get("position")?, row.get("person")?), row.get::<_, Option<PersonId>>("by")?))
         })
         .optional()?;
     match email {

@@ -9,13 +9,12 @@ use greenroom_domain::mail::{EmailState, EmailTemplate, MailSettings, QueuedEmai
 use greenroom_domain::person::{Person, Role};
 use greenroom_domain::schema_version::{BOOKING, PLAN_CHANGES};
 use greenroom_domain::time::Time;
-use rusqlite::{Connection, OptionalExtension, Params, Row};
+use rusqlite::{Connection, OptionalExtension, Params, Row, params};
 use uuid::Uuid;
 
 use super::application_history::blind_since;
 use super::{
-    Fault, id, optional_id, person, position_access, position_access::owner, schema_version, time,
-    word,
+    Fault, id, person, position_access, position_access::owner, schema_version, time, word,
 };
 
 /// An email that was queued.
@@ -107,7 +106,7 @@ pub fn scheduler(db: &Connection, interview: InterviewId) -> Result<Option<Perso
     }
     let sql = "SELECT person FROM interview_scheduler WHERE interview = ?1";
     let mut statement = db.prepare_cached(sql)?;
-    Ok(statement.query_row([interview.to_string()], |row| id(row, "person")).optional()?)
+    Ok(statement.query_row([interview], |row| row.get("person")).optional()?)
 }
 
 /// The email with this id.
@@ -131,7 +130,7 @@ pub fn to_candidate(
 ) -> Result<Vec<LoggedEmail>, Fault> {
     let condition =
         "e.person = ?1 AND e.position = ?2 AND e.candidate = ?1 AND e.state <> 'skipped'";
-    let mut emails = select(db, condition, [person.to_string(), position.to_string()])?;
+    let mut emails = select(db, condition, params![person, position])?;
     if !emails.is_empty() {
         let since = blind_since(db, (position, person), viewer)?;
         emails.retain(|logged| !logged.reveals_outcome(since, viewer));
@@ -179,13 +178,13 @@ fn logged_email(row: &Row<'_>) -> Result<LoggedEmail, rusqlite::Error> {
         id: id(row, "id")?,
         email: QueuedEmail {
             event: row.get("event")?,
-            to: id(row, "person")?,
-            position: optional_id(row, "position")?,
+            to: row.get("person")?,
+            position: row.get("position")?,
             round: row.get("round")?,
-            interview: optional_id(row, "interview")?,
-            candidate: optional_id(row, "candidate")?,
+            interview: row.get("interview")?,
+            candidate: row.get("candidate")?,
             reference: row.get("reference")?,
-            by: optional_id(row, "by")?,
+            by: row.get("by")?,
         },
         at: time(row, "at")?,
         state: word(row, "state")?,

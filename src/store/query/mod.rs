@@ -97,22 +97,9 @@ pub use super::audit;
 /// As `items_max`: every row. For lists that their subject bounds, such as one person's sessions.
 pub const ALL: usize = i32::MAX as usize;
 
-/// Reads a column that holds an id.
-fn id<T: FromStr>(row: &Row<'_>, column: &str) -> Result<T, rusqlite::Error>
-where
-    T::Err: std::error::Error + Send + Sync + 'static,
-{
-    let text: String = row.get(column)?;
-    parse(&text)
-}
-
-/// Reads a column that may hold an id.
-fn optional_id<T: FromStr>(row: &Row<'_>, column: &str) -> Result<Option<T>, rusqlite::Error>
-where
-    T::Err: std::error::Error + Send + Sync + 'static,
-{
-    let text: Option<String> = row.get(column)?;
-    text.map(|text| parse(&text)).transpose()
+/// Reads an id that has no type of its own.
+fn id(row: &Row<'_>, column: &str) -> Result<uuid::Uuid, rusqlite::Error> {
+    parse(&row.get::<_, String>(column)?)
 }
 
 fn parse<T: FromStr>(text: &str) -> Result<T, rusqlite::Error>

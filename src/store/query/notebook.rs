@@ -7,7 +7,7 @@ use rusqlite::Connection;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::{Fault, id, optional_id, schema_version, time};
+use super::{Fault, schema_version, time};
 
 /// One interviewer's notes on one question.
 #[derive(Clone, Debug, Serialize, ToSchema)]
@@ -60,10 +60,10 @@ pub fn held(db: &Connection, interview: InterviewId) -> Result<Vec<HeldNotes>, F
              replaced_at, min(number), count(*) AS versions
          FROM held_version WHERE interview = ?1 AND field GLOB 'notes/*' GROUP BY person, field",
     )?;
-    let rows = statement.query_map([interview.to_string()], |row| {
+    let rows = statement.query_map([interview], |row| {
         Ok(HeldNotes {
-            by: id(row, "person")?,
-            question_id: optional_id(row, "question")?,
+            by: row.get("person")?,
+            question_id: row.get("question")?,
             text: row.get("text")?,
             replaced_at: time(row, "replaced_at")?,
             versions: row.get("versions")?,
@@ -83,13 +83,13 @@ pub fn entries(db: &Connection, interview: InterviewId) -> Result<Vec<NotebookEn
          FROM notebook AS n JOIN person AS p ON p.id = n.person
          WHERE n.interview = ?1 ORDER BY n.person, n.question_id",
     )?;
-    let mut rows = statement.query([interview.to_string()])?;
+    let mut rows = statement.query([interview])?;
     let mut found = Vec::new();
     while let Some(row) = rows.next()? {
         found.push(NotebookEntry {
-            by: id(row, "person")?,
+            by: row.get("person")?,
             author: row.get("display_name")?,
-            question_id: optional_id(row, "question")?,
+            question_id: row.get("question")?,
             text: row.get("text")?,
             ticks: serde_json::from_str(&row.get::<_, String>("ticks")?)?,
             shared: row.get("shared")?,

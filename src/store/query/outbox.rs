@@ -6,7 +6,7 @@ use rusqlite::{Connection, OptionalExtension};
 use uuid::Uuid;
 
 use super::appointment::{StoredDelivery, delivery_by_id};
-use super::{Fault, id, mail, scorecard};
+use super::{Fault, mail, scorecard};
 
 /// The deliveries to one target that failed and will be retried.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -41,7 +41,7 @@ pub fn interview_of(db: &Connection, delivery: Uuid) -> Result<Option<InterviewI
         return Ok(None);
     }
     let mut statement = db.prepare_cached("SELECT interview FROM delivery WHERE id = ?1")?;
-    Ok(statement.query_row([delivery.to_string()], |row| id(row, "interview")).optional()?)
+    Ok(statement.query_row([delivery.to_string()], |row| row.get("interview")).optional()?)
 }
 
 /// The title of a delivery's interview, and the name of its recipient if it is an email.

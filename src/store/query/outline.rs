@@ -25,7 +25,7 @@ pub fn stored(db: &Connection, interview: InterviewId) -> Result<Option<StoredOu
     let sql = "SELECT fingerprint, exchanges FROM outline WHERE interview = ?1";
     let read =
         |row: &Row<'_>| Ok(StoredOutline { fingerprint: row.get(0)?, exchanges: row.get(1)? });
-    Ok(db.prepare_cached(sql)?.query_row([interview.to_string()], read).optional()?)
+    Ok(db.prepare_cached(sql)?.query_row([interview], read).optional()?)
 }
 
 /// An interview's corrections with their times, oldest first. Some may name removed lines.
@@ -37,7 +37,7 @@ pub fn corrections(
         return Ok(Vec::new());
     }
     db.prepare_cached("SELECT * FROM outline_correction WHERE interview = ?1 ORDER BY number")?
-        .query_and_then([interview.to_string()], |row| {
+        .query_and_then([interview], |row| {
             Ok((serde_json::from_str(&row.get::<_, String>("body")?)?, time(row, "at")?))
         })?
         .collect()

@@ -9,7 +9,7 @@ use rusqlite::{Connection, OptionalExtension, Row, params};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::{Fault, id, optional_id, schema_version, time};
+use super::{Fault, schema_version, time};
 
 /// A page of edits ends once it has this size, so that a few large pastes make no huge response.
 const PAGE_BYTES_MAX: usize = 1 << 20;
@@ -87,7 +87,7 @@ pub(crate) fn with_history_size(
 ) -> Result<(Pad, u64), Fault> {
     let read = |row: &Row<'_>| Ok((pad(row)?, row.get::<_, i64>("history_bytes")? as u64));
     let mut statement = db.prepare_cached("SELECT * FROM pad WHERE interview = ?1")?;
-    Ok(statement.query_row([interview.to_string()], read).optional()?.unwrap_or_default())
+    Ok(statement.query_row([interview], read).optional()?.unwrap_or_default())
 }
 
 /// The drafts, in the order of their versions.
@@ -99,11 +99,11 @@ pub(crate) fn drafts(db: &Connection, interview: InterviewId) -> Result<Vec<Stor
     let mut statement = db.prepare_cached(
         "SELECT * FROM pad_draft WHERE interview = ?1 ORDER BY base_version, by, late",
     )?;
-    let mut rows = statement.query([interview.to_string()])?;
+    let mut rows = statement.query([interview])?;
     while let Some(row) = rows.next()? {
         found.push(StoredDraft {
             base_version: row.get::<_, i64>("base_version")? as u64,
-            by: id(row, "by")?,
+            by: row.get("by")?,
             at: time(row, "at")?,
             late: row.get("late")?,
             changes: serde_json::from_str(&row.get::<_, String>("changes")?)?,
@@ -123,7 +123,7 @@ pub fn edits(
         "SELECT * FROM pad_edit WHERE interview = ?1 AND version > ?2 ORDER BY version LIMIT ?3",
     )?;
     let after = i64::try_from(after).unwrap_or(i64::MAX);
-    let mut rows = statement.query(params![interview.to_string(), after, items_max as i64])?;
+    let mut rows = statement.query(params![interview, after, items_max as i64])?;
     let (mut found, mut bytes) = (Vec::new(), 0);
     while bytes < PAGE_BYTES_MAX
         && let Some(row) = rows.next()?
@@ -133,11 +133,11 @@ pub fn edits(
         found.push(StoredEdit {
             version: row.get::<_, i64>("version")? as u64,
             id: row.get("id")?,
-            by: id(row, "by")?,
+            by: row.get("by")?,
             at: time(row, "at")?,
             changes: serde_json::from_str(&changes)?,
             language: row.get("language")?,
-            question_id: optional_id(row, "question_id")?,
+            question_id: row.get("question_id")?,
         });
     }
     Ok(found)
@@ -155,13 +155,13 @@ pub fn runs(
          WHERE interview = ?1 AND seq > ?2 AND kind = 'code.ran' ORDER BY seq LIMIT ?3",
     )?;
     let after = i64::try_from(after).unwrap_or(i64::MAX);
-    let mut rows = statement.query(params![interview.to_string(), after, items_max as i64])?;
+    let mut rows = statement.query(params![interview, after, items_max as i64])?;
     let mut found = Vec::new();
     while let Some(row) = rows.next()? {
         found.push(StoredRun {
             seq: row.get::<_, i64>("seq")? as u64,
             at: time(row, "at")?,
-            by: id(row, "by")?,
+            by: row.get("by")?,
             run: serde_json::from_str(&row.get::<_, String>("data")?)?,
         });
     }
@@ -173,6 +173,6 @@ fn pad(row: &Row<'_>) -> Result<Pad, rusqlite::Error> {
         language: row.get("language")?,
         text: row.get("text")?,
         version: row.get::<_, i64>("version")? as u64,
-        question_id: optional_id(row, "question_id")?,
+        question_id: row.get("question_id")?,
     })
 }

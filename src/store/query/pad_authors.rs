@@ -5,7 +5,7 @@ use greenroom_domain::limit;
 use greenroom_domain::schema_version::PLAN_CHANGES;
 use rusqlite::Connection;
 
-use super::{Fault, id, schema_version};
+use super::{Fault, schema_version};
 
 /// Replaying this much of a pad's history costs about as much as one more edit.
 const BYTES_PER_EDIT: i64 = 200;
@@ -25,10 +25,10 @@ pub fn unmasked(db: &Connection, person: PersonId) -> Result<Vec<Vec<InterviewId
              WHERE m.interview = a.interview AND m.part = 'candidate')
          ORDER BY interview"
     ))?;
-    let mut rows = statement.query([person.to_string()])?;
+    let mut rows = statement.query([person])?;
     let mut edits_in_group = 0;
     while let Some(row) = rows.next()? {
-        let (interview, edits) = (id(row, "interview")?, row.get::<_, i64>("edits")? as u64);
+        let (interview, edits) = (row.get("interview")?, row.get::<_, i64>("edits")? as u64);
         edits_in_group += edits;
         match groups.last_mut() {
             Some(group) if edits_in_group <= limit::PAD_EDITS_MASKED_MAX => group.push(interview),

@@ -312,7 +312,7 @@ fn left_after(
         .prepare_cached(
             "SELECT seq, at FROM event WHERE interview = ?1 AND kind = 'question.asked'",
         )?
-        .query_map([interview.to_string()], |row| Ok((row.get("seq")?, time(row, "at")?)))?
+        .query_map([interview], |row| Ok((row.get("seq")?, time(row, "at")?)))?
         .collect::<Result<_, _>>()?;
     let left = tracks.iter().filter_map(|(question, track)| {
         let (question, left_at) = question.zip(track.left_at)?;

@@ -9,7 +9,7 @@ use greenroom_domain::search::SearchQuery;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row, params};
 
-use super::{Fault, id, optional_time, schema_version, time, word};
+use super::{Fault, optional_time, schema_version, time, word};
 
 /// Ids up to this one are reserved for placeholders: the rows that erased people's records refer
 /// to. They are not accounts.
@@ -23,7 +23,7 @@ pub(super) const IS_ACCOUNT: &str =
 pub fn by_id(db: &Connection, id: PersonId) -> Result<Option<Person>, Fault> {
     let found = db
         .prepare_cached(&format!("SELECT * FROM person WHERE id = ?1 AND {IS_ACCOUNT}"))?
-        .query_row([id.to_string()], person)
+        .query_row([id], person)
         .optional()?;
     Ok(found)
 }
@@ -97,7 +97,7 @@ pub fn only_visited(db: &Connection, person: PersonId) -> Result<bool, Fault> {
                  AND NOT EXISTS (SELECT 1 FROM member WHERE person = p.id)
                  AND NOT EXISTS (SELECT 1 FROM applicant WHERE person = p.id))",
         )?
-        .query_row(params![person.to_string(), BY_INTERVIEW.0], |row| row.get(0))?;
+        .query_row(params![person, BY_INTERVIEW.0], |row| row.get(0))?;
     Ok(found)
 }
 
@@ -124,7 +124,7 @@ pub fn is_last_admin(db: &Connection, person: &Person) -> Result<bool, Fault> {
             "SELECT count(*) FROM person WHERE role = 'admin' AND NOT disabled AND id <> ?1
              AND (password_hash IS NOT NULL OR invite_expires_at IS NULL OR NOT ?2)",
         )?
-        .query_row(params![person.id.to_string(), only_joined], |row| row.get(0))?;
+        .query_row(params![person.id, only_joined], |row| row.get(0))?;
     Ok(others == 0)
 }
 
@@ -139,7 +139,7 @@ pub fn visit(
             "SELECT m.part, i.finished_at FROM member AS m JOIN interview AS i ON i.id = m.interview
              WHERE m.interview = ?1 AND m.person = ?2 AND i.kind = 'live'",
         )?
-        .query_row(params![interview.to_string(), person.to_string()], |row| {
+        .query_row(params![interview, person], |row| {
             Ok((word(row, "part")?, optional_time(row, "finished_at")?))
         })
         .optional()?;
@@ -179,7 +179,7 @@ pub fn is_elsewhere(
             .prepare_cached(&format!(
                 "SELECT EXISTS (SELECT 1 FROM {table} WHERE person = ?1 AND {where_else})"
             ))?
-            .query_row(params![person.to_string(), interview.to_string()], |row| row.get(0))?;
+            .query_row(params![person, interview], |row| row.get(0))?;
         if exists {
             return Ok(true);
         }
@@ -191,7 +191,7 @@ pub fn is_elsewhere(
 pub fn session(db: &Connection, session: SessionId) -> Result<Option<Session>, Fault> {
     let found = db
         .prepare_cached("SELECT * FROM session WHERE id = ?1")?
-        .query_row([session.to_string()], of_row)
+        .query_row([session], of_row)
         .optional()?;
     Ok(found)
 }
@@ -208,15 +208,15 @@ pub fn sessions(
             "SELECT * FROM session WHERE person = ?1 AND expires_at > ?2 AND revoked_at IS NULL
              ORDER BY created_at DESC, id DESC LIMIT ?3",
         )?
-        .query_map(params![person.to_string(), now.0, items_max as i64], of_row)?
+        .query_map(params![person, now.0, items_max as i64], of_row)?
         .collect::<Result<_, _>>()?;
     Ok(sessions)
 }
 
 fn of_row(row: &Row<'_>) -> Result<Session, rusqlite::Error> {
     Ok(Session {
-        id: id(row, "id")?,
-        person: id(row, "person")?,
+        id: row.get("id")?,
+        person: row.get("person")?,
         generation: row.get("generation")?,
         created_at: time(row, "created_at")?,
         expires_at: time(row, "expires_at")?,
@@ -228,7 +228,7 @@ fn of_row(row: &Row<'_>) -> Result<Session, rusqlite::Error> {
 pub fn context(db: &Connection, person: PersonId) -> Result<Option<CandidateContext>, Fault> {
     let found = db
         .prepare_cached("SELECT * FROM context WHERE person = ?1")?
-        .query_row([person.to_string()], |row| {
+        .query_row([person], |row| {
             Ok(CandidateContext {
                 cv_text: row.get("cv_text")?,
                 job_description: row.get("job_description")?,
@@ -248,14 +248,14 @@ pub fn career(db: &Connection, person: PersonId) -> Result<Option<Career>, Fault
     }
     let body: Option<String> = db
         .prepare_cached("SELECT body FROM career WHERE person = ?1")?
-        .query_row([person.to_string()], |row| row.get(0))
+        .query_row([person], |row| row.get(0))
         .optional()?;
     Ok(body.map(|body| serde_json::from_str(&body)).transpose()?)
 }
 
 fn person(row: &Row<'_>) -> Result<Person, rusqlite::Error> {
     Ok(Person {
-        id: id(row, "id")?,
+        id: row.get("id")?,
         email: word(row, "email")?,
         display_name: row.get("display_name")?,
         role: word(row, "role")?,

@@ -69,7 +69,7 @@ pub fn account(db: &Connection, person: PersonId) -> Result<Vec<ExportSection>, 
 pub fn interviews(db: &Connection, person: PersonId) -> Result<Vec<InterviewId>, Fault> {
     let mut statement =
         db.prepare_cached("SELECT interview FROM member WHERE person = ?1 ORDER BY interview")?;
-    let found = statement.query_map([person.to_string()], |row| super::id(row, "interview"))?;
+    let found = statement.query_map([person], |row| row.get("interview"))?;
     let mut found: Vec<InterviewId> = found.collect::<Result<_, _>>()?;
     let hidden = super::position_access::hidden_memberships(db, person)?;
     found.retain(|interview| !hidden.contains(interview));

@@ -13,7 +13,7 @@ use greenroom_domain::rounds::RoundProgress;
 use greenroom_domain::schema_version::{BOOKING, PLAN_CHANGES};
 use greenroom_domain::scorecard::HiringDecision;
 use greenroom_domain::time::Time;
-use rusqlite::{Connection, OptionalExtension};
+use rusqlite::{Connection, OptionalExtension, params};
 use uuid::Uuid;
 
 use super::applicant_status::{self, StoredStatus};
@@ -252,7 +252,7 @@ pub fn application(
             "SELECT p.display_name, p.email, a.at FROM applicant AS a
              JOIN person AS p ON p.id = a.person WHERE a.position = ?1 AND a.person = ?2",
         )?
-        .query_row([position.to_string(), person.to_string()], |row| {
+        .query_row(params![position, person], |row| {
             Ok((row.get(0)?, row.get(1)?, Time(row.get(2)?)))
         })
         .optional()?;
@@ -302,7 +302,7 @@ pub fn is_left_behind(db: &Connection, interview: InterviewId) -> Result<bool, F
                WHERE a.interview = ?1 AND c.interview = ?1
                AND p.position = a.position AND p.person = c.person";
     Ok(schema_version::current(db)? >= PLAN_CHANGES
-        && db.prepare_cached(sql)?.query_row([interview.to_string()], |row| row.get(0))?)
+        && db.prepare_cached(sql)?.query_row([interview], |row| row.get(0))?)
 }
 
 /// Whether a candidate's application is over, so that they can start a new one. Not while a rater
@@ -324,7 +324,7 @@ fn changed_at(db: &Connection, item: &ApplicationInterview) -> Result<Time, Faul
         "SELECT coalesce(i.finished_at, a.changed_at) AS at FROM interview AS i
          JOIN appointment AS a ON a.interview = i.id WHERE i.id = ?1",
     )?;
-    Ok(statement.query_row([item.sitting.interview.to_string()], |row| time(row, "at"))?)
+    Ok(statement.query_row([item.sitting.interview], |row| time(row, "at"))?)
 }
 
 fn booking_link(db: &Connection, key: &[String; 2]) -> Result<Option<(String, Time)>, Fault> {

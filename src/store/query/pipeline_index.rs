@@ -15,7 +15,7 @@ use serde_json::{Value, json};
 pub(crate) use super::pipeline::UNINVOLVED;
 use super::pipeline::{self, Application};
 use super::position::{self, RoundInterview};
-use super::{Fault, id, schema_version};
+use super::{Fault, schema_version};
 
 /// The columns of `pipeline_entry` after `position`, in the order of [`entries`].
 const COLUMNS: &str =
@@ -207,7 +207,7 @@ impl<'a> PipelineView<'a> {
             values.len() + 2
         ))?;
         values.extend([items_max, offset].map(|n| Cell::Integer(n.try_into().unwrap_or(i64::MAX))));
-        let rows = statement.query_map(params_from_iter(values), |row| id(row, "person"))?;
+        let rows = statement.query_map(params_from_iter(values), |row| row.get("person"))?;
         Ok(rows.collect::<Result<_, _>>()?)
     }
 
@@ -281,7 +281,7 @@ pub fn cards_missing(db: &Connection, position: PositionId) -> Result<usize, Fau
     } else {
         "SELECT coalesce(sum(cards), 0) FROM pipeline_missing_total WHERE position = ?1"
     };
-    let cards: i64 = db.prepare_cached(sql)?.query_row([position.to_string()], |row| row.get(0))?;
+    let cards: i64 = db.prepare_cached(sql)?.query_row([position], |row| row.get(0))?;
     Ok(cards as usize)
 }
 
@@ -289,7 +289,7 @@ pub fn cards_missing(db: &Connection, position: PositionId) -> Result<usize, Fau
 pub(crate) fn stale(db: &Connection) -> Result<Vec<PersonId>, Fault> {
     let mut statement =
         db.prepare_cached("SELECT DISTINCT person FROM pipeline_stale ORDER BY person")?;
-    let rows = statement.query_map([], |row| id(row, "person"))?;
+    let rows = statement.query_map([], |row| row.get("person"))?;
     Ok(rows.collect::<Result<_, _>>()?)
 }
 

@@ -13,7 +13,7 @@ use greenroom_domain::scorecard::HiringDecision;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row, params};
 
-use super::{Fault, id, optional_time, schema_version, scorecard, time, word};
+use super::{Fault, optional_time, schema_version, scorecard, time, word};
 
 /// A position with its owner, kit and times.
 #[derive(Clone, Debug)]
@@ -101,7 +101,7 @@ pub fn by_id(db: &Connection, id: PositionId) -> Result<Option<StoredPosition>, 
         return Ok(None);
     }
     let mut statement = db.prepare_cached(&format!("{WHOLE} WHERE p.id = ?1"))?;
-    let mut rows = statement.query([id.to_string()])?;
+    let mut rows = statement.query([id])?;
     rows.next()?.map(|row| position(db, row)).transpose()
 }
 
@@ -131,8 +131,7 @@ pub fn list_in_state(
          ORDER BY p.created_at DESC, p.id DESC LIMIT ?2"
     );
     let mut statement = db.prepare_cached(&sql)?;
-    let mut rows =
-        statement.query(params![before.map(|id| id.to_string()), items_max as i64, is_open])?;
+    let mut rows = statement.query(params![before, items_max as i64, is_open])?;
     let mut found = Vec::new();
     while let Some(row) = rows.next()? {
         found.push(position(db, row)?);
@@ -153,7 +152,7 @@ pub fn description(db: &Connection, position: PositionId) -> Result<String, Faul
     }
     let text = db
         .prepare_cached("SELECT text FROM position_description WHERE position = ?1")?
-        .query_row([position.to_string()], |row| row.get(0))
+        .query_row([position], |row| row.get(0))
         .optional()?;
     Ok(text.unwrap_or_default())
 }
@@ -162,7 +161,7 @@ pub fn description(db: &Connection, position: PositionId) -> Result<String, Faul
 pub fn rounds(db: &Connection, position: PositionId) -> Result<Vec<Round>, Fault> {
     let body: Option<String> = db
         .prepare_cached("SELECT body FROM position WHERE id = ?1")?
-        .query_row([position.to_string()], |row| row.get(0))
+        .query_row([position], |row| row.get(0))
         .optional()?;
     let position = body.map(|body| serde_json::from_str::<Position>(&body)).transpose()?;
     Ok(position.map(|position| position.rounds).unwrap_or_default())
@@ -177,7 +176,7 @@ fn round_kits(db: &Connection, position: PositionId) -> Result<BTreeMap<String, 
         "SELECT r.round, k.body FROM round_kit AS r JOIN pinned_kit AS k ON k.sha256 = r.kit
          WHERE r.position = ?1",
     )?;
-    let mut rows = statement.query([position.to_string()])?;
+    let mut rows = statement.query([position])?;
     while let Some(row) = rows.next()? {
         kits.insert(row.get("round")?, serde_json::from_str(&row.get::<_, String>("body")?)?);
     }
@@ -188,8 +187,8 @@ fn position(db: &Connection, row: &Row<'_>) -> Result<StoredPosition, Fault> {
     let kit: Option<String> = row.get("kit_body")?;
     Ok(StoredPosition {
         position: serde_json::from_str(&row.get::<_, String>("body")?)?,
-        round_kits: round_kits(db, id(row, "id")?)?,
-        owner: id(row, "owner")?,
+        round_kits: round_kits(db, row.get("id")?)?,
+        owner: row.get("owner")?,
         kit: kit.map(|body| serde_json::from_str(&body)).transpose()?,
         created_at: time(row, "created_at")?,
         closed_at: optional_time(row, "closed_at")?,
@@ -203,9 +202,9 @@ pub fn applicants(db: &Connection, position: PositionId) -> Result<Vec<Applicant
             "SELECT p.id, p.display_name, p.email FROM applicant AS a JOIN person AS p
              ON p.id = a.person WHERE a.position = ?1 ORDER BY p.display_name COLLATE NOCASE, p.id",
         )?
-        .query_map([position.to_string()], |row| {
+        .query_map([position], |row| {
             Ok(Applicant {
-                person: id(row, "id")?,
+                person: row.get("id")?,
                 display_name: row.get("display_name")?,
                 email: row.get("email")?,
             })
@@ -218,7 +217,7 @@ pub fn applicants(db: &Connection, position: PositionId) -> Result<Vec<Applicant
 pub fn applicant_count(db: &Connection, position: PositionId) -> Result<usize, Fault> {
     let count: i64 = db
         .prepare_cached("SELECT count(*) FROM applicant WHERE position = ?1")?
-        .query_row([position.to_string()], |row| row.get(0))?;
+        .query_row([position], |row| row.get(0))?;
     Ok(count as usize)
 }
 
@@ -231,7 +230,7 @@ pub fn has_applicant(db: &Connection, id: PositionId, person: PersonId) -> Resul
         .prepare_cached(
             "SELECT EXISTS (SELECT 1 FROM applicant WHERE position = ?1 AND person = ?2)",
         )?
-        .query_row([id.to_string(), person.to_string()], |row| row.get(0))?;
+        .query_row(params![id, person], |row| row.get(0))?;
     Ok(exists)
 }
 
@@ -281,13 +280,13 @@ fn round_interviews_from(
          WHERE a.position = ?1 AND m.interview = a.interview AND m.part = 'candidate'
          AND i.id = a.interview AND {condition} ORDER BY i.id"
     ))?;
-    let wanted = params![position.to_string(), person.map(|id| id.to_string())];
+    let wanted = params![position, person];
     let rows = statement.query_map(wanted, |row| {
         let (submitted, waiting): (i64, i64) = (row.get("submitted")?, row.get("waiting")?);
         let outcome: Option<String> = row.get("outcome")?;
         Ok(RoundInterview {
-            interview: id(row, "id")?,
-            person: id(row, "person")?,
+            interview: row.get("id")?,
+            person: row.get("person")?,
             round: row.get("round")?,
             state: word(row, "state")?,
             starts_at: optional_time(row, "starts_at")?,
@@ -309,7 +308,7 @@ fn round_interviews_from(
 pub fn total(db: &Connection, position: PositionId) -> Result<Option<String>, Fault> {
     let body = db
         .prepare_cached("SELECT body FROM position_total WHERE position = ?1")?
-        .query_row([position.to_string()], |row| row.get(0))
+        .query_row([position], |row| row.get(0))
         .optional()?;
     Ok(body)
 }
@@ -330,9 +329,8 @@ pub fn outcomes(
          JOIN member AS m ON m.interview = d.interview AND m.part = 'candidate'
          GROUP BY a.position, m.person ORDER BY m.person"
     ))?;
-    let rows = statement.query_map([position.map(|id| id.to_string())], |row| {
-        Ok((id(row, "person")?, word(row, "outcome")?))
-    })?;
+    let rows =
+        statement.query_map([position], |row| Ok((row.get("person")?, word(row, "outcome")?)))?;
     Ok(rows.collect::<Result<_, _>>()?)
 }
 
@@ -359,7 +357,7 @@ pub fn due(db: &Connection, now: Time) -> Result<Vec<PositionId>, Fault> {
                  OR h.interview IN (SELECT interview FROM appointment WHERE position = p.id)))
              ORDER BY p.id"
         ))?
-        .query_map(params![now.0, withdrawn], |row| id(row, "id"))?
+        .query_map(params![now.0, withdrawn], |row| row.get("id"))?
         .collect::<Result<_, _>>()?;
     Ok(found)
 }

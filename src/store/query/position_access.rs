@@ -10,9 +10,9 @@ use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::interview::MemberRole;
 use greenroom_domain::person::{Person, Role};
 use greenroom_domain::schema_version::APPLICATIONS;
-use rusqlite::{Connection, OptionalExtension};
+use rusqlite::{Connection, OptionalExtension, params};
 
-use super::{Fault, applicant_conflicts, id, optional_id, person, schema_version, scorecard};
+use super::{Fault, applicant_conflicts, person, schema_version, scorecard};
 
 /// The condition that person `?1` is named as a decision maker of position `p`.
 const IS_DECIDER: &str = "?1 IN (SELECT value FROM json_each(p.body, '$.deciders'))";
@@ -59,7 +59,7 @@ fn is_excluded(db: &Connection, viewer: PersonId, position: PositionId) -> Resul
          AND NOT (a.deciders_only AND {IS_DECIDER})
          AND NOT EXISTS (SELECT 1 FROM position_team WHERE position = ?2 AND person = ?1)"
     );
-    Ok(known(db)? && db.prepare_cached(&sql)?.exists([viewer.to_string(), position.to_string()])?)
+    Ok(known(db)? && db.prepare_cached(&sql)?.exists(params![viewer, position])?)
 }
 
 /// Whether a member of the hiring team may decide on the position's candidates.
@@ -74,7 +74,7 @@ pub fn may_decide(
          WHERE a.position = ?2 AND a.deciders_only AND p.id = ?2 AND NOT {IS_DECIDER}"
     );
     Ok(!known(db)?
-        || !db.prepare_cached(&sql)?.exists([viewer.to_string(), position.to_string()])?
+        || !db.prepare_cached(&sql)?.exists(params![viewer, position])?
         || owner::decides_instead(db, position, viewer)?)
 }
 
@@ -93,7 +93,7 @@ pub fn settings(db: &Connection, position: PositionId) -> Result<PositionAccess,
         .unwrap_or_default();
     let team = db
         .prepare_cached("SELECT person FROM position_team WHERE position = ?1 ORDER BY person")?
-        .query_map(key, |row| id(row, "person"))?
+        .query_map(key, |row| row.get("person"))?
         .collect::<Result<_, _>>()?;
     Ok(PositionAccess { restricted, team, deciders_only })
 }
@@ -104,7 +104,7 @@ pub fn hidden_positions(db: &Connection, viewer: PersonId) -> Result<BTreeSet<Po
     if known(db)? {
         let mut restricted =
             db.prepare_cached("SELECT position FROM position_access WHERE restricted")?;
-        for position in restricted.query_map([], |row| id(row, "position"))? {
+        for position in restricted.query_map([], |row| row.get("position"))? {
             let position = position?;
             if !manages(db, viewer, Some(position))? {
                 hidden.insert(position);
@@ -121,7 +121,7 @@ pub fn position_of(db: &Connection, interview: InterviewId) -> Result<Option<Pos
     }
     let mut statement =
         db.prepare_cached("SELECT position FROM appointment WHERE interview = ?1")?;
-    let found = statement.query_row([interview.to_string()], |row| optional_id(row, "position"));
+    let found = statement.query_row([interview], |row| row.get("position"));
     Ok(found.optional()?.flatten())
 }
 
@@ -151,8 +151,8 @@ pub fn hidden_memberships(
             "SELECT m.interview FROM member AS m CROSS JOIN appointment AS a
              WHERE m.person = ?1 AND a.interview = m.interview AND a.position = ?2",
         )?;
-        let key = [viewer.to_string(), position.to_string()];
-        for interview in joined.query_map(key, |row| id(row, "interview"))? {
+        let key = params![viewer, position];
+        for interview in joined.query_map(key, |row| row.get("interview"))? {
             let interview = interview?;
             hidden.extend(hides_interview(db, interview, viewer)?.then_some(interview));
         }
@@ -193,14 +193,14 @@ pub fn is_unassigned(
          AND NOT (part = 'interviewer' AND EXISTS (
              SELECT 1 FROM appointment AS a CROSS JOIN position AS p
              WHERE a.interview = ?1 AND p.id = a.position AND instr(p.body -> 'rounds', ?2) > 0))";
-    Ok(known(db)? && db.prepare_cached(sql)?.exists([interview.to_string(), member.to_string()])?)
+    Ok(known(db)? && db.prepare_cached(sql)?.exists(params![interview, member])?)
 }
 
 /// The members of an interview from whom it is hidden, because they apply for its position.
 pub fn barred_members(db: &Connection, interview: InterviewId) -> Result<Vec<PersonId>, Fault> {
     let mut barred = Vec::new();
     let mut members = db.prepare_cached("SELECT person FROM member WHERE interview = ?1")?;
-    for member in members.query_map([interview.to_string()], |row| id(row, "person"))? {
+    for member in members.query_map([interview], |row| row.get("person"))? {
         let member = member?;
         if hides_interview(db, interview, member)? {
             barred.push(member);

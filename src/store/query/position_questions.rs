@@ -6,7 +6,7 @@
 use greenroom_domain::id::{InterviewId, PersonId, PositionId, QuestionId};
 use rusqlite::{Connection, OptionalExtension, params};
 
-use super::{Fault, id};
+use super::Fault;
 
 /// Each question `q` and candidate `m` of the interviews that the position `?1` has held. An
 /// interview with an imported transcript was held, even if it never started here.
@@ -52,10 +52,10 @@ pub fn all(
         "SELECT min(q.id) AS id, q.text, count(DISTINCT i.id) AS interviews {HELD} GROUP BY q.text
          ORDER BY min(q.competency IS NULL), min(i.id), min(q.position), q.text LIMIT ?3 OFFSET ?2"
     ))?;
-    let page = params![position.to_string(), skipped, items_max as i64];
+    let page = params![position, skipped, items_max as i64];
     let rows = statement.query_map(page, |row| {
         let (text, interviews) = (row.get("text")?, row.get("interviews")?);
-        Ok(SharedQuestion { id: id(row, "id")?, text, interviews })
+        Ok(SharedQuestion { id: row.get("id")?, text, interviews })
     })?;
     Ok(rows.collect::<Result<_, _>>()?)
 }
@@ -70,7 +70,7 @@ pub fn wording(
         "SELECT q.text FROM question AS q CROSS JOIN appointment AS a
          WHERE q.id = ?2 AND a.interview = q.interview AND a.position = ?1",
     )?;
-    let key = [position.to_string(), question.to_string()];
+    let key = params![position, question];
     Ok(statement.query_row(key, |row| row.get(0)).optional()?)
 }
 
@@ -81,11 +81,11 @@ pub fn uses(db: &Connection, position: PositionId, text: &str) -> Result<Vec<Que
         "SELECT DISTINCT i.id, a.round, m.person, p.display_name {HELD} AND q.text = ?2
          ORDER BY p.display_name COLLATE NOCASE, m.person, i.id"
     ))?;
-    let rows = statement.query_map(params![position.to_string(), text], |row| {
+    let rows = statement.query_map(params![position, text], |row| {
         Ok(QuestionUse {
-            interview: id(row, "id")?,
+            interview: row.get("id")?,
             round: row.get("round")?,
-            person: id(row, "person")?,
+            person: row.get("person")?,
             display_name: row.get("display_name")?,
         })
     })?;

@@ -6,7 +6,7 @@ use greenroom_domain::schema_version::PRACTICES;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 
-use super::{Fault, id, schema_version, time, word};
+use super::{Fault, schema_version, time, word};
 
 /// What the organisation uses Greenroom for.
 pub fn purpose(db: &Connection) -> Result<Purpose, Fault> {
@@ -24,7 +24,7 @@ pub fn style(db: &Connection, interview: InterviewId) -> Result<Option<PracticeS
     }
     let mut statement =
         db.prepare_cached("SELECT style FROM practice_style WHERE interview = ?1")?;
-    Ok(statement.query_row([interview.to_string()], |row| word(row, "style")).optional()?)
+    Ok(statement.query_row([interview], |row| word(row, "style")).optional()?)
 }
 
 /// The key points that the person says they made in an answer.
@@ -39,9 +39,8 @@ pub fn claims(
     let mut statement = db.prepare_cached(
         "SELECT point FROM point_claim WHERE interview = ?1 AND answer = ?2 AND claimed",
     )?;
-    let points = statement.query_map([interview.to_string(), answer.to_string()], |row| {
-        Ok(row.get::<_, u32>(0)? as usize)
-    })?;
+    let points = statement
+        .query_map(params![interview, answer], |row| Ok(row.get::<_, u32>(0)? as usize))?;
     Ok(points.collect::<Result<_, _>>()?)
 }
 
@@ -59,8 +58,8 @@ pub fn of_person(
          WHERE m.person = ?1 AND m.interview < ?2 AND i.kind = 'practice' AND i.state <> 'cancelled'
          ORDER BY m.interview DESC LIMIT ?3",
     )?;
-    let values = params![person.to_string(), before, items_max as i64];
-    let rows = statement.query_map(values, |row| Ok((id(row, "id")?, time(row, "created_at")?)))?;
+    let values = params![person, before, items_max as i64];
+    let rows = statement.query_map(values, |row| Ok((row.get("id")?, time(row, "created_at")?)))?;
     Ok(rows.collect::<Result<_, _>>()?)
 }
 
@@ -73,7 +72,7 @@ pub fn previous(db: &Connection, interview: InterviewId) -> Result<Option<Interv
            AND i.title = this.title AND i.kit_id IS this.kit_id
          ORDER BY m.interview DESC LIMIT 1",
     )?;
-    Ok(statement.query_row([interview.to_string()], |row| id(row, "id")).optional()?)
+    Ok(statement.query_row([interview], |row| row.get("id")).optional()?)
 }
 
 /// The questions that a person last answered in practices, newest first.
@@ -87,6 +86,6 @@ pub fn answered_questions(
          JOIN question AS q ON q.id = a.question_id
          WHERE a.person = ?1 AND i.kind = 'practice' ORDER BY a.at DESC, a.id DESC LIMIT ?2",
     )?;
-    let values = params![person.to_string(), items_max as i64];
+    let values = params![person, items_max as i64];
     Ok(statement.query_map(values, |row| row.get(0))?.collect::<Result<_, _>>()?)
 }

@@ -5,7 +5,7 @@ use greenroom_domain::schema_version::QUESTIONS;
 use rusqlite::{Connection, Row};
 
 use super::saved_question::rows;
-use super::{Fault, id, schema_version};
+use super::{Fault, schema_version};
 
 /// One person's counters.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -21,7 +21,7 @@ pub struct Revision {
 /// `None` below the schema version that counts changes.
 pub fn revision(db: &Connection, person: PersonId) -> Result<Option<Revision>, Fault> {
     let sql = "SELECT * FROM practice_revision WHERE person = ?1";
-    let found = rows(db, sql, [person.to_string()], counters)?.pop();
+    let found = rows(db, sql, [person], counters)?.pop();
     Ok((schema_version::current(db)? >= QUESTIONS).then(|| found.unwrap_or_default()))
 }
 
@@ -38,7 +38,7 @@ pub fn since(
         "SELECT interview AS id, revision FROM practice_change WHERE person = ?1 AND revision > ?2"
     };
     let values = (person.to_string(), after.unwrap_or(-1));
-    let read = |row: &Row<'_>| Ok((id(row, "id")?, row.get(1)?));
+    let read = |row: &Row<'_>| Ok((row.get("id")?, row.get(1)?));
     db.prepare_cached(sql)?.query_and_then(values, read)?.collect()
 }
 
@@ -46,7 +46,7 @@ pub fn since(
 pub fn most_active(db: &Connection, items_max: u32) -> Result<Vec<(PersonId, Revision)>, Fault> {
     let sql = "SELECT * FROM practice_revision WHERE answers >= 50
                ORDER BY answered_at DESC LIMIT ?1";
-    rows(db, sql, [items_max], |row| Ok((id(row, "person")?, counters(row)?)))
+    rows(db, sql, [items_max], |row| Ok((row.get("person")?, counters(row)?)))
 }
 
 fn counters(row: &Row<'_>) -> Result<Revision, Fault> {

@@ -5,7 +5,7 @@
 use greenroom_domain::id::{InterviewId, JobAdId, PersonId};
 use rusqlite::{Connection, params};
 
-use super::{Fault, id};
+use super::Fault;
 
 /// Practices of a series: enough to go through the largest kit.
 const PRACTICES_MAX: u32 = 12;
@@ -26,8 +26,8 @@ pub fn of_kit(
          CROSS JOIN interview AS i ON i.id = m.interview
          WHERE i.kind = 'practice' AND i.kit_id = ?2 AND i.title = ?3 ORDER BY i.id DESC LIMIT ?5",
     )?;
-    let values = params![person.to_string(), kit_id, title, SEARCHED_MAX, PRACTICES_MAX];
-    Ok(statement.query_map(values, |row| id(row, "id"))?.collect::<Result<_, _>>()?)
+    let values = params![person, kit_id, title, SEARCHED_MAX, PRACTICES_MAX];
+    Ok(statement.query_map(values, |row| row.get("id"))?.collect::<Result<_, _>>()?)
 }
 
 /// The practices for an ad, newest first.
@@ -38,17 +38,15 @@ pub fn of_job_ad(db: &Connection, ad: JobAdId) -> Result<Vec<InterviewId>, Fault
          ) AS p CROSS JOIN interview AS i ON i.id = p.interview
          WHERE i.title = i.role ORDER BY i.id DESC LIMIT ?3",
     )?;
-    let values = params![ad.to_string(), SEARCHED_MAX, PRACTICES_MAX];
-    Ok(statement.query_map(values, |row| id(row, "id"))?.collect::<Result<_, _>>()?)
+    let values = params![ad, SEARCHED_MAX, PRACTICES_MAX];
+    Ok(statement.query_map(values, |row| row.get("id"))?.collect::<Result<_, _>>()?)
 }
 
 /// The questions of each practice, asked or not.
 pub fn questions(db: &Connection, practices: &[InterviewId]) -> Result<Vec<Vec<String>>, Fault> {
     let mut statement = db.prepare_cached("SELECT text FROM question WHERE interview = ?1")?;
     let read = |practice: &InterviewId| -> Result<Vec<String>, Fault> {
-        Ok(statement
-            .query_map([practice.to_string()], |row| row.get(0))?
-            .collect::<Result<_, _>>()?)
+        Ok(statement.query_map([practice], |row| row.get(0))?.collect::<Result<_, _>>()?)
     };
     practices.iter().map(read).collect()
 }

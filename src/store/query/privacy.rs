@@ -10,7 +10,7 @@ use uuid::Uuid;
 use super::candidate_retention::{self, ProfilesDue};
 pub use super::legal_hold::{LegalHold, holds};
 pub use super::person::NOBODY;
-use super::{Fault, id, optional_id, time};
+use super::{Fault, time};
 
 const DAY_MS: i64 = 24 * 60 * 60 * 1_000;
 
@@ -74,14 +74,13 @@ pub fn consents(
     if !knows(db)? {
         return Ok(Vec::new());
     }
-    let person = person.map(|id| id.to_string());
     let mut statement = db.prepare_cached(
         "SELECT * FROM consent WHERE interview = ?1 AND person = coalesce(?2, person)
          ORDER BY person, number",
     )?;
-    let rows = statement.query_map(params![interview.to_string(), person], |row| {
+    let rows = statement.query_map(params![interview, person], |row| {
         Ok(ConsentRecord {
-            person: id(row, "person")?,
+            person: row.get("person")?,
             given: row.get("given")?,
             text: row.get("text")?,
             sha256: row.get("sha256")?,
@@ -124,7 +123,7 @@ pub fn is_held(db: &Connection, person: PersonId) -> Result<bool, Fault> {
     let held = db.query_row(
         "SELECT EXISTS (SELECT 1 FROM hold WHERE ended_at IS NULL AND (person = ?1
             OR interview IN (SELECT interview FROM member WHERE person = ?1)))",
-        [person.to_string()],
+        [person],
         |row| row.get(0),
     )?;
     Ok(held)
@@ -139,7 +138,7 @@ pub fn left_alone(db: &Connection, person: PersonId) -> Result<Vec<InterviewId>,
                            AND part = 'interviewer')
          ORDER BY id",
     )?;
-    let rows = statement.query_map([person.to_string()], |row| id(row, "id"))?;
+    let rows = statement.query_map([person], |row| row.get("id"))?;
     Ok(rows.collect::<Result<_, _>>()?)
 }
 
@@ -179,7 +178,7 @@ pub fn due(db: &Connection, now: Time, items_max: usize) -> Result<RetentionDue,
                      ORDER BY id LIMIT ?3",
                 )?;
                 let values = params![rule.kind.as_str(), before, max, held];
-                for row in statement.query_map(values, |row| id(row, "id"))? {
+                for row in statement.query_map(values, |row| row.get("id"))? {
                     due.interviews.push(row?);
                 }
             }
@@ -191,7 +190,7 @@ pub fn due(db: &Connection, now: Time, items_max: usize) -> Result<RetentionDue,
                            WHERE ended_at IS NULL AND person = c.person)
                      ORDER BY person LIMIT ?2",
                 )?;
-                for row in statement.query_map(params![before, max], |row| id(row, "person"))? {
+                for row in statement.query_map(params![before, max], |row| row.get("person"))? {
                     due.contexts.push(row?);
                 }
             }
@@ -226,7 +225,7 @@ pub fn receipts(
         let receipt = ErasureReceipt {
             seq: row.get::<_, i64>("seq")? as u64,
             receipt: super::parse(&row.get::<_, String>("receipt")?)?,
-            person: optional_id(row, "person")?,
+            person: row.get("person")?,
             at: time(row, "at")?,
             counts: DeletionCounts::new(),
         };
@@ -247,6 +246,6 @@ pub fn erased(db: &Connection) -> Result<Vec<PersonId>, Fault> {
     }
     let mut statement =
         db.prepare_cached("SELECT person FROM erasure WHERE person IS NOT NULL ORDER BY seq")?;
-    let rows = statement.query_map([], |row| id(row, "person"))?;
+    let rows = statement.query_map([], |row| row.get("person"))?;
     Ok(rows.collect::<Result<_, _>>()?)
 }

@@ -8,7 +8,7 @@ use greenroom_domain::schema_version::EVIDENCE;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 
-use super::{Fault, id, optional_id, schema_version, time};
+use super::{Fault, schema_version, time};
 
 /// An event with words: speech, a correction of it, a typed answer or a chat message.
 #[derive(Clone, Debug)]
@@ -33,10 +33,10 @@ pub fn of(db: &Connection, interview: InterviewId, author: PersonId) -> Result<V
         "SELECT * FROM scorecard_quote WHERE interview = ?1 AND person = ?2
          ORDER BY at, parts ->> '$[0].seq', parts ->> '$[0].from', id",
     )?;
-    let mut rows = statement.query([interview.to_string(), author.to_string()])?;
+    let mut rows = statement.query(params![interview, author])?;
     while let Some(row) = rows.next()? {
         quotes.push(Quote {
-            id: id(row, "id")?,
+            id: row.get("id")?,
             competency: row.get("competency")?,
             at: time(row, "at")?,
             parts: serde_json::from_str(&row.get::<_, String>("parts")?)?,
@@ -57,10 +57,10 @@ pub fn line(
          FROM event WHERE interview = ?1 AND seq = ?2 AND kind IN
               ('transcript.final', 'transcript.corrected', 'answer.analysed', 'chat.message')",
     )?;
-    let found = statement.query_row(params![interview.to_string(), seq as i64], |row| {
+    let found = statement.query_row(params![interview, seq as i64], |row| {
         let spoken_at: Option<String> = row.get("spoken_at")?;
         Ok(QuotableLine {
-            by: optional_id(row, "by")?,
+            by: row.get("by")?,
             at: spoken_at.as_deref().and_then(Time::parse).unwrap_or(time(row, "at")?),
             text: row.get("text")?,
             is_correction: row.get("is_correction")?,
@@ -75,7 +75,7 @@ pub fn corrections(db: &Connection, interview: InterviewId) -> Result<BTreeMap<u
         "SELECT data ->> '$.of', max(seq) FROM event
          WHERE interview = ?1 AND kind = 'transcript.corrected' GROUP BY 1",
     )?;
-    let rows = statement.query_map([interview.to_string()], |row| {
+    let rows = statement.query_map([interview], |row| {
         Ok((row.get::<_, i64>(0)? as u64, row.get::<_, i64>(1)? as u64))
     })?;
     Ok(rows.collect::<Result<_, _>>()?)
@@ -94,7 +94,7 @@ pub fn follows(
              AND (kind, by) = (SELECT kind, by FROM event WHERE interview = ?1 AND seq = ?2)
              ORDER BY seq LIMIT 1",
         )?
-        .query_row(params![interview.to_string(), first as i64, second as i64], |row| row.get(0))
+        .query_row(params![interview, first as i64, second as i64], |row| row.get(0))
         .optional()?;
     Ok(next == Some(second as i64))
 }

@@ -5,7 +5,7 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use super::appointment::invitation::Recipient;
-use super::{Fault, hiring_todos, id, person};
+use super::{Fault, hiring_todos, person};
 
 /// The members to remind of interviews that start within `notice_ms`. One who was invited or
 /// updated within that time needs no reminder.
@@ -58,7 +58,7 @@ pub fn scorecard_reminders(
 }
 
 fn recipient(row: &rusqlite::Row<'_>) -> Result<Recipient, rusqlite::Error> {
-    Ok((id(row, "interview")?, id(row, "person")?))
+    Ok((row.get("interview")?, row.get("person")?))
 }
 
 fn first(

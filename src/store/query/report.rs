@@ -3,7 +3,7 @@
 use greenroom_domain::id::{InterviewId, PersonId};
 use rusqlite::{Connection, OptionalExtension, params};
 
-use super::{Fault, id};
+use super::Fault;
 
 /// The ids of a person's latest practices with a scored report, oldest first. Reports are long, so
 /// callers load them one at a time.
@@ -19,7 +19,7 @@ pub fn of_practices(
              WHERE m.person = ?1 AND i.owner = ?1 AND i.kind = 'practice' AND r.score IS NOT NULL
              ORDER BY m.interview DESC LIMIT ?2",
         )?
-        .query_map(params![person.to_string(), items_max as i64], |row| id(row, "id"))?
+        .query_map(params![person, items_max as i64], |row| row.get("id"))?
         .collect::<Result<_, _>>()?;
     practices.reverse();
     Ok(practices)
@@ -37,15 +37,15 @@ pub fn missing(
          AND NOT EXISTS (SELECT 1 FROM report WHERE interview = i.id)
          ORDER BY m.interview DESC LIMIT ?2",
     )?;
-    let values = params![owner.to_string(), items_max as i64];
-    Ok(statement.query_map(values, |row| id(row, "id"))?.collect::<Result<_, _>>()?)
+    let values = params![owner, items_max as i64];
+    Ok(statement.query_map(values, |row| row.get("id"))?.collect::<Result<_, _>>()?)
 }
 
 /// The report of an interview as JSON text, once it was made.
 pub fn body(db: &Connection, interview: InterviewId) -> Result<Option<String>, Fault> {
     let body = db
         .prepare_cached("SELECT body FROM report WHERE interview = ?1")?
-        .query_row(params![interview.to_string()], |row| row.get(0))
+        .query_row(params![interview], |row| row.get(0))
         .optional()?;
     Ok(body)
 }

@@ -8,32 +8,31 @@ use greenroom_domain::interview::{InterviewKind, InterviewPlan, MemberRole, Ques
 use greenroom_domain::room::{self, Room};
 use rusqlite::{Connection, OptionalExtension, Row};
 
-use super::{Fault, event, id, optional_id, optional_time, time, word};
+use super::{Fault, event, optional_time, time, word};
 
 /// The room with this id, as after its last event.
 pub fn load(db: &Connection, interview: InterviewId) -> Result<Option<Room>, Fault> {
-    let key = interview.to_string();
     let found = db
         .prepare_cached(
             "SELECT *, EXISTS (SELECT 1 FROM report WHERE interview = interview.id) AS reported
              FROM interview WHERE id = ?1",
         )?
-        .query_row([&key], room)
+        .query_row([interview], room)
         .optional()?;
     let Some(mut room) = found else {
         return Ok(None);
     };
     room.members = db
         .prepare_cached("SELECT person, part FROM member WHERE interview = ?1")?
-        .query_map([&key], |row| Ok((id(row, "person")?, word::<MemberRole>(row, "part")?)))?
+        .query_map([interview], |row| Ok((row.get("person")?, word::<MemberRole>(row, "part")?)))?
         .collect::<Result<BTreeMap<_, _>, _>>()?;
     let mut statement = db.prepare_cached(
         // `SELECT *`, because `skipped_seq` needs schema version 4 and `asks` version 14.
         "SELECT * FROM question
          WHERE interview = ?1 ORDER BY position",
     )?;
-    for row in
-        statement.query_map([&key], |row| Ok((question(row)?, row.get::<_, String>("focus")?)))?
+    for row in statement
+        .query_map([interview], |row| Ok((question(row)?, row.get::<_, String>("focus")?)))?
     {
         let (mut question, focus) = row?;
         question.focus = serde_json::from_str(&focus)?;
@@ -86,8 +85,8 @@ pub fn was_planned(question: &Question, plan: &InterviewPlan) -> bool {
 
 fn room(row: &Row<'_>) -> Result<Room, rusqlite::Error> {
     let plan = InterviewPlan {
-        id: id(row, "id")?,
-        owner: id(row, "owner")?,
+        id: row.get("id")?,
+        owner: row.get("owner")?,
         kind: word(row, "kind")?,
         title: row.get("title")?,
         role: row.get("role")?,
@@ -108,12 +107,12 @@ fn room(row: &Row<'_>) -> Result<Room, rusqlite::Error> {
 
 fn question(row: &Row<'_>) -> Result<Question, rusqlite::Error> {
     Ok(Question {
-        id: id(row, "id")?,
+        id: row.get("id")?,
         text: row.get("text")?,
         competency: row.get("competency")?,
         focus: Vec::new(),
         asked_seq: row.get::<_, Option<i64>>("asked_seq")?.map(|seq| seq as u64),
-        answer_id: optional_id(row, "answer_id")?,
+        answer_id: row.get("answer_id")?,
         skipped_seq: match row.get::<_, Option<i64>>("skipped_seq") {
             Err(rusqlite::Error::InvalidColumnName(_)) => None,
             seq => seq?.map(|seq| seq as u64),

@@ -5,10 +5,10 @@ use greenroom_domain::privacy::RetentionKind;
 use greenroom_domain::questions::{JobPlan, SavedQuestion};
 use greenroom_domain::schema_version::{JOB_ADS, QUESTIONS};
 use greenroom_domain::time::{Day, Time};
-use rusqlite::{Connection, Params, Row};
+use rusqlite::{Connection, Params, Row, params};
 use serde::de::DeserializeOwned;
 
-use super::{Fault, id, schema_version, time, word};
+use super::{Fault, schema_version, time, word};
 
 /// Questions that one retention command deletes. The job repeats the command until none is due.
 const EXPIRED_MAX: i64 = 500;
@@ -16,7 +16,7 @@ const EXPIRED_MAX: i64 = 500;
 /// A person's saved questions, oldest first.
 pub fn of(db: &Connection, person: PersonId) -> Result<Vec<SavedQuestion>, Fault> {
     let sql = "SELECT * FROM saved_question WHERE person = ?1 ORDER BY created_at, text";
-    rows(db, sql, [person.to_string()], saved)
+    rows(db, sql, [person], saved)
 }
 
 /// One of them.
@@ -26,19 +26,19 @@ pub fn find(
     question: QuestionKey,
 ) -> Result<Option<SavedQuestion>, Fault> {
     let sql = "SELECT * FROM saved_question WHERE person = ?1 AND id = ?2";
-    Ok(rows(db, sql, [person.to_string(), question.to_string()], saved)?.pop())
+    Ok(rows(db, sql, params![person, question], saved)?.pop())
 }
 
 /// Whether a question that the person once saved was made from their CV.
 pub fn is_from_cv(db: &Connection, person: PersonId, question: QuestionKey) -> Result<bool, Fault> {
     let sql = "SELECT 1 FROM cv_question WHERE person = ?1 AND id = ?2";
-    Ok(!rows(db, sql, [person.to_string(), question.to_string()], |_| Ok(()))?.is_empty())
+    Ok(!rows(db, sql, params![person, question], |_| Ok(()))?.is_empty())
 }
 
 /// How many count towards a person's limit.
 pub(crate) fn count(db: &Connection, person: PersonId) -> Result<usize, Fault> {
     let sql = "SELECT count(*) FROM saved_question WHERE person = ?1 AND text <> ''";
-    let mut found = rows(db, sql, [person.to_string()], |row| Ok(row.get::<_, u32>(0)?))?;
+    let mut found = rows(db, sql, [person], |row| Ok(row.get::<_, u32>(0)?))?;
     Ok(found.pop().unwrap_or(0) as usize)
 }
 
@@ -58,14 +58,14 @@ pub fn job_plans(db: &Connection, person: PersonId) -> Result<Vec<JobPlan>, Faul
     let plan = |row: &Row<'_>| {
         let questions: Option<Vec<_>> = document(row, "body")?;
         Ok(JobPlan {
-            id: id(row, "id")?,
+            id: row.get("id")?,
             title: row.get("title")?,
             date: row.get::<_, Option<i64>>("interview_on")?.map(Day),
             is_stored: questions.is_some(),
             questions: questions.unwrap_or_default(),
         })
     };
-    db.prepare_cached(sql)?.query_and_then([person.to_string()], plan)?.collect()
+    db.prepare_cached(sql)?.query_and_then([person], plan)?.collect()
 }
 
 /// The answer that the question with this text retries, with its own practice.
@@ -77,7 +77,7 @@ pub fn retried_answer(
     let sql = "SELECT a.interview, a.id FROM retried_answer AS r
                JOIN answer AS a ON a.id = r.answer JOIN question AS q ON q.id = a.question_id
                WHERE r.interview = ?1 AND q.text = ?2";
-    let read = |row: &Row<'_>| Ok((id(row, "interview")?, id(row, "id")?));
+    let read = |row: &Row<'_>| Ok((row.get("interview")?, row.get("id")?));
     Ok(rows(db, sql, [interview.to_string().as_str(), question], read)?.pop())
 }
 
@@ -88,13 +88,13 @@ pub fn due(db: &Connection, now: Time) -> Result<Vec<(PersonId, QuestionKey)>, F
                  AND NOT EXISTS (SELECT 1 FROM hold WHERE ended_at IS NULL AND person = s.person)
                ORDER BY updated_at, person, id LIMIT ?3";
     let values = (now.0, RetentionKind::Practice.as_str(), EXPIRED_MAX);
-    rows(db, sql, values, |row| Ok((id(row, "person")?, id(row, "id")?)))
+    rows(db, sql, values, |row| Ok((row.get("person")?, row.get("id")?)))
 }
 
 fn saved(row: &Row<'_>) -> Result<SavedQuestion, Fault> {
     let has_kept = row.as_ref().column_index("kept").is_ok();
     Ok(SavedQuestion {
-        id: id(row, "id")?,
+        id: row.get("id")?,
         text: row.get("text")?,
         kind: word(row, "kind")?,
         former_ids: document(row, "former_ids")?.unwrap_or_default(),

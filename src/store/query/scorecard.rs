@@ -10,7 +10,7 @@ use rusqlite::{Connection, OptionalExtension, Row, params};
 
 use super::person::NOBODY;
 pub use super::schema_version::has_scorecards as known;
-use super::{Fault, id, optional_time, schema_version, time, word};
+use super::{Fault, optional_time, schema_version, time, word};
 
 /// The condition that no scorecard is due in the interview of the decision `d`.
 pub(super) const ARE_ALL_IN: &str = "NOT EXISTS (SELECT 1 FROM (
@@ -79,11 +79,11 @@ pub fn standing(db: &Connection, interview: InterviewId) -> Result<CardProgress,
     let key = interview.to_string();
     progress.cards = db
         .prepare_cached("SELECT person, state FROM scorecard WHERE interview = ?1")?
-        .query_map([&key], |row| Ok((id(row, "person")?, word(row, "state")?)))?
+        .query_map([&key], |row| Ok((row.get("person")?, word(row, "state")?)))?
         .collect::<Result<_, _>>()?;
     progress.looked = db
         .prepare_cached("SELECT person FROM early_look WHERE interview = ?1 AND person <> ?2")?
-        .query_map([&*key, NOBODY], |row| id(row, "person"))?
+        .query_map([&*key, NOBODY], |row| row.get("person"))?
         .collect::<Result<_, _>>()?;
     // Older nodes wait for current members only, and all nodes must decide alike.
     if schema_version::current(db)? >= OPERATIONS {
@@ -92,7 +92,7 @@ pub fn standing(db: &Connection, interview: InterviewId) -> Result<CardProgress,
                 "SELECT s.person FROM scorecard AS s JOIN interview AS i ON i.id = s.interview
                  WHERE s.interview = ?1 AND s.state = 'draft' AND s.saved_at >= i.started_at",
             )?
-            .query_map([&key], |row| id(row, "person"))?
+            .query_map([&key], |row| row.get("person"))?
             .collect::<Result<_, _>>()?;
     }
     Ok(progress)
@@ -126,7 +126,7 @@ pub fn was_manager_since_first_card(
                  WHERE p.id = ?2 AND s.interview = ?1 AND s.state = 'submitted'
                  AND (p.role IN ('manager', 'admin') OR p.demoted_at >= s.submitted_at))",
         )?
-        .query_row([interview.to_string(), person.to_string()], |row| row.get(0))?;
+        .query_row(params![interview, person], |row| row.get(0))?;
     Ok(found)
 }
 
@@ -138,7 +138,7 @@ pub fn all(db: &Connection, interview: InterviewId) -> Result<Vec<StoredCard>, F
     }
     let mut statement =
         db.prepare_cached("SELECT * FROM scorecard WHERE interview = ?1 ORDER BY person")?;
-    let mut rows = statement.query([interview.to_string()])?;
+    let mut rows = statement.query([interview])?;
     while let Some(row) = rows.next()? {
         cards.push(card(db, row)?);
     }
@@ -148,7 +148,7 @@ pub fn all(db: &Connection, interview: InterviewId) -> Result<Vec<StoredCard>, F
 /// Whether a person has submitted a card in any interview.
 pub fn has_submitted(db: &Connection, person: PersonId) -> Result<bool, Fault> {
     let sql = "SELECT EXISTS (SELECT 1 FROM scorecard WHERE person = ?1 AND state = 'submitted')";
-    Ok(known(db)? && db.query_row(sql, [person.to_string()], |row| row.get(0))?)
+    Ok(known(db)? && db.query_row(sql, [person], |row| row.get(0))?)
 }
 
 /// One card of an interview.
@@ -162,12 +162,12 @@ pub fn of(
     }
     let mut statement =
         db.prepare_cached("SELECT * FROM scorecard WHERE interview = ?1 AND person = ?2")?;
-    let mut rows = statement.query([interview.to_string(), person.to_string()])?;
+    let mut rows = statement.query(params![interview, person])?;
     rows.next()?.map(|row| card(db, row)).transpose()
 }
 
 fn card(db: &Connection, row: &Row<'_>) -> Result<StoredCard, Fault> {
-    let (interview, person): (InterviewId, PersonId) = (id(row, "interview")?, id(row, "person")?);
+    let (interview, person): (InterviewId, PersonId) = (row.get("interview")?, row.get("person")?);
     Ok(StoredCard {
         interview,
         person,
@@ -190,7 +190,7 @@ pub fn amendments(
     let mut statement = db.prepare_cached(
         "SELECT body FROM amendment WHERE interview = ?1 AND person = ?2 ORDER BY number",
     )?;
-    let key = [interview.to_string(), person.to_string()];
+    let key = params![interview, person];
     let rows = statement.query_map(key, |row| row.get::<_, String>(0))?;
     rows.map(|body| Ok(serde_json::from_str(&body?)?)).collect()
 }
@@ -217,9 +217,9 @@ pub fn decisions(db: &Connection, interview: InterviewId) -> Result<Vec<StoredDe
     }
     let found = db
         .prepare_cached("SELECT * FROM decision WHERE interview = ?1 ORDER BY number")?
-        .query_map([interview.to_string()], |row| {
+        .query_map([interview], |row| {
             Ok(StoredDecision {
-                by: id(row, "by")?,
+                by: row.get("by")?,
                 at: time(row, "at")?,
                 outcome: word(row, "outcome")?,
                 reason: row.get("reason")?,
@@ -238,7 +238,7 @@ pub fn kit(db: &Connection, interview: InterviewId) -> Result<Option<Kit>, Fault
             "SELECT p.body FROM interview_kit AS i JOIN pinned_kit AS p ON p.sha256 = i.kit
          WHERE i.interview = ?1",
         )?
-        .query_row([interview.to_string()], |row| row.get(0))
+        .query_row([interview], |row| row.get(0))
         .optional()?
     } else {
         None
@@ -248,7 +248,7 @@ pub fn kit(db: &Connection, interview: InterviewId) -> Result<Option<Kit>, Fault
     }
     let kit_id: Option<Option<String>> = db
         .prepare_cached("SELECT kit_id FROM interview WHERE id = ?1")?
-        .query_row([interview.to_string()], |row| row.get(0))
+        .query_row([interview], |row| row.get(0))
         .optional()?;
     match kit_id.flatten() {
         Some(id) => super::kit::newest(db, &id),
@@ -284,7 +284,7 @@ pub fn rated(
                          WHERE s.interview = i.id AND s.state = 'submitted')
              ORDER BY i.id DESC LIMIT ?3",
         )?
-        .query_map(params![from, to, items_max as i64], |row| id(row, "id"))?
+        .query_map(params![from, to, items_max as i64], |row| row.get("id"))?
         .collect::<Result<_, _>>()?;
     Ok(found)
 }
@@ -303,7 +303,7 @@ pub fn rated_by(
             "SELECT interview FROM scorecard WHERE person = ?1 AND state = 'submitted'
              ORDER BY interview DESC LIMIT ?2",
         )?
-        .query_map(params![person.to_string(), items_max as i64], |row| id(row, "interview"))?
+        .query_map(params![person, items_max as i64], |row| row.get("interview"))?
         .collect::<Result<_, _>>()?;
     Ok(found)
 }

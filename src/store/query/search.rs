@@ -8,7 +8,7 @@ use rusqlite::{Connection, Params};
 
 use super::candidate_access::{self, CandidateAccess, Viewer};
 use super::person::{self, IS_ACCOUNT};
-use super::{Fault, candidate_profile, id, position_access, scorecard};
+use super::{Fault, candidate_profile, position_access, scorecard};
 
 /// A position that matches.
 #[derive(Clone, Debug)]
@@ -53,7 +53,7 @@ pub fn candidates(
         let sql = "SELECT id, display_name, '' AS email, NULL AS phone FROM person WHERE id IN (
              SELECT c.person FROM member AS v CROSS JOIN member AS c ON c.interview = v.interview
              WHERE v.person = ?1 AND v.part = 'interviewer' AND c.part = 'candidate')";
-        ranked(db, sql, [viewer.id.to_string()], query)?
+        ranked(db, sql, [viewer.id], query)?
     };
     let mut found = Vec::new();
     for id in matches {
@@ -108,7 +108,7 @@ pub fn positions(
     let mut rows = statement.query([])?;
     let mut found = Vec::new();
     while let Some(row) = rows.next()? {
-        let (id, title): (PositionId, String) = (id(row, "id")?, row.get("title")?);
+        let (id, title): (PositionId, String) = (row.get("id")?, row.get("title")?);
         if let Some(rank) = query.rank(&title, "").filter(|_| !viewer.hides(Some(id))) {
             found.push((rank, FoundPosition { id, title, is_closed: row.get("closed")? }));
         }
@@ -135,7 +135,7 @@ fn ranked(
             other = format!("{other} {phone} +{digits}");
         }
         if let Some(rank) = query.rank(&name, &other) {
-            found.push((rank, fold(&name), id(row, "id")?));
+            found.push((rank, fold(&name), row.get("id")?));
         }
     }
     found.sort_unstable();

@@ -9,7 +9,7 @@ use greenroom_domain::schema_version::{JOB_ADS, QUESTIONS};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row, params};
 
-use super::{Fault, id, optional_time, schema_version, time};
+use super::{Fault, optional_time, schema_version, time};
 
 /// The earlier practices in which the origin of a copied question is looked up: months of use.
 const JOB_PRACTICES_MAX: i64 = 200;
@@ -39,7 +39,7 @@ pub fn list(
         .prepare_cached(
             "SELECT * FROM share WHERE interview = ?1 ORDER BY created_at DESC, id DESC LIMIT ?2",
         )?
-        .query_map(params![interview.to_string(), items_max as i64], share)?
+        .query_map(params![interview, items_max as i64], share)?
         .collect::<Result<_, _>>()?;
     Ok(shares)
 }
@@ -63,7 +63,7 @@ pub fn scope(db: &Connection, share: ShareId) -> Result<ShareScope, Fault> {
     }
     let found = db
         .prepare_cached("SELECT include_cv IS 1, include_name IS 1 FROM share WHERE id = ?1")?
-        .query_row([share.to_string()], |row| Ok(ShareScope { cv: row.get(0)?, name: row.get(1)? }))
+        .query_row([share], |row| Ok(ShareScope { cv: row.get(0)?, name: row.get(1)? }))
         .optional()?;
     Ok(found.unwrap_or_default())
 }
@@ -82,7 +82,7 @@ pub fn cv_questions(
         "SELECT j.body FROM member AS m CROSS JOIN job_practice AS j ON j.interview = m.interview
          WHERE m.person = ?1 AND m.interview <= ?2 ORDER BY m.interview DESC LIMIT ?3",
     )?;
-    let values = params![owner.to_string(), interview.to_string(), JOB_PRACTICES_MAX];
+    let values = params![owner, interview, JOB_PRACTICES_MAX];
     for body in statement.query_map(values, |row| row.get::<_, String>(0))? {
         let questions = serde_json::from_str::<JobPractice>(&body?)?.questions.into_iter();
         found.extend(questions.filter(|one| !one.reason.is_in_ad()).map(|one| one.question.text));
@@ -99,7 +99,7 @@ pub(crate) fn count_active(
     let count: i64 = db.query_row(
         "SELECT count(*) FROM share
          WHERE interview = ?1 AND revoked_at IS NULL AND expires_at > ?2",
-        params![interview.to_string(), at.0],
+        params![interview, at.0],
         |row| row.get(0),
     )?;
     Ok(count as usize)
@@ -107,8 +107,8 @@ pub(crate) fn count_active(
 
 fn share(row: &Row<'_>) -> Result<StoredShare, rusqlite::Error> {
     Ok(StoredShare {
-        id: id(row, "id")?,
-        interview: id(row, "interview")?,
+        id: row.get("id")?,
+        interview: row.get("interview")?,
         created_at: time(row, "created_at")?,
         expires_at: time(row, "expires_at")?,
         revoked_at: optional_time(row, "revoked_at")?,

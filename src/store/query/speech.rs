@@ -28,7 +28,7 @@ pub fn has_source(db: &Connection, interview: InterviewId, source: &str) -> Resu
         "SELECT 1 FROM event WHERE interview = ?1 AND kind = 'transcript.final'
          AND json_extract(data, '$.spoken.listen') = ?2",
     )?;
-    Ok(statement.exists(params![interview.to_string(), source])?)
+    Ok(statement.exists(params![interview, source])?)
 }
 
 /// Whether a speech model transcribed any of what a person said since a question was asked.
@@ -44,6 +44,5 @@ pub fn is_transcribed(
          AND kind = 'transcript.final' AND json_extract(data, '$.spoken') IS NOT NULL
          AND coalesce(json_extract(data, '$.question_id'), ?4) = ?4",
     )?;
-    let (interview, person) = (interview.to_string(), person.to_string());
-    Ok(statement.exists(params![interview, asked_seq as i64, person, question.to_string()])?)
+    Ok(statement.exists(params![interview, asked_seq as i64, person, question])?)
 }

@@ -7,7 +7,7 @@ use greenroom_domain::schema_version::{DELETIONS, FILE_STORE};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 
-use super::{Fault, id, schema_version};
+use super::{Fault, schema_version};
 
 /// Where the state says that a file's bytes are.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -32,7 +32,7 @@ pub fn known(db: &Connection) -> Result<bool, Fault> {
 pub fn is_named(db: &Connection, file: FileId) -> Result<bool, Fault> {
     let sql =
         "SELECT 1 FROM file WHERE id = ?1 UNION ALL SELECT 1 FROM pending_file WHERE file = ?1";
-    Ok(known(db)? && db.prepare_cached(sql)?.exists([file.to_string()])?)
+    Ok(known(db)? && db.prepare_cached(sql)?.exists([file])?)
 }
 
 /// Whether the schema version records deleted files.
@@ -43,7 +43,7 @@ pub(crate) fn records_deletions(db: &Connection) -> Result<bool, Fault> {
 /// Whether the state records that a command deleted the file.
 pub(crate) fn was_deleted(db: &Connection, file: FileId) -> Result<bool, Fault> {
     let sql = "SELECT 1 FROM deleted_file WHERE file = ?1";
-    Ok(records_deletions(db)? && db.prepare_cached(sql)?.exists([file.to_string()])?)
+    Ok(records_deletions(db)? && db.prepare_cached(sql)?.exists([file])?)
 }
 
 /// Whose a named file is. An applicant's is nobody's until it is attached.
@@ -52,7 +52,7 @@ pub(crate) fn owner(db: &Connection, file: FileId) -> Result<Option<PersonId>, F
         "SELECT owner FROM file WHERE id = ?1 UNION ALL
          SELECT subject FROM pending_file WHERE file = ?1 AND subject IS NOT NULL",
     )?;
-    Ok(statement.query_row([file.to_string()], |row| id(row, "owner")).optional()?)
+    Ok(statement.query_row([file], |row| row.get("owner")).optional()?)
 }
 
 /// The next files in one place, in the order of their ids.
@@ -100,7 +100,7 @@ pub fn by_id(db: &Connection, file: FileId) -> Result<Option<FileRef>, Fault> {
         return Ok(None);
     }
     let mut statement = db.prepare_cached("SELECT id, bytes, sha256 FROM file WHERE id = ?1")?;
-    Ok(statement.query_row([file.to_string()], file_ref).optional()?)
+    Ok(statement.query_row([file], file_ref).optional()?)
 }
 
 /// Whether any file exists only beside the database.
@@ -122,7 +122,7 @@ pub fn parts(db: &Connection, file: FileId) -> Result<Vec<u8>, Fault> {
     let mut statement =
         db.prepare_cached("SELECT content FROM file_part WHERE file = ?1 ORDER BY number")?;
     let mut content = Vec::new();
-    for part in statement.query_map([file.to_string()], |row| row.get::<_, Vec<u8>>(0))? {
+    for part in statement.query_map([file], |row| row.get::<_, Vec<u8>>(0))? {
         content.extend(part?);
     }
     Ok(content)
@@ -141,10 +141,10 @@ pub fn description(db: &Connection, file: FileId) -> Result<Option<[String; 3]>,
          WHERE f.id = ?1",
     )?;
     let texts = |row: &rusqlite::Row<'_>| Ok([row.get(0)?, row.get(1)?, row.get(2)?]);
-    Ok(statement.query_row([file.to_string()], texts).optional()?)
+    Ok(statement.query_row([file], texts).optional()?)
 }
 
 fn file_ref(row: &rusqlite::Row<'_>) -> Result<FileRef, rusqlite::Error> {
     let bytes = row.get::<_, i64>("bytes")? as u64;
-    Ok(FileRef { id: id(row, "id")?, bytes, sha256: row.get("sha256")? })
+    Ok(FileRef { id: row.get("id")?, bytes, sha256: row.get("sha256")? })
 }

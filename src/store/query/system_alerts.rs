@@ -4,7 +4,7 @@ use greenroom_domain::id::PersonId;
 use greenroom_domain::time::Time;
 use rusqlite::Connection;
 
-use super::{Fault, id, stored_files, time};
+use super::{Fault, stored_files, time};
 
 /// The admins who get an alert's email, oldest account first. It bounds the command's work.
 const RECIPIENTS_MAX: i64 = 20;
@@ -42,6 +42,6 @@ pub fn recipients(db: &Connection) -> Result<Vec<PersonId>, Fault> {
          AND (password_hash IS NOT NULL OR invite_expires_at IS NULL)
          ORDER BY created_at, id LIMIT +?1",
     )?;
-    let rows = statement.query_map([RECIPIENTS_MAX], |row| id(row, "id"))?;
+    let rows = statement.query_map([RECIPIENTS_MAX], |row| row.get("id"))?;
     Ok(rows.collect::<Result<_, _>>()?)
 }

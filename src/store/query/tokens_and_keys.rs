@@ -5,7 +5,7 @@ use greenroom_domain::schema_version::{KEYS, SUCCESSORS};
 use greenroom_domain::time::{Day, Time};
 use rusqlite::{Connection, OptionalExtension, params};
 
-use super::{Fault, cluster, id, schema_version, time};
+use super::{Fault, cluster, schema_version, time};
 
 /// An API token.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -57,7 +57,7 @@ pub fn token(db: &Connection, session: SessionId) -> Result<Option<ApiToken>, Fa
             "SELECT t.*, s.created_at, s.expires_at FROM api_token AS t
              JOIN session AS s ON s.id = t.session WHERE t.session = ?1",
         )?
-        .query_row([session.to_string()], |row| of_row(row, version))
+        .query_row([session], |row| of_row(row, version))
         .optional()?;
     Ok(found)
 }
@@ -75,7 +75,7 @@ pub fn tokens(db: &Connection, person: PersonId, now: Time) -> Result<Vec<ApiTok
              WHERE t.person = ?1 AND s.expires_at > ?2 AND s.revoked_at IS NULL
              ORDER BY s.created_at DESC, t.session DESC",
         )?
-        .query_map(params![person.to_string(), now.0], |row| of_row(row, version))?
+        .query_map(params![person, now.0], |row| of_row(row, version))?
         .collect::<Result<_, _>>()?;
     Ok(found)
 }
@@ -87,7 +87,7 @@ fn of_row(row: &rusqlite::Row<'_>, version: u32) -> Result<ApiToken, rusqlite::E
         row.get::<_, Option<i64>>("last_used_on")?.map(Day)
     };
     Ok(ApiToken {
-        session: id(row, "session")?,
+        session: row.get("session")?,
         name: row.get("name")?,
         read_only: row.get("read_only")?,
         created_at: time(row, "created_at")?,

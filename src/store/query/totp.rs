@@ -28,7 +28,7 @@ pub fn of(db: &Connection, person: PersonId) -> Result<Option<StoredTotp>, Fault
         .prepare_cached(
             "SELECT secret, confirmed_at, last_step, recovery FROM totp WHERE person = ?1",
         )?
-        .query_row([person.to_string()], |row| {
+        .query_row([person], |row| {
             let confirmed: Option<i64> = row.get(1)?;
             let recovery: String = row.get(3)?;
             let (secret, step) = (row.get(0)?, row.get::<_, i64>(2)?);

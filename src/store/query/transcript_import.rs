@@ -3,9 +3,9 @@
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::schema_version::CERTIFICATES;
 use greenroom_domain::time::Time;
-use rusqlite::Connection;
+use rusqlite::{Connection, params};
 
-use super::{legal_hold, optional_id, schema_version, time};
+use super::{legal_hold, schema_version, time};
 use crate::Fault;
 
 /// One imported file.
@@ -42,12 +42,12 @@ pub fn all(db: &Connection, interview: InterviewId) -> Result<Vec<StoredImport>,
              WHERE action = 'interview.transcript' AND instr(subject, ?1) = 1 GROUP BY at)
          SELECT * FROM stream CROSS JOIN audited USING (at) ORDER BY first_seq",
     )?;
-    let rows = statement.query_map([interview.to_string()], |row| {
+    let rows = statement.query_map([interview], |row| {
         Ok(StoredImport {
             first_seq: row.get::<_, i64>("first_seq")? as u64,
             source: row.get("source")?,
             at: time(row, "at")?,
-            by: optional_id(row, "by")?,
+            by: row.get("by")?,
             lines: row.get::<_, i64>("lines")? as u64,
             first_line: row.get("first_line")?,
         })
@@ -59,7 +59,7 @@ pub fn all(db: &Connection, interview: InterviewId) -> Result<Vec<StoredImport>,
 pub(crate) fn is_held(db: &Connection, interview: InterviewId) -> Result<bool, Fault> {
     let is_named = db
         .prepare_cached("SELECT 1 FROM hold WHERE ended_at IS NULL AND interview = ?1")?
-        .exists([interview.to_string()])?;
+        .exists([interview])?;
     Ok(is_named || legal_hold::interviews(db)?.contains(&interview))
 }
 
@@ -73,5 +73,5 @@ pub fn is_unfinished(
         return Ok(false);
     }
     let sql = "SELECT 1 FROM unfinished_recording WHERE interview = ?1 AND person = ?2";
-    Ok(db.prepare_cached(sql)?.exists([interview.to_string(), person.to_string()])?)
+    Ok(db.prepare_cached(sql)?.exists(params![interview, person])?)
 }

@@ -7,7 +7,7 @@ use greenroom_domain::id::{FileId, PersonId};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, Row, params};
 
-use super::{Fault, id, schema_version, stored_files, time};
+use super::{Fault, schema_version, stored_files, time};
 use crate::file_store::{FileStore, is_intact};
 
 /// The purpose of a CV.
@@ -42,14 +42,14 @@ pub fn all_of(db: &Connection, owner: PersonId, purpose: &str) -> Result<Vec<Sto
     }
     let found = db
         .prepare_cached("SELECT * FROM file WHERE owner = ?1 AND purpose = ?2 ORDER BY at DESC")?
-        .query_map(params![owner.to_string(), purpose], of_row)?
+        .query_map(params![owner, purpose], of_row)?
         .collect::<Result<_, _>>()?;
     Ok(found)
 }
 
 pub(super) fn of_row(row: &Row<'_>) -> Result<StoredFile, rusqlite::Error> {
     Ok(StoredFile {
-        id: id(row, "id")?,
+        id: row.get("id")?,
         name: row.get("name")?,
         media_type: row.get("media_type")?,
         bytes: row.get::<_, i64>("bytes")? as u64,

@@ -101,11 +101,10 @@ fn is_over(
 fn is_erased(db: &Connection, owner: Option<PersonId>, since: Time) -> Result<bool, Fault> {
     let sql = "SELECT 1 FROM erasure WHERE person = ?1
         OR ?1 IS NULL AND person IS NOT NULL AND at >= ?2";
-    Ok(db.prepare_cached(sql)?.exists(params![owner.map(|id| id.to_string()), since.0])?)
+    Ok(db.prepare_cached(sql)?.exists(params![owner, since.0])?)
 }
 
 fn has_application(db: &Connection, person: PersonId) -> Result<bool, Fault> {
     let sql = "SELECT 1 FROM applicant WHERE person = ?1";
-    Ok(schema_version::current(db)? >= HIRING
-        && db.prepare_cached(sql)?.exists([person.to_string()])?)
+    Ok(schema_version::current(db)? >= HIRING && db.prepare_cached(sql)?.exists([person])?)
 }

@@ -42,7 +42,7 @@ pub(super) fn book(
         let join = RoomCommand::AddMember { person, part };
         rooms::room_command(db, cache, envelope, plan.id, &join)?;
     }
-    audit::record(db, envelope, "booking.book", &plan.id.to_string())?;
+    audit::record(db, envelope, "booking.book", plan.id)?;
     set_time(db, cache, envelope, (active, plan.id), slot)
 }
 
@@ -70,7 +70,7 @@ pub(super) fn reschedule(
     for &person in before.iter().filter(|person| !panel.contains(person)) {
         rooms::room_command(db, cache, envelope, interview, &RoomCommand::RemoveMember { person })?;
     }
-    audit::record(db, envelope, "booking.reschedule", &interview.to_string())?;
+    audit::record(db, envelope, "booking.reschedule", interview)?;
     set_time(db, cache, envelope, (active, interview), slot)
 }
 

@@ -21,7 +21,7 @@ pub(super) fn add(
     text: &str,
 ) -> ApplyResult<()> {
     let count = "SELECT count(*) FROM candidate_comment WHERE person = ?1";
-    let stored: u32 = db.query_row(count, [person.to_string()], |row| row.get(0))?;
+    let stored: u32 = db.query_row(count, [person], |row| row.get(0))?;
     if stored as usize >= COMMENTS_MAX {
         let detail = format!("a candidate has at most {COMMENTS_MAX} comments; delete one first");
         return Err(Refusal::conflict(detail).into());
@@ -30,14 +30,7 @@ pub(super) fn add(
         "INSERT INTO candidate_comment (id, person, position, by, at, text)
          VALUES (?1, ?2, ?3, ?4, ?5, ?6)",
     )?
-    .execute(params![
-        comment.to_string(),
-        person.to_string(),
-        position.map(|id| id.to_string()),
-        by.to_string(),
-        at.0,
-        text
-    ])?;
+    .execute(params![comment.to_string(), person, position, by, at.0, text])?;
     if !others.is_empty() {
         db.prepare_cached("UPDATE candidate_comment SET other_positions = ?2 WHERE id = ?1")?
             .execute([comment.to_string(), as_json(others)?])?;
@@ -50,7 +43,7 @@ pub(super) fn delete(db: &Connection, comment: Uuid, person: PersonId) -> ApplyR
         return Err(held("comment", "replaced or deleted").into());
     }
     let sql = "DELETE FROM candidate_comment WHERE id = ?1 AND person = ?2";
-    match db.execute(sql, [comment.to_string(), person.to_string()])? {
+    match db.execute(sql, params![comment.to_string(), person])? {
         0 => Err(Refusal::not_found("comment").into()),
         _ => Ok(()),
     }

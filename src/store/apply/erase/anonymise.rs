@@ -60,14 +60,14 @@ pub(crate) fn keep_records(db: &Connection, person: &str) -> Result<(), Fault> {
 pub(super) fn redact_mentions(db: &Connection, person: PersonId) -> Result<(), Fault> {
     let account = "SELECT email, display_name FROM person WHERE id = ?1";
     let (email, name): (String, String) =
-        db.query_row(account, [person.to_string()], |row| Ok((row.get(0)?, row.get(1)?)))?;
+        db.query_row(account, [person], |row| Ok((row.get(0)?, row.get(1)?)))?;
     for (table, column) in crate::tables::staff_texts() {
         if !super::has(db, table)? {
             continue;
         }
         let rows: Vec<(String, String)> = db
             .prepare(&format!("SELECT DISTINCT c.person, c.{column} {}", mentions(table, column)))?
-            .query_map([person.to_string()], |row| Ok((row.get(0)?, row.get(1)?)))?
+            .query_map([person], |row| Ok((row.get(0)?, row.get(1)?)))?
             .collect::<Result<_, _>>()?;
         let update =
             format!("UPDATE {table} SET {column} = ?3 WHERE person = ?1 AND {column} = ?2");

@@ -56,11 +56,10 @@ pub(in crate::apply) fn mask_pads(
 
 /// Masks the person's edits in one interview, and returns how many there were.
 fn mask(db: &Connection, interview: InterviewId, person: PersonId) -> Result<usize, Fault> {
-    let key = interview.to_string();
     let is_candidate = query::legal_hold::was_candidate(db, person, interview)?;
     let solutions: BTreeSet<i64> = db
         .prepare_cached("SELECT version FROM pad_solution WHERE interview = ?1")?
-        .query_map([&key], |row| row.get(0))?
+        .query_map([interview], |row| row.get(0))?
         .collect::<Result<_, _>>()?;
     let drafts = query::pad::drafts(db, interview)?;
     let mut drafts = drafts.into_iter().filter(|draft| draft.by == person).peekable();
@@ -90,7 +89,7 @@ fn mask(db: &Connection, interview: InterviewId, person: PersonId) -> Result<usi
                      WHERE interview = ?1 AND version = ?2",
                 )?
                 .execute(params![
-                    key,
+                    interview,
                     version,
                     serde_json::to_string(&changes)?
                 ])?;
@@ -100,11 +99,11 @@ fn mask(db: &Connection, interview: InterviewId, person: PersonId) -> Result<usi
                 db.prepare_cached(
                     "UPDATE pad_solution SET text = ?3 WHERE interview = ?1 AND version = ?2",
                 )?
-                .execute(params![key, version, replay.text()])?;
+                .execute(params![interview, version, replay.text()])?;
             }
         }
     }
-    db.execute("UPDATE pad SET text = ?2 WHERE interview = ?1", [&key, &replay.text()])?;
+    db.execute("UPDATE pad SET text = ?2 WHERE interview = ?1", params![interview, replay.text()])?;
     Ok(masked)
 }
 

@@ -49,7 +49,7 @@ pub(super) fn apply(
         enter(db, &envelope, person, candidate)?;
         // A returning applicant is listed among the newest. The history keeps the first date.
         db.prepare_cached("UPDATE applicant SET at = ?3 WHERE position = ?1 AND person = ?2")?
-            .execute(params![position.to_string(), person.to_string(), envelope.at.0])?;
+            .execute(params![position, person, envelope.at.0])?;
         application_state::change(db, &envelope, (position, person), ApplicationChange::Apply)?;
     } else {
         add_cv_if_missing(db, &envelope, person, candidate)?;
@@ -61,8 +61,8 @@ pub(super) fn apply(
          WHERE person = ?1 AND position = ?2",
     )?
     .execute(params![
-        person.to_string(),
-        position.to_string(),
+        person,
+        position,
         envelope.at.0,
         candidate.name,
         serde_json::to_string(answers)?
@@ -146,9 +146,9 @@ fn add_cv_if_missing(
          VALUES (?1, ?2, ?3, ?4, ?5, ?6)",
     )?
     .execute(params![
-        person.to_string(),
-        candidate.position.to_string(),
-        candidate.file.id.to_string(),
+        person,
+        candidate.position,
+        candidate.file.id,
         envelope.by.unwrap_or(person).to_string(),
         envelope.at.0,
         candidate.text
@@ -167,6 +167,6 @@ fn touch_profile(
         "INSERT INTO candidate_profile (person, scope, updated_at) VALUES (?1, ?2, ?3)
          ON CONFLICT DO UPDATE SET updated_at = ?3",
     )?
-    .execute(params![person.to_string(), candidate.position.to_string(), at.0])?;
+    .execute(params![person, candidate.position, at.0])?;
     Ok(())
 }

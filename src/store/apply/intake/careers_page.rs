@@ -18,7 +18,7 @@ pub(super) fn set_listing(
 ) -> ApplyResult<()> {
     query::intake::title(db, position)?.ok_or_else(|| Refusal::not_found("position"))?;
     db.prepare_cached("INSERT OR REPLACE INTO job_listing (position, body) VALUES (?1, ?2)")?
-        .execute([position.to_string(), serde_json::to_string(listing)?])?;
+        .execute(params![position, serde_json::to_string(listing)?])?;
     Ok(())
 }
 

@@ -28,7 +28,7 @@ pub(super) fn charge(
             "UPDATE application_page SET day_bytes = iif(day = ?2, day_bytes, 0) + ?3, day = ?2
              WHERE position = ?1 RETURNING day_bytes",
         )?
-        .query_row(params![position.to_string(), at.day().0, counted], |row| row.get(0))
+        .query_row(params![position, at.day().0, counted], |row| row.get(0))
         .optional()?;
     if used.ok_or_else(no_page)? > DAILY_BYTES_MAX as i64 {
         let detail = "this position cannot take more applications today; try again tomorrow";
@@ -39,7 +39,7 @@ pub(super) fn charge(
 
 pub(super) fn begin(db: &Connection, at: Time, file: FileId, email: &Email) -> ApplyResult<()> {
     let sql = "INSERT INTO application_upload (file, email, begun_at) VALUES (?1, ?2, ?3)";
-    db.prepare_cached(sql)?.execute(params![file.to_string(), email.as_str(), at.0])?;
+    db.prepare_cached(sql)?.execute(params![file, email.as_str(), at.0])?;
     Ok(())
 }
 
@@ -56,7 +56,7 @@ pub(super) fn store_part(
             "INSERT OR REPLACE INTO file_part (file, number, content)
              SELECT file, ?2, ?3 FROM application_upload WHERE file = ?1",
         )?
-        .execute(params![file.to_string(), number, content])?;
+        .execute(params![file, number, content])?;
     if stored == 0 { Err(interrupted().into()) } else { Ok(()) }
 }
 
@@ -69,8 +69,8 @@ pub(super) fn keep(db: &Connection, at: Time, owner: PersonId, file: &NewFile) -
              WHERE ?9 OR ?6 = (SELECT sum(length(content)) FROM file_part WHERE file = ?1)",
         )?
         .execute(params![
-            file.id.to_string(),
-            owner.to_string(),
+            file.id,
+            owner,
             APPLICATION_CV,
             file.name,
             file.media_type,
@@ -84,8 +84,7 @@ pub(super) fn keep(db: &Connection, at: Time, owner: PersonId, file: &NewFile) -
 
 /// Ends an upload. A trigger deletes its parts unless they were kept.
 pub(super) fn end(db: &Connection, file: FileId) -> ApplyResult<()> {
-    db.prepare_cached("DELETE FROM application_upload WHERE file = ?1")?
-        .execute([file.to_string()])?;
+    db.prepare_cached("DELETE FROM application_upload WHERE file = ?1")?.execute([file])?;
     file_store::end(db, file)?;
     Ok(())
 }

@@ -57,13 +57,13 @@ pub(super) fn reset_password(
     let changed = db.execute(
         "UPDATE person SET password_hash = ?3, invite_expires_at = NULL, invite_generation = ?2 + 1
          WHERE id = ?1 AND invite_generation = ?2 AND NOT disabled",
-        params![id.to_string(), generation, password_hash],
+        params![id, generation, password_hash],
     )?;
     if changed == 0 {
         return Err(Refusal::not_found("reset link").into());
     }
     // An admin can redirect the email, so its link must not open answers that were given before.
-    db.execute("UPDATE demographics SET reader = '' WHERE person = ?1", [id.to_string()])?;
+    db.execute("UPDATE demographics SET reader = '' WHERE person = ?1", [id])?;
     people::revoke_all(db, id, envelope.at)?;
-    Ok(audit::record(db, envelope, "person.reset", &id.to_string())?)
+    Ok(audit::record(db, envelope, "person.reset", id)?)
 }

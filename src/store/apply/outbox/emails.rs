@@ -48,7 +48,7 @@ pub(super) fn log(db: &Connection, id: Uuid, at: Time, email: &QueuedEmail) -> A
     .execute(params![
         id.to_string(),
         email.event,
-        email.to.to_string(),
+        email.to,
         email.position.map(|id| id.to_string()),
         email.round,
         email.interview.map(|id| id.to_string()),

@@ -135,7 +135,7 @@ fn trim_log(db: &Connection, LoggedEmail { email, .. }: &LoggedEmail) -> Result<
     let sql = "SELECT id FROM email_log WHERE person = ?1 AND position IS ?2
         ORDER BY at DESC, id DESC LIMIT 4 OFFSET ?3";
     let position = email.position.map(|id| id.to_string());
-    for id in facts::ids(db, sql, params![email.to.to_string(), position, LOGGED_MAX])? {
+    for id in facts::ids(db, sql, params![email.to, position, LOGGED_MAX])? {
         let old = mail::by_id(db, id)?.map(|old| facts::of(db, &old)).transpose()?;
         if old.is_some_and(|old| !old.is_held && !old.has_task) {
             let sql = "DELETE FROM email_log WHERE id = ?1

@@ -47,7 +47,7 @@ pub(super) fn follow_request(
     let series =
         "FROM email_log WHERE candidate = ?1 AND +person = ?2 AND reference = ?3 AND id <> ?4";
     let candidate = email.candidate.map(|id| id.to_string());
-    let keys = params![candidate, email.to.to_string(), email.reference, id.to_string()];
+    let keys = params![candidate, email.to, email.reference, id.to_string()];
     let done = history(db, series, keys)?;
     let waiting = facts::ids(db, &format!("SELECT id {series} AND state = 'waiting'"), keys)?;
     replace(db, waiting, id, (pacing::due_at(done, None, now), now))

@@ -16,7 +16,7 @@ use crate::query::{self, mail::LoggedEmail};
 pub(super) fn raise(db: &Connection, logged: &LoggedEmail, reopens: bool) -> Result<(), Fault> {
     let email = &logged.email;
     let is_written = Topic::of(&email.event) == Topic::Written;
-    let (person, position) = (email.to.to_string(), email.position.map(|id| id.to_string()));
+    let (person, position) = (email.to, email.position);
     // While scorecards are due the task sends no email: a hidden decision has no visible effect.
     let cards = "SELECT 1 FROM pipeline_missing_cards WHERE position = ?1 AND person = ?2";
     let is_silent = is_written && db.prepare_cached(cards)?.exists(params![position, person])?;
@@ -67,12 +67,12 @@ fn assignee(db: &Connection, email: &QueuedEmail) -> Result<Option<PersonId>, Fa
 
 pub(super) fn pass_on(db: &Connection, logged: &LoggedEmail, newer: Uuid) -> Result<(), Fault> {
     let sql = "UPDATE alert SET delivery = ?3 WHERE person = ?1 AND delivery = ?2";
-    run(db, sql, [logged.email.to.to_string(), logged.id.to_string(), newer.to_string()])
+    run(db, sql, params![logged.email.to, logged.id.to_string(), newer.to_string()])
 }
 
 pub(super) fn clear(db: &Connection, logged: &LoggedEmail) -> Result<(), Fault> {
     let sql = "DELETE FROM alert WHERE person = ?1 AND delivery = ?2";
-    run(db, sql, [logged.email.to.to_string(), logged.id.to_string()])
+    run(db, sql, params![logged.email.to, logged.id.to_string()])
 }
 
 /// A written email repeats only those of the same author, who may not know of the others.
@@ -83,10 +83,10 @@ pub(super) fn clear_repeated(db: &Connection, logged: &LoggedEmail) -> Result<()
         "DELETE FROM alert WHERE person = ?1 AND position IS ?2 AND (?3 OR assignee = ?4)
          AND EXISTS (SELECT 1 FROM email_log AS e WHERE e.id = alert.delivery AND e.event = ?5)",
         params![
-            email.to.to_string(),
-            email.position.map(|id| id.to_string()),
+            email.to,
+            email.position,
             Topic::of(&email.event) != Topic::Written,
-            email.by.map(|id| id.to_string()),
+            email.by,
             email.event
         ],
     )

@@ -72,7 +72,7 @@ fn owe_missed_invitations(db: &Connection, at: Time, person: PersonId) -> ApplyR
         "INSERT OR IGNORE INTO stale_invitation SELECT interview FROM invitation",
         "UPDATE invitation SET event = 'appointment', email = iif(event = 'cancelled', email, '')",
     ] {
-        db.execute(&format!("{change} WHERE {missed}"), params![person.to_string(), at.0])?;
+        db.execute(&format!("{change} WHERE {missed}"), params![person, at.0])?;
     }
     Ok(())
 }

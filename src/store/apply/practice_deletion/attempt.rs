@@ -60,7 +60,7 @@ impl Attempt {
             db.execute(
                 "UPDATE share SET revoked_at = ?2
                  WHERE interview = ?1 AND revoked_at IS NULL AND expires_at > ?2",
-                params![room.plan.id.to_string(), envelope.at.0],
+                params![room.plan.id, envelope.at.0],
             )?;
         }
         let what = EventKind::AnswerDeleted {
@@ -136,7 +136,7 @@ impl Attempt {
         db.execute(
             "UPDATE event SET kind = 'question.skipped', data = json_object('question_id', ?2)
              WHERE (interview, seq) = (SELECT interview, seq FROM answer WHERE id = ?1)",
-            [self.answer.to_string(), self.question.to_string()],
+            params![self.answer, self.question],
         )?;
         Ok(())
     }
@@ -144,15 +144,15 @@ impl Attempt {
     fn write_questions(&self, db: &Connection, room: &Room) -> ApplyResult<()> {
         db.execute(
             "UPDATE question SET answer_id = NULL, skipped_seq = ?2 WHERE id = ?1",
-            params![self.question.to_string(), room.last_seq as i64],
+            params![self.question, room.last_seq as i64],
         )?;
         for follow_up in &self.follow_ups {
-            db.execute("DELETE FROM question WHERE id = ?1", [follow_up.to_string()])?;
+            db.execute("DELETE FROM question WHERE id = ?1", [follow_up])?;
         }
         // The next question's position is the number of questions.
         for (position, question) in (0_i64..).zip(&room.questions) {
             db.prepare_cached("UPDATE question SET position = ?2 WHERE id = ?1 AND position > ?2")?
-                .execute(params![question.id.to_string(), position])?;
+                .execute(params![question.id, position])?;
         }
         Ok(())
     }

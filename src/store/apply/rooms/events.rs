@@ -62,7 +62,7 @@ fn write_change(db: &Connection, room: &Room, event: &Event) -> ApplyResult<()> 
         EventKind::Asked { question_id, .. } => {
             let updated = db
                 .prepare_cached("UPDATE question SET asked_seq = ?2 WHERE id = ?1")?
-                .execute(params![question_id.to_string(), event.seq as i64])?;
+                .execute(params![question_id, event.seq as i64])?;
             if updated == 0 {
                 let position = room.questions.len() - 1;
                 interviews::insert_question(db, &interview, position, &room.questions[position])?;
@@ -70,21 +70,21 @@ fn write_change(db: &Connection, room: &Room, event: &Event) -> ApplyResult<()> 
         }
         EventKind::Skipped { question_id } => {
             db.prepare_cached("UPDATE question SET skipped_seq = ?2 WHERE id = ?1")?
-                .execute(params![question_id.to_string(), event.seq as i64])?;
+                .execute(params![question_id, event.seq as i64])?;
         }
         EventKind::Answered { answer_id, question_id, .. } => {
             db.prepare_cached("UPDATE question SET answer_id = ?2 WHERE id = ?1")?
-                .execute(params![question_id.to_string(), answer_id.to_string()])?;
+                .execute(params![question_id, answer_id])?;
         }
         EventKind::MemberAdded { person_id, part } => {
             db.prepare_cached(
                 "INSERT OR REPLACE INTO member (interview, person, part) VALUES (?1, ?2, ?3)",
             )?
-            .execute(params![interview, person_id.to_string(), part.as_str()])?;
+            .execute(params![interview, person_id, part.as_str()])?;
         }
         EventKind::MemberRemoved { person_id } => {
             db.prepare_cached("DELETE FROM member WHERE interview = ?1 AND person = ?2")?
-                .execute(params![interview, person_id.to_string()])?;
+                .execute(params![interview, person_id])?;
         }
         EventKind::Reset {} => {
             let sql =

@@ -16,7 +16,7 @@ pub(super) fn write(
     command: &RoomCommand,
     first: Option<&Event>,
 ) -> ApplyResult<()> {
-    let (interview_id, by) = (interview.to_string(), envelope.by.map(|person| person.to_string()));
+    let (interview_id, by) = (interview.to_string(), envelope.by);
     match command {
         RoomCommand::Answer { answer_id, analysis, .. } => {
             write_answer(db, envelope, interview, command, first)?;
@@ -28,12 +28,12 @@ pub(super) fn write(
                  VALUES (?1, ?2, ?3, ?4, ?5, ?6)",
             )?
             .execute(params![
-                note_id.to_string(),
+                note_id,
                 interview_id,
                 by,
                 envelope.at.0,
                 text,
-                question_id.map(|id| id.to_string())
+                question_id
             ])?;
         }
         RoomCommand::ReportReady { report, score } => {
@@ -88,10 +88,10 @@ fn write_answer(
          duration_ms, analysis) VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10)",
     )?
     .execute(params![
-        answer_id.to_string(),
-        interview.to_string(),
-        question_id.to_string(),
-        envelope.by.map(|person| person.to_string()),
+        answer_id,
+        interview,
+        question_id,
+        envelope.by,
         first.map(|event| event.seq as i64),
         envelope.at.0,
         text,

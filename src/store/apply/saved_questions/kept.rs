@@ -27,7 +27,7 @@ impl Rows<'_> {
             "INSERT INTO saved_question (person, id, text, kind, kept, created_at, updated_at)
              VALUES (?1, ?2, ?3, 'noted', ?4, ?5, ?5)
              ON CONFLICT DO UPDATE SET text = ?3, kept = ?4, updated_at = ?5",
-            params![self.person.to_string(), question.to_string(), text, kept, self.at],
+            params![self.person, question, text, kept, self.at],
         )?;
         self.drop_if_empty(question)
     }
@@ -36,7 +36,7 @@ impl Rows<'_> {
         let saved = saved_question::find(self.db, self.person, question)?;
         if saved.is_some_and(|saved| !saved.kept.is_empty()) {
             let sql = "UPDATE saved_question SET kept = NULL WHERE person = ?1 AND id = ?2";
-            self.db.execute(sql, [self.person.to_string(), question.to_string()])?;
+            self.db.execute(sql, params![self.person, question])?;
         }
         Ok(())
     }

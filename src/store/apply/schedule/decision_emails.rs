@@ -50,7 +50,7 @@ pub(in crate::apply) fn queue(
             subject,
             text
         ])?;
-        audit::record(db, envelope, "candidate.email", &person.to_string())?;
+        audit::record(db, envelope, "candidate.email", person)?;
         deliveries.push(Delivery {
             id: *id,
             interview: interview.unwrap_or(InterviewId(Uuid::nil())),

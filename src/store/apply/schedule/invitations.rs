@@ -93,8 +93,7 @@ fn update(db: &Connection, interview: InterviewId, now: Time) -> ApplyResult<Vec
     if room.as_ref().is_some_and(|room| {
         room.state == InterviewState::Finished || room.plan.kind == InterviewKind::Practice
     }) {
-        db.prepare_cached("DELETE FROM invitation WHERE interview = ?1")?
-            .execute([interview.to_string()])?;
+        db.prepare_cached("DELETE FROM invitation WHERE interview = ?1")?.execute([interview])?;
         return Ok(Vec::new());
     }
     let mut sent = invitation::of(db, interview)?;
@@ -145,8 +144,8 @@ fn store(db: &Connection, (interview, person): Recipient, next: &Invitation) -> 
          VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, 0)",
     )?
     .execute(params![
-        interview.to_string(),
-        person.to_string(),
+        interview,
+        person,
         email,
         part.as_str(),
         starts_at.0,
@@ -183,7 +182,7 @@ pub(super) fn remind(
                 "UPDATE invitation SET reminded = 1 WHERE interview = ?1 AND person = ?2
                  AND NOT reminded AND event <> 'cancelled' AND starts_at <= ?3",
             )?
-            .execute(params![interview.to_string(), person.to_string(), starts_by.0])?;
+            .execute(params![interview, person, starts_by.0])?;
         if marked > 0 {
             emails.push(delivery((interview, person), EmailKind::InterviewReminder, 0, now));
         }
@@ -194,7 +193,7 @@ pub(super) fn remind(
                 "INSERT OR IGNORE INTO scorecard_reminder
                  SELECT interview, person FROM member WHERE interview = ?1 AND person = ?2",
             )?
-            .execute([interview.to_string(), person.to_string()])?;
+            .execute(params![interview, person])?;
         if marked > 0 {
             emails.push(delivery((interview, person), EmailKind::ScorecardReminder, 0, now));
         }

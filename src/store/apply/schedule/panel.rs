@@ -46,7 +46,7 @@ pub(super) fn change(
         }
         cache.clear();
         crate::apply::hiring::set_lead(db, interview, lead)?;
-        audit::record(db, envelope, "interview.members", &interview.to_string())?;
+        audit::record(db, envelope, "interview.members", interview)?;
     }
     if remove.contains(&old_lead) {
         let leave = RoomCommand::RemoveMember { person: old_lead };

@@ -72,7 +72,7 @@ pub(super) fn apply(
     for &interview in &part.scorecards {
         close_scorecard(db, envelope, interview, part.from)?;
     }
-    audit::record(db, envelope, "person.handover", &part.from.to_string())?;
+    audit::record(db, envelope, "person.handover", part.from)?;
     Ok(())
 }
 
@@ -90,7 +90,7 @@ fn pass_position(
         db.prepare_cached(
             "UPDATE OR REPLACE position_team SET person = ?3 WHERE position = ?1 AND person = ?2",
         )?
-        .execute([id.to_string(), from.to_string(), to.to_string()])?;
+        .execute(params![id, from, to])?;
         if owner == from {
             set_owner(db, envelope, id, (from, to))?;
         }
@@ -132,7 +132,7 @@ fn close_scorecard(
     interview: InterviewId,
     person: PersonId,
 ) -> ApplyResult<()> {
-    let (interview, person, at) = (interview.to_string(), person.to_string(), envelope.at.0);
+    let (interview, at) = (interview.to_string(), envelope.at.0);
     db.prepare_cached(
         "INSERT INTO scorecard (interview, person, state, body, private_note, saved_at)
          SELECT interview, person, 'draft', ?3, '', ?4 FROM member
@@ -154,6 +154,6 @@ fn existing(db: &Connection, id: PositionId) -> ApplyResult<StoredPosition> {
 
 fn save(db: &Connection, position: &Position) -> ApplyResult<()> {
     db.prepare_cached("UPDATE position SET body = ?2 WHERE id = ?1")?
-        .execute([position.id.to_string(), serde_json::to_string(position)?])?;
+        .execute(params![position.id, serde_json::to_string(position)?])?;
     Ok(())
 }

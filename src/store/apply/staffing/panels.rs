@@ -49,7 +49,7 @@ pub(super) fn decline(
     db.prepare_cached("UPDATE alert SET done = ?2, notified = ?2 OR ?3 WHERE id = ?1")?
         .execute(params![id, !declined, is_told])?;
     let action = if declined { "interview.decline" } else { "interview.accept" };
-    audit::record(db, envelope, action, &interview.to_string())?;
+    audit::record(db, envelope, action, interview)?;
     Ok(())
 }
 

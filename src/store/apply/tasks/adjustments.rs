@@ -123,7 +123,7 @@ fn store(
     db.prepare_cached(
         "INSERT OR REPLACE INTO adjustment (interview, person, body, at) VALUES (?1, ?2, ?3, ?4)",
     )?
-    .execute(params![interview.to_string(), person.to_string(), body, at.0])?;
+    .execute(params![interview, person, body, at.0])?;
     Ok(())
 }
 
@@ -148,7 +148,7 @@ fn raise(
               ORDER BY sent_at DESC, round)))
          ON CONFLICT (id) DO UPDATE SET at = excluded.at, assignee = excluded.assignee, done = 0,
          notified = notified AND NOT done",
-        params![id, person.to_string(), position, interview, at.0],
+        params![id, person, position, interview, at.0],
     )?;
     Ok(())
 }
@@ -161,29 +161,31 @@ fn set_length(
     planned: Option<u32>,
 ) -> ApplyResult<()> {
     let Some(stored) = query::appointment::of(db, interview)? else { return Ok(()) };
-    let key = interview.to_string();
     let (more_time, applied): (u32, u32) = db
         .prepare_cached(
             "SELECT coalesce(max(body ->> 'more_time'), 0),
                  coalesce((SELECT percent FROM extra_time WHERE interview = ?1), 0)
              FROM adjustment JOIN member USING (interview, person) WHERE interview = ?1",
         )?
-        .query_row([&key], |row| Ok((row.get(0)?, row.get(1)?)))?;
+        .query_row([interview], |row| Ok((row.get(0)?, row.get(1)?)))?;
     // Editing the note must not undo a length that staff have set since.
     if more_time == applied {
         return Ok(());
     }
     let planned = planned.or(adjustments::planned_minutes(db, interview)?);
     let planned = planned.unwrap_or(stored.appointment.minutes);
-    db.execute("DELETE FROM extra_time WHERE interview = ?1", [&key])?;
+    db.execute("DELETE FROM extra_time WHERE interview = ?1", [interview])?;
     if more_time > 0 {
-        db.execute("INSERT INTO extra_time VALUES (?1, ?2, ?3)", params![key, planned, more_time])?;
+        db.execute(
+            "INSERT INTO extra_time VALUES (?1, ?2, ?3)",
+            params![interview, planned, more_time],
+        )?;
     }
     let minutes = Adjustments { more_time, ..Adjustments::default() }.extend(planned);
     db.execute(
         "UPDATE appointment SET minutes = ?2, sequence = sequence + 1, changed_at = ?3
          WHERE interview = ?1 AND minutes <> ?2",
-        params![key, minutes, at.0],
+        params![interview, minutes, at.0],
     )?;
     Ok(())
 }

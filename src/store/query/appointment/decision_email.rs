@@ -3,11 +3,11 @@
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::schema_version::RECRUITING;
 use greenroom_domain::time::Time;
-use rusqlite::{Connection, OptionalExtension, Row};
+use rusqlite::{Connection, OptionalExtension, Row, params};
 use uuid::Uuid;
 
 use crate::Fault;
-use crate::query::{id, optional_id, schema_version, time};
+use crate::query::{id, schema_version, time};
 
 /// An email that staff wrote to a candidate.
 #[derive(Clone, Debug)]
@@ -46,14 +46,14 @@ pub fn to_candidate(
         "SELECT * FROM decision_email WHERE person = ?1 AND position = ?2
          ORDER BY at DESC, id DESC",
     )?;
-    let rows = statement.query_map([person.to_string(), position.to_string()], email)?;
+    let rows = statement.query_map(params![person, position], email)?;
     Ok(rows.collect::<Result<_, _>>()?)
 }
 
 fn email(row: &Row<'_>) -> Result<StoredDecisionEmail, rusqlite::Error> {
     Ok(StoredDecisionEmail {
         id: id(row, "id")?,
-        by: optional_id(row, "by")?,
+        by: row.get("by")?,
         at: time(row, "at")?,
         subject: row.get("subject")?,
         text: row.get("text")?,

@@ -6,7 +6,7 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use crate::Fault;
-use crate::query::{id, schema_version, time};
+use crate::query::{schema_version, time};
 
 /// A member of a live interview that is still to be held.
 #[derive(Clone, Debug)]
@@ -42,11 +42,11 @@ pub fn during(db: &Connection, from: Time, to: Time) -> Result<Vec<Booking>, Fau
     let earliest = from.plus_ms(-i64::from(limit::INTERVIEW_MINUTES_MAX) * 60_000);
     let rows = statement.query_map(params![from.0, to.0, earliest.0], |row| {
         Ok(Booking {
-            interview: id(row, "interview")?,
+            interview: row.get("interview")?,
             starts_at: time(row, "starts_at")?,
             ends_at: time(row, "ends_at")?,
             place: row.get("place")?,
-            person: id(row, "person")?,
+            person: row.get("person")?,
             display_name: row.get("display_name")?,
         })
     })?;

@@ -8,7 +8,7 @@ use greenroom_domain::schema_version::RECRUITING;
 use rusqlite::Connection;
 
 use crate::Fault;
-use crate::query::{id, schema_version, time, word};
+use crate::query::{schema_version, time, word};
 
 /// A member of an interview.
 pub type Recipient = (InterviewId, PersonId);
@@ -35,7 +35,7 @@ pub fn of(
         return Ok(BTreeMap::new());
     }
     let mut statement = db.prepare_cached("SELECT * FROM invitation WHERE interview = ?1")?;
-    let rows = statement.query_map([interview.to_string()], |row| {
+    let rows = statement.query_map([interview], |row| {
         let details = InvitationDetails {
             email: row.get("email")?,
             part: word(row, "part")?,
@@ -46,7 +46,7 @@ pub fn of(
         };
         let (kind, sequence) = (word(row, "event")?, row.get("sequence")?);
         let changed_at = time(row, "changed_at")?;
-        Ok((id(row, "person")?, Invitation { details, kind, sequence, changed_at }))
+        Ok((row.get("person")?, Invitation { details, kind, sequence, changed_at }))
     })?;
     Ok(rows.collect::<Result<_, _>>()?)
 }
@@ -54,6 +54,6 @@ pub fn of(
 /// The interviews whose invitations the current command may have made out of date.
 pub fn stale(db: &Connection) -> Result<Vec<InterviewId>, Fault> {
     let mut statement = db.prepare_cached("SELECT * FROM stale_invitation ORDER BY interview")?;
-    let rows = statement.query_map([], |row| id(row, "interview"))?;
+    let rows = statement.query_map([], |row| row.get("interview"))?;
     Ok(rows.collect::<Result<_, _>>()?)
 }

@@ -39,7 +39,7 @@ impl BookingLink {
         let status = query::applicant_status::of(db, self.position, self.person)?;
         let closed = "SELECT 1 FROM position WHERE id = ?1 AND closed_at IS NOT NULL";
         let circumstances = Circumstances {
-            is_closed: db.prepare_cached(closed)?.exists([self.position.to_string()])?,
+            is_closed: db.prepare_cached(closed)?.exists([self.position])?,
             has_round: round.is_some(),
             is_suspended: self.is_suspended(db)?,
             is_withdrawn: status.is_some_and(|one| one.status == CandidateStatus::Withdrawn),
@@ -136,7 +136,7 @@ impl BookingLink {
                  AND a.position = ?2 AND d.interview = m.interview AND d.at >= ?3
                  ORDER BY d.at DESC, d.number DESC, d.interview LIMIT 1)",
         )?;
-        let key = params![self.person.to_string(), self.position.to_string(), self.sent_at.0];
+        let key = params![self.person, self.position, self.sent_at.0];
         Ok(statement.exists(key)?)
     }
 }

@@ -10,7 +10,7 @@ use greenroom_domain::limit;
 use rusqlite::{Connection, OptionalExtension, params};
 use serde::Deserialize;
 
-use super::{Fault, optional_id};
+use super::Fault;
 
 /// One transcript event.
 #[derive(Clone, Debug, Deserialize)]
@@ -60,7 +60,7 @@ pub fn heard(
 ) -> Result<Vec<Utterance>, Fault> {
     let last: Option<i64> = db
         .prepare_cached("SELECT last_seq FROM interview WHERE id = ?1")?
-        .query_row([interview.to_string()], |row| row.get(0))
+        .query_row([interview], |row| row.get(0))
         .optional()?;
     let from = (last.unwrap_or(0) as u64).saturating_sub(limit::SPOKEN_LOOK_BACK);
     let mut all = since(db, interview, person, from)?;
@@ -86,9 +86,9 @@ pub fn heard_until(
         )?
         .query_row(
             params![
-                interview.to_string(),
+                interview,
                 last_seq.saturating_sub(limit::SPOKEN_LOOK_BACK) as i64,
-                person.to_string(),
+                person,
                 listen
             ],
             |row| row.get(0),
@@ -108,7 +108,7 @@ pub fn speaker(
         .prepare_cached(
             "SELECT by FROM event WHERE interview = ?1 AND seq = ?2 AND kind = 'transcript.final'",
         )?
-        .query_row(params![interview.to_string(), seq], |row| optional_id(row, "by"))
+        .query_row(params![interview, seq], |row| row.get("by"))
         .optional()?;
     Ok(found.flatten())
 }
@@ -123,7 +123,7 @@ pub(super) fn corrections(
         "SELECT json_extract(data, '$.of') AS of, json_extract(data, '$.text') AS text FROM event
          WHERE interview = ?1 AND by = ?2 AND kind = 'transcript.corrected' ORDER BY seq",
     )?;
-    let key = [interview.to_string(), person.to_string()];
+    let key = params![interview, person];
     let rows = statement.query_map(key, |row| {
         Ok((row.get::<_, i64>("of")? as u64, row.get::<_, String>("text")?))
     })?;
@@ -143,7 +143,7 @@ fn since(
          AND kind IN ('transcript.final', 'transcript.corrected') ORDER BY seq",
     )?;
     let seq = i64::try_from(seq).unwrap_or(i64::MAX);
-    let key = params![interview.to_string(), seq, person.to_string()];
+    let key = params![interview, seq, person];
     let rows = statement
         .query_map(key, |row| Ok((row.get::<_, i64>("seq")?, row.get::<_, String>("data")?)))?;
     let mut all: BTreeMap<u64, Utterance> = BTreeMap::new();

@@ -57,7 +57,6 @@ pub fn listing(db: &Connection, position: PositionId) -> Result<JobListing, Faul
         return Ok(JobListing::default());
     }
     let mut statement = db.prepare_cached("SELECT body FROM job_listing WHERE position = ?1")?;
-    let body: Option<String> =
-        statement.query_row([position.to_string()], |row| row.get(0)).optional()?;
+    let body: Option<String> = statement.query_row([position], |row| row.get(0)).optional()?;
     Ok(body.map(|body| serde_json::from_str(&body)).transpose()?.unwrap_or_default())
 }

@@ -13,7 +13,7 @@ use rusqlite::{Connection, OptionalExtension, params};
 
 use super::terms::{self, BLOCK_ENTRIES, Field, SEGMENT_ENTRIES, TERMS_PER_COMMAND};
 use crate::Fault;
-use crate::query::{id, time};
+use crate::query::time;
 
 const BLOCKS: usize = (SEGMENT_ENTRIES / BLOCK_ENTRIES) as usize;
 
@@ -111,7 +111,7 @@ impl CandidateSearch {
                  (SELECT e.id {ENTRIES} WHERE a.at <= ?3 ORDER BY e.id DESC LIMIT 1), 0)"
         );
         let position = (!self.hidden.contains(&hit.position)).then(|| hit.position.to_string());
-        let key = params![hit.person.to_string(), position, hit.added_at.0];
+        let key = params![hit.person, position, hit.added_at.0];
         Ok(db.prepare_cached(&sql)?.query_row(key, |row| row.get(0))?)
     }
 
@@ -177,7 +177,7 @@ pub fn is_complete(db: &Connection) -> Result<bool, Fault> {
 pub fn is_costly_to_rename(db: &Connection, person: PersonId) -> Result<bool, Fault> {
     let sql = "SELECT 1 FROM search_entry WHERE person = ?1 GROUP BY person
                HAVING count(terms) < count(*) OR sum(json_array_length(terms)) > ?2";
-    let key = params![person.to_string(), TERMS_PER_COMMAND as i64 / 2];
+    let key = params![person, TERMS_PER_COMMAND as i64 / 2];
     Ok(super::known(db)? && db.prepare_cached(sql)?.exists(key)?)
 }
 
@@ -223,8 +223,8 @@ fn hit(db: &Connection, tier: Tier, entry: i64) -> Result<Option<Hit>, Fault> {
             Ok(Hit {
                 tier,
                 added_at: time(row, "at")?,
-                person: id(row, "person")?,
-                position: id(row, "position")?,
+                person: row.get("person")?,
+                position: row.get("position")?,
             })
         })
         .optional()?;

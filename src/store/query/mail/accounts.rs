@@ -21,14 +21,14 @@ const FORGOT_MAX: u32 = 600;
 /// Whether a signed-in admin made the account's current invitation, which may have expired.
 pub fn is_approved(db: &Connection, person: &Person) -> Result<bool, Fault> {
     let sql = "SELECT 1 FROM approved_invitation WHERE person = ?1 AND generation = ?2";
-    let id = person.id.to_string();
+    let id = person.id;
     Ok(known(db)? && db.prepare_cached(sql)?.exists(params![id, person.invite_generation])?)
 }
 
 /// Whether the account has a password.
 pub fn has_password(db: &Connection, person: PersonId) -> Result<bool, Fault> {
     let sql = "SELECT 1 FROM person WHERE id = ?1 AND password_hash IS NOT NULL";
-    Ok(db.prepare_cached(sql)?.exists([person.to_string()])?)
+    Ok(db.prepare_cached(sql)?.exists([person])?)
 }
 
 /// Whether "Forgot password" sends this person an email now.
@@ -63,6 +63,6 @@ pub fn link_error(db: &Connection, person: PersonId) -> Result<Option<String>, F
          AND e.event IN ('account.invitation', 'password.reset')
          AND e.reference = CAST(p.invite_generation AS TEXT)",
     )?;
-    let found = statement.query_row([person.to_string()], |row| row.get::<_, Option<String>>(0));
+    let found = statement.query_row([person], |row| row.get::<_, Option<String>>(0));
     Ok(found.optional()?.flatten())
 }

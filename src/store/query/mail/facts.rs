@@ -37,12 +37,7 @@ pub(crate) fn of(db: &Connection, logged: &LoggedEmail) -> Result<Email, Fault> 
              EXISTS (SELECT 1 FROM hold WHERE ended_at IS NULL
                      AND (person = ?2 OR person = ?3 OR interview = ?4)) AS is_held",
     )?;
-    let keys = params![
-        logged.id.to_string(),
-        email.to.to_string(),
-        email.candidate.map(|id| id.to_string()),
-        email.interview.map(|id| id.to_string())
-    ];
+    let keys = params![logged.id.to_string(), email.to, email.candidate, email.interview];
     Ok(statement.query_row(keys, |row| {
         Ok(Email {
             state: logged.state,

@@ -28,6 +28,6 @@ fn stored(db: &Connection, person: PersonId, column: &str) -> Result<Option<Stri
 }
 
 fn select(db: &Connection, sql: &str, person: PersonId) -> Result<Option<String>, Fault> {
-    let found = db.prepare_cached(sql)?.query_row([person.to_string()], |row| row.get(0));
+    let found = db.prepare_cached(sql)?.query_row([person], |row| row.get(0));
     Ok(found.optional()?.flatten())
 }

@@ -3,9 +3,9 @@
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::person::{Person, Role};
 use greenroom_domain::schema_version::PLAN_CHANGES;
-use rusqlite::{Connection, OptionalExtension};
+use rusqlite::{Connection, OptionalExtension, params};
 
-use crate::query::{Fault, id, person, position_access, schema_version};
+use crate::query::{Fault, person, position_access, schema_version};
 
 /// The owner, or else the longest-serving admin, or else a manager who has access. Those who have
 /// signed in come first.
@@ -27,7 +27,7 @@ pub fn responsible(db: &Connection, position: PositionId) -> Result<Option<Perso
 pub fn active_owner(db: &Connection, position: PositionId) -> Result<Option<Person>, Fault> {
     let owner = db
         .prepare_cached("SELECT owner FROM position WHERE id = ?1")?
-        .query_row([position.to_string()], |row| id(row, "owner"))
+        .query_row([position], |row| row.get("owner"))
         .optional()?;
     owner.map_or(Ok(None), |owner| active_manager(db, position, owner))
 }
@@ -73,7 +73,7 @@ pub fn may_change(db: &Connection, position: PositionId, viewer: &Person) -> Res
 pub fn is_former(db: &Connection, position: PositionId, person: PersonId) -> Result<bool, Fault> {
     let sql = "SELECT 1 FROM former_owner WHERE person = ?1 AND position = ?2";
     Ok(schema_version::current(db)? >= PLAN_CHANGES
-        && db.prepare_cached(sql)?.exists([person.to_string(), position.to_string()])?)
+        && db.prepare_cached(sql)?.exists(params![person, position])?)
 }
 
 /// Whether a person decides because they are in charge and no decision maker is left.
@@ -89,7 +89,7 @@ pub(super) fn decides_instead(
     let mut deciders = db.prepare_cached(
         "SELECT d.value FROM position AS p, json_each(p.body, '$.deciders') AS d WHERE p.id = ?1",
     )?;
-    for decider in deciders.query_map([position.to_string()], |row| id(row, "value"))? {
+    for decider in deciders.query_map([position], |row| row.get("value"))? {
         if active_manager(db, position, decider?)?.is_some() {
             return Ok(false);
         }

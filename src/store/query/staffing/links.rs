@@ -10,7 +10,6 @@ use rusqlite::{Connection, params};
 
 use crate::Fault;
 use crate::query::booking::{can_interview, is_in_pipeline};
-use crate::query::id;
 
 /// The links of position `?1` that are unused and offer times after `?2`.
 const OPEN: &str = "FROM booking_link
@@ -25,9 +24,9 @@ pub(super) fn count_with(
 ) -> Result<usize, Fault> {
     let mut statement =
         db.prepare_cached(&format!("SELECT person {OPEN} AND instr(offer -> 'interviewers', ?3)"))?;
-    let key = params![position.to_string(), now.0, person.to_string()];
+    let key = params![position, now.0, person];
     let mut count = 0;
-    for candidate in statement.query_map(key, |row| id(row, "person"))? {
+    for candidate in statement.query_map(key, |row| row.get("person"))? {
         count += usize::from(is_in_pipeline(db, (position, candidate?), viewer)?);
     }
     Ok(count)
@@ -41,7 +40,7 @@ pub(crate) fn orphaned(
 ) -> Result<Vec<(PersonId, BookingOffer)>, Fault> {
     let sql = format!("SELECT person, offer {OPEN} AND round = ?3 ORDER BY sent_at, person");
     let mut statement = db.prepare_cached(&sql)?;
-    let mut rows = statement.query(params![position.to_string(), now.0, round.id])?;
+    let mut rows = statement.query(params![position, now.0, round.id])?;
     let (mut found, mut is_gone) = (Vec::new(), BTreeMap::new());
     while let Some(row) = rows.next()? {
         let offer: BookingOffer = serde_json::from_str(&row.get::<_, String>("offer")?)?;
@@ -50,7 +49,7 @@ pub(crate) fn orphaned(
             is_gone.insert(panel.clone(), remaining(db, position, panel)?.is_empty());
         }
         if is_gone[panel] {
-            found.push((id(row, "person")?, offer));
+            found.push((row.get("person")?, offer));
         }
     }
     Ok(found)

@@ -16,7 +16,7 @@ use super::{NO_PERSON, known};
 use crate::Fault;
 use crate::query::booking::panel_of;
 use crate::query::person::NOBODY;
-use crate::query::{self, hiring_todos, id, position_access, position_access::owner};
+use crate::query::{self, hiring_todos, position_access, position_access::owner};
 
 /// A place on a panel that has to be filled.
 #[derive(Clone, Debug)]
@@ -174,7 +174,7 @@ pub fn tasks_of(
     while found.len() < items_max
         && let Some(row) = rows.next()?
     {
-        let panel = task(db, id(row, "id")?, viewer)?;
+        let panel = task(db, row.get("id")?, viewer)?;
         let matters = |one: &Panel| one.attending.is_empty() || one.appointment.ends_at() > now;
         found.extend(panel.filter(matters));
     }

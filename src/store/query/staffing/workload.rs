@@ -8,7 +8,7 @@ use rusqlite::{Connection, params};
 use super::links;
 use super::vacancies::Panel;
 use crate::Fault;
-use crate::query::{self, hiring_todos, id, position_access};
+use crate::query::{self, hiring_todos, position_access};
 
 /// A person's parts in an open position.
 #[derive(Clone, Debug)]
@@ -48,7 +48,7 @@ pub fn position_ids(db: &Connection, person: PersonId) -> Result<Vec<PositionId>
                  AND ended_at IS NULL AND instr(offer, ?1)))
          ORDER BY created_at, id",
     )?;
-    let rows = statement.query_map([person.to_string()], |row| id(row, "id"))?;
+    let rows = statement.query_map([person], |row| row.get("id"))?;
     Ok(rows.collect::<Result<_, _>>()?)
 }
 
@@ -86,7 +86,7 @@ pub fn interview_ids(
          AND i.id = m.interview AND i.state IN ('scheduled', 'lobby') AND a.interview = i.id
          AND a.starts_at + a.minutes * 60000 > ?2 ORDER BY a.starts_at, i.id",
     )?;
-    let rows = statement.query_map(params![person.to_string(), after.0], |row| id(row, "id"))?;
+    let rows = statement.query_map(params![person, after.0], |row| row.get("id"))?;
     Ok(rows.collect::<Result<_, _>>()?)
 }
 
@@ -114,11 +114,11 @@ pub fn scorecards(
          AND NOT EXISTS (SELECT 1 FROM early_look WHERE interview = i.id AND person = ?1)
          ORDER BY i.finished_at, i.id",
     )?;
-    let (mut rows, mut found) = (statement.query([person.to_string()])?, Vec::new());
+    let (mut rows, mut found) = (statement.query([person])?, Vec::new());
     while found.len() < items_max
         && let Some(row) = rows.next()?
     {
-        let (interview, at) = (id(row, "id")?, query::time(row, "finished_at")?);
+        let (interview, at) = (row.get("id")?, query::time(row, "finished_at")?);
         found.extend(matters_to(db, interview, viewer)?.then_some((interview, at)));
     }
     Ok(found)

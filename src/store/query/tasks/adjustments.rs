@@ -4,10 +4,10 @@ use greenroom_domain::candidate_requests::{AdjustmentState, Adjustments};
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::schema_version::BOOKING;
 use greenroom_domain::time::Time;
-use rusqlite::{Connection, OptionalExtension};
+use rusqlite::{Connection, OptionalExtension, params};
 
 use crate::Fault;
-use crate::query::{id, schema_version};
+use crate::query::schema_version;
 
 /// The adjustments of one application.
 #[derive(Clone, Debug)]
@@ -34,7 +34,7 @@ pub fn of_application(
     if schema_version::current(db)? < BOOKING {
         return Ok(None);
     }
-    let key = [person.to_string(), position.to_string(), alert_id(person, position)];
+    let key = params![person, position, alert_id(person, position)];
     let found: Option<(String, i64, bool)> = db
         .prepare_cached(
             "SELECT body, at, NOT EXISTS (SELECT 1 FROM alert WHERE id = ?3 AND NOT done)
@@ -67,7 +67,7 @@ pub fn planned_minutes(db: &Connection, interview: InterviewId) -> Result<Option
         "SELECT e.planned_minutes FROM extra_time AS e JOIN appointment AS a USING (interview)
          WHERE e.interview = ?1 AND e.planned_minutes < a.minutes",
     )?;
-    Ok(statement.query_row([interview.to_string()], |row| row.get(0)).optional()?)
+    Ok(statement.query_row([interview], |row| row.get(0)).optional()?)
 }
 
 /// The interviews that a request applies to: those of the application that have not started.
@@ -82,7 +82,7 @@ pub fn interviews_ahead(
          AND a.interview = m.interview AND a.position = ?2
          AND i.id = m.interview AND i.state IN ('scheduled', 'lobby') ORDER BY a.starts_at, i.id",
     )?;
-    let key = [person.to_string(), position.to_string()];
-    let rows = statement.query_map(key, |row| id(row, "id"))?;
+    let key = params![person, position];
+    let rows = statement.query_map(key, |row| row.get("id"))?;
     Ok(rows.collect::<Result<_, _>>()?)
 }

@@ -15,8 +15,8 @@ use crate::Fault;
 use crate::query::booking::is_in_pipeline;
 use crate::query::staffing::{links, vacancies};
 use crate::query::{
-    application_history, id, optional_id, person, pipeline, position, position_access,
-    position_access::owner, schema_version, time, word,
+    application_history, person, pipeline, position, position_access, position_access::owner,
+    schema_version, time, word,
 };
 
 /// How long a calendar feed must have failed before its owner gets an email. Most outages are
@@ -81,7 +81,7 @@ pub fn open(
     }
     let messages = "interview IN (SELECT interview FROM open_member WHERE person = ?1)
         AND kind = 'message' AND NOT done ORDER BY at DESC";
-    let key = [viewer.id.to_string()];
+    let key = [viewer.id];
     found.extend(select(db, messages, key, items_max, |alert| needs(db, alert, viewer))?);
     if viewer.role == Role::Admin {
         let outside = "position IS NULL AND NOT done AND +interview IS NOT NULL ORDER BY at DESC";
@@ -167,8 +167,8 @@ pub fn recipient(db: &Connection, alert: &Alert) -> Result<Option<PersonId>, Fau
         "SELECT owner AS id, 0 AS rank FROM interview WHERE id = ?1
          UNION ALL SELECT id, created_at FROM person WHERE role = 'admin' ORDER BY rank",
     )?;
-    let interview = alert.interview.map(|id| id.to_string());
-    let others = statement.query_map([interview], |row| id::<PersonId>(row, "id"))?;
+    let interview = alert.interview;
+    let others = statement.query_map([interview], |row| row.get::<_, PersonId>("id"))?;
     for candidate in first.into_iter().flatten().map(Ok).chain(others) {
         let Some(account) = person::by_id(db, candidate?)? else { continue };
         if is_for(db, alert, &account)? {
@@ -234,12 +234,12 @@ fn from_row(row: &Row<'_>) -> Result<Alert, rusqlite::Error> {
     Ok(Alert {
         id: row.get("id")?,
         kind: word(row, "kind")?,
-        person: id(row, "person")?,
-        position: optional_id(row, "position")?,
-        interview: optional_id(row, "interview")?,
+        person: row.get("person")?,
+        position: row.get("position")?,
+        interview: row.get("interview")?,
         round: row.get("round")?,
         event: row.get("event")?,
-        assignee: optional_id(row, "assignee")?,
+        assignee: row.get("assignee")?,
         at: time(row, "at")?,
         done: row.get("done")?,
         notified: row.get("notified")?,

@@ -15,9 +15,7 @@ use rusqlite::{Connection, params};
 use super::positions::{self, OwnPosition};
 use crate::Fault;
 use crate::query::hiring_todos::{self, PendingInterview};
-use crate::query::{
-    id, optional_id, optional_time, position, position_access, schema_version, word,
-};
+use crate::query::{optional_time, position, position_access, schema_version, word};
 
 /// An interview that is still to be held, or is taking place.
 #[derive(Clone, Copy, Debug)]
@@ -35,7 +33,7 @@ pub struct UpcomingInterview {
 /// The title of an interview.
 pub fn title(db: &Connection, interview: InterviewId) -> Result<String, Fault> {
     let mut statement = db.prepare_cached("SELECT title FROM interview WHERE id = ?1")?;
-    Ok(statement.query_row([interview.to_string()], |row| row.get(0))?)
+    Ok(statement.query_row([interview], |row| row.get(0))?)
 }
 
 /// A person's interviews that are running, may still begin or have no time, soonest first.
@@ -64,12 +62,12 @@ pub fn upcoming(
          AND m.interview = i.id AND m.person = ?1
          ORDER BY rank, id"
     ))?;
-    let mut rows = statement.query(params![viewer.to_string(), now.0])?;
+    let mut rows = statement.query(params![viewer, now.0])?;
     let mut found = Vec::new();
     while found.len() < items_max
         && let Some(row) = rows.next()?
     {
-        let interview = id(row, "id")?;
+        let interview = row.get("id")?;
         let part: MemberRole = word(row, "part")?;
         // A colleague who applies must not learn of a decision from this list.
         let is_moot = part != MemberRole::Candidate
@@ -121,13 +119,13 @@ pub fn each_pending(
     let manages = matches!(viewer.role, Role::Manager | Role::Admin);
     for sql in [ATTENDED, DISPUTED] {
         let mut statement = db.prepare_cached(sql)?;
-        let mut rows = statement.query([viewer.id.to_string()])?;
+        let mut rows = statement.query([viewer.id])?;
         left = items_max;
         while let Some(row) = rows.next()? {
-            let position: Option<PositionId> = optional_id(row, "position")?;
+            let position: Option<PositionId> = row.get("position")?;
             let leads: bool = row.get("leads")?;
             let oversees = leads || own.iter().any(|one| Some(one.position.id) == position);
-            if !offer(pending(id(row, "id")?, manages && oversees)?, &mut left)? {
+            if !offer(pending(row.get("id")?, manages && oversees)?, &mut left)? {
                 break;
             }
         }

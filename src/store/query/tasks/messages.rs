@@ -7,7 +7,7 @@ use rusqlite::{Connection, params};
 
 use super::alerts::{self, Alert};
 use crate::Fault;
-use crate::query::{id, person, room, time, word};
+use crate::query::{person, room, time, word};
 
 /// Messages within this time share one email. A later one, such as "I am late", is news again.
 const EMAIL_PAUSE_MS: i64 = 60 * 60 * 1_000;
@@ -37,10 +37,10 @@ pub fn emails(db: &Connection, alert: &Alert) -> Result<Vec<MessageEmail>, Fault
     let mut statement = db.prepare_cached(
         "SELECT person, at, state FROM email_log WHERE interview = ?1 AND reference = ?2",
     )?;
-    let key = params![alert.interview.map(|id| id.to_string()), alert.id];
+    let key = params![alert.interview, alert.id];
     let rows = statement.query_map(key, |row| {
         Ok(MessageEmail {
-            to: id(row, "person")?,
+            to: row.get("person")?,
             at: time(row, "at")?,
             state: word(row, "state")?,
         })

@@ -9,7 +9,7 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use crate::Fault;
-use crate::query::{id, position_access, position_access::owner, schema_version, time};
+use crate::query::{position_access, position_access::owner, schema_version, time};
 
 /// An open position that a manager or admin takes part in.
 #[derive(Clone, Debug)]
@@ -37,7 +37,7 @@ pub fn of(db: &Connection, viewer: &Person) -> Result<Vec<OwnPosition>, Fault> {
          FROM position AS p WHERE closed_at IS NULL AND (leads OR orphaned OR instr(body, ?1) > 0)
          ORDER BY created_at, id",
     )?;
-    let mut rows = statement.query([viewer.id.to_string()])?;
+    let mut rows = statement.query([viewer.id])?;
     let mut found = Vec::new();
     while let Some(row) = rows.next()? {
         let position: Position = serde_json::from_str(&row.get::<_, String>("body")?)?;
@@ -72,8 +72,8 @@ pub fn waiting(
          AND (viewer = '' AND (hidden_from IS NULL OR instr(hidden_from, ?3) = 0) OR +viewer = ?3)
          ORDER BY waiting_since",
     )?;
-    let values = params![position.to_string(), stage as i64, viewer.to_string(), until.0];
+    let values = params![position, stage as i64, viewer, until.0];
     let rows =
-        statement.query_map(values, |row| Ok((id(row, "person")?, time(row, "waiting_since")?)))?;
+        statement.query_map(values, |row| Ok((row.get("person")?, time(row, "waiting_since")?)))?;
     Ok(rows.take(items_max).collect::<Result<_, _>>()?)
 }

@@ -26,14 +26,13 @@ struct Copies {
 
 /// Masks the person's edits in one interview, and returns how many there were.
 pub(super) fn mask(db: &Connection, interview: InterviewId, person: &str) -> Result<usize, Fault> {
-    let key = interview.to_string();
     let typed = "SELECT 1 FROM pad_edit WHERE interview = ?1 AND by = ?2";
-    if !db.prepare_cached(typed)?.exists([&key, person])? {
+    if !db.prepare_cached(typed)?.exists(params![interview, person])? {
         return Ok(0);
     }
     let candidate =
         "SELECT 1 FROM member WHERE interview = ?1 AND person = ?2 AND part = 'candidate'";
-    let is_candidate = db.prepare_cached(candidate)?.exists([&key, person])?;
+    let is_candidate = db.prepare_cached(candidate)?.exists(params![interview, person])?;
     let (mut text, mut version, mut masked) = (String::new(), 0, 0);
     // Older logs must replay to the same rows.
     let mut copies = (query::schema_version::current(db)? >= EVIDENCE).then(Copies::default);
@@ -58,7 +57,7 @@ pub(super) fn mask(db: &Connection, interview: InterviewId, person: &str) -> Res
                      WHERE interview = ?1 AND version = ?2",
                 )?
                 .execute(params![
-                    key,
+                    interview,
                     version as i64,
                     serde_json::to_string(&edit.changes)?
                 ])?;
@@ -69,10 +68,10 @@ pub(super) fn mask(db: &Connection, interview: InterviewId, person: &str) -> Res
             db.prepare_cached(
                 "UPDATE pad_solution SET text = ?3 WHERE interview = ?1 AND version = ?2",
             )?
-            .execute(params![key, version as i64, text])?;
+            .execute(params![interview, version as i64, text])?;
         }
     }
-    db.execute("UPDATE pad SET text = ?2 WHERE interview = ?1", [&key, &text])?;
+    db.execute("UPDATE pad SET text = ?2 WHERE interview = ?1", params![interview, text])?;
     Ok(masked)
 }
 
