@@ -5,7 +5,7 @@
   import { candidateUrl } from '../board/address.ts';
   import StageBadge from '../board/StageBadge.svelte';
   import { date } from '../../formats.ts';
-  import { candidateText } from '../strings/candidates.ts';
+  import { candidateText, detailLabels, detailNames } from '../strings/candidates.ts';
   import Badge from '../../ui/Badge.svelte';
   import { mailto, tel } from './contact.ts';
 
@@ -26,10 +26,12 @@
   let facts = $derived(
     [
       { label: s.email, values: [candidate.email], href: mailto(candidate.email ?? '') },
-      { label: s.phone, values: [details.phone], href: tel(details.phone ?? '') },
-      { label: s.location, values: [details.location] },
+      { label: detailLabels.phone, values: [details.phone], href: tel(details.phone ?? '') },
+      ...detailNames
+        .filter((name) => name !== 'phone' && name !== 'source')
+        .map((name) => ({ label: detailLabels[name], values: [details[name]], href: undefined })),
       { label: s.links, values: details.links },
-      { label: s.source, values: [details.source] },
+      { label: detailLabels.source, values: [details.source] },
       { label: positions.added, values: [shown && !hasApplied ? date(shown.added_at) : null] },
       { label: positions.closedOn, values: [shown?.closed_at && date(shown.closed_at)] },
       ...details.other.map(({ label, value }) => ({ label, values: [value], href: undefined })),

@@ -5,6 +5,16 @@ type Sentence = (subject: string, by: string) => string;
 
 const byWhom = (name: string): string => (name ? ` by ${name}` : '');
 
+/** The labels of a candidate's single-line details. The profile and its form show all of them. */
+export const detailLabels = {
+  phone: 'Phone',
+  location: 'Location',
+  source: 'Source',
+} satisfies Record<Exclude<keyof Schemas['CandidateDetails'], 'links' | 'other'>, string>;
+
+export type DetailName = keyof typeof detailLabels;
+export const detailNames = Object.keys(detailLabels) as DetailName[];
+
 export const candidateText = {
   title: 'Candidate',
   missing: 'This candidate does not exist, or you do not have access to them.',
@@ -20,9 +30,6 @@ export const candidateText = {
   details: {
     edit: 'Edit details',
     email: 'Email',
-    phone: 'Phone',
-    location: 'Location',
-    source: 'Source',
     links: 'Links',
   },
 

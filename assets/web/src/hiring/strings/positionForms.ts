@@ -1,4 +1,6 @@
 // The forms for a position's settings and a candidate's details, and refused stale saves.
+import { detailLabels } from './candidates.ts';
+
 export const listed = (names: readonly string[]): string => new Intl.ListFormat('en').format(names);
 
 export const formText = {
@@ -97,9 +99,7 @@ export const formText = {
     labels: {
       display_name: 'Name',
       email: 'Email',
-      phone: 'Phone',
-      location: 'Location',
-      source: 'Source',
+      ...detailLabels,
       links: 'Links',
     },
     linksHint: 'One per line',

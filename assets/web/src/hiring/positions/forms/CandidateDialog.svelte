@@ -6,6 +6,7 @@
   import { address, Form, needed } from '../../../parts/form.svelte.ts';
   import Modal from '../../../parts/Modal.svelte';
   import { t } from '../../../strings.ts';
+  import { type DetailName, detailNames } from '../../strings/candidates.ts';
   import { formText } from '../../strings/positionForms.ts';
   import Button from '../../../ui/Button.svelte';
   import Disclosure from '../../../ui/Disclosure.svelte';
@@ -32,12 +33,11 @@
       const earlier = all.slice(0, n).filter(({ label }) => label === field.label);
       return { id: `${earlier.length} ${field.label}`, ...field };
     });
+    const lines = detailNames.map((name) => [name, details?.[name] ?? '']);
     return {
       display_name,
       email: email ?? '',
-      phone: details?.phone ?? '',
-      location: details?.location ?? '',
-      source: details?.source ?? '',
+      ...(Object.fromEntries(lines) as Record<DetailName, string>),
       links: details?.links.join('\n') ?? '',
       other,
     };
@@ -65,7 +65,7 @@
     const values = $state.snapshot(editor.values);
     const other = values.other.map(({ label, value }) => ({ label, value }));
     const details = {
-      ...changed(['phone', 'location', 'source']),
+      ...changed(detailNames),
       ...(editor.isChanged('links') && { links: values.links.split('\n') }),
       ...(editor.isChanged('other') && { other }),
     };
@@ -119,9 +119,9 @@
       <p class="small soft">{s.locked}</p>
     {/if}
     <div class="columns">
-      {@render line('phone', 'tel')}
-      {@render line('location', 'text')}
-      {@render line('source', 'text')}
+      {#each detailNames as name (name)}
+        {@render line(name, name === 'phone' ? 'tel' : 'text')}
+      {/each}
     </div>
     <TextField
       name="links"
