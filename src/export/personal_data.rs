@@ -19,7 +19,7 @@ use zip::write::SimpleFileOptions;
 
 use super::{self as export, ReportFormat};
 
-/// The archive's README.
+/// The archive's README. A file whose name says what it holds needs no line.
 const README: &str = "\
 All personal data that Greenroom stores about you.
 

@@ -46,6 +46,9 @@ pub struct Table {
     pub erasure: &'static [Erasure],
     /// Whether its rows are records that no command may delete under a legal hold.
     pub is_held: bool,
+    /// Whether a row is private to its `person`. A manager then cannot change that guest's email
+    /// address, which would give them the account.
+    pub is_private: bool,
     /// What ends a row's life, if that differs from its first owner's.
     pub retention: Option<Retention>,
     /// Where the personal export has it.
@@ -86,7 +89,7 @@ pub enum Erasure {
     IdStays,
 }
 
-/// Describes what ends a row's life.
+/// Describes what ends a row's life. Where no owner's deletion does it, `apply` must.
 #[derive(Clone, Copy, Debug)]
 pub enum Retention {
     /// The retention rule for interviews.
@@ -139,6 +142,11 @@ pub enum Clock {
     Custom(&'static str),
 }
 
+/// A table of records that are private to their `person`.
+const fn private(name: &'static str) -> Table {
+    Table { is_private: true, ..record(name, &[PERSON]) }
+}
+
 /// A table of records, which a legal hold keeps.
 const fn record(name: &'static str, owners: &'static [Owner]) -> Table {
     Table { is_held: true, ..table(name, owners) }
@@ -146,8 +154,8 @@ const fn record(name: &'static str, owners: &'static [Owner]) -> Table {
 
 /// A table whose rows may be deleted under a legal hold.
 const fn table(name: &'static str, owners: &'static [Owner]) -> Table {
-    let export = Export::Impersonal;
-    Table { name, owners, erasure: &[], is_held: false, retention: None, export, clock: None }
+    let (is_held, is_private, export) = (false, false, Export::Impersonal);
+    Table { name, owners, erasure: &[], is_held, is_private, retention: None, export, clock: None }
 }
 
 impl Table {

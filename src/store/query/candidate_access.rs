@@ -19,6 +19,7 @@ use rusqlite::{Connection, params};
 use super::candidate_profile::{self, StoredComment, StoredCv};
 use super::{Fault, application_history, optional_time, position_access};
 use super::{scorecard, time, word};
+use crate::tables::{self, Table};
 
 /// A person who looks at candidates.
 #[derive(Clone, Debug)]
@@ -290,19 +291,19 @@ fn has_private_data(db: &Connection, person: PersonId) -> Result<bool, Fault> {
     if super::schema_version::current(db)? < RECRUITING {
         return Ok(false);
     }
+    for Table { name, .. } in tables::all().filter(|table| table.is_private) {
+        let sql = format!("SELECT 1 FROM {name} WHERE person = ?1");
+        if tables::has(db, name)? && db.prepare_cached(&sql)?.exists([person])? {
+            return Ok(true);
+        }
+    }
     let found = db
         .prepare_cached(
-            "SELECT EXISTS (SELECT 1 FROM context WHERE person = ?1)
-                 OR EXISTS (SELECT 1 FROM career WHERE person = ?1)
-                 OR EXISTS (SELECT 1 FROM job_ad WHERE person = ?1)
-                 OR EXISTS (SELECT 1 FROM file WHERE owner = ?1 AND purpose <> ?2)
-                 OR EXISTS (SELECT 1 FROM imported WHERE person = ?1)
-                 OR EXISTS (SELECT 1 FROM imported_person WHERE person = ?1)
-                 OR EXISTS (SELECT 1 FROM outside_identity WHERE person = ?1)
+            "SELECT EXISTS (SELECT 1 FROM file WHERE owner = ?1 AND purpose <> ?2)
                  OR EXISTS (SELECT 1 FROM member AS m JOIN interview AS i ON i.id = m.interview
                      WHERE m.person = ?1 AND (i.kind <> 'live' OR m.part <> 'candidate'))",
         )?
-        .query_row([&*person.to_string(), candidate_profile::APPLICATION_CV], |row| row.get(0))?;
+        .query_row((person, candidate_profile::APPLICATION_CV), |row| row.get(0))?;
     Ok(found)
 }
 

@@ -3,7 +3,7 @@
 use greenroom_domain::limit;
 
 use super::{Clock::*, Erasure::*, Export::*, Owner::*, Retention::*};
-use super::{PERSON, Table, record, table};
+use super::{PERSON, Table, private, record, table};
 
 pub(super) const ACCOUNTS: &[Table] = &[
     record("person", &[Via("person")])
@@ -16,7 +16,7 @@ pub(super) const ACCOUNTS: &[Table] = &[
         .export(Rows("sign-ins", "created_at")),
     table("api_token", &[PERSON]).clock(Custom("last_used_on")).export(Rows("api-tokens", "")),
     table("totp", &[PERSON]).clock(Custom("last_step")).export(Secret),
-    record("outside_identity", &[PERSON]).export(Rows("outside-identities", "")),
+    private("outside_identity").export(Rows("outside-identities", "")),
     // A removal in the future would keep the person from returning with a new token until then.
     table("removed_identity", &[])
         .erasure(&[Anonymised])
@@ -29,15 +29,9 @@ pub(super) const ACCOUNTS: &[Table] = &[
 ];
 
 pub(super) const PREPARATION: &[Table] = &[
-    record("context", &[PERSON])
-        .retention(CvRule)
-        .clock(Past("updated_at"))
-        .export(Rows("context", "")),
-    record("career", &[PERSON]).retention(CvRule).export(Rows("career", "")),
-    record("job_ad", &[PERSON])
-        .retention(CvRule)
-        .clock(Past("updated_at"))
-        .export(Rows("job-ads", "id")),
+    private("context").retention(CvRule).clock(Past("updated_at")).export(Rows("context", "")),
+    private("career").retention(CvRule).export(Rows("career", "")),
+    private("job_ad").retention(CvRule).clock(Past("updated_at")).export(Rows("job-ads", "id")),
     record("job_plan", &[Via("job_ad")]).export(Rows("job-plans", "job_ad")),
     record("saved_question", &[PERSON])
         .retention(InterviewRule)
@@ -54,9 +48,9 @@ pub(super) const FILES: &[Table] = &[
     table("upload", &[Via("person")]).retention(Temporary).clock(Past("begun_at")).export(Internal),
     table("pending_file", &[Via("person")]).retention(Temporary).export(Internal),
     table("deleted_file", &[]),
-    record("imported_person", &[PERSON])
+    private("imported_person")
         .export(Query("earlier-names", "SELECT subject FROM imported_person WHERE person = ?1")),
-    record("imported", &[PERSON]).retention(InterviewRule).export(Query(
+    private("imported").retention(InterviewRule).export(Query(
         "imported",
         "SELECT kind, name, at, body FROM imported WHERE person = ?1 ORDER BY at, id",
     )),
