@@ -1,5 +1,4 @@
 // The forms for a position's settings and a candidate's details, and refused stale saves.
-import { detailLabels } from './candidates.ts';
 
 export const listed = (names: readonly string[]): string => new Intl.ListFormat('en').format(names);
 
@@ -96,12 +95,9 @@ export const formText = {
 
   candidate: {
     title: 'Edit details',
-    labels: {
-      display_name: 'Name',
-      email: 'Email',
-      ...detailLabels,
-      links: 'Links',
-    },
+    name: 'Name',
+    email: 'Email',
+    links: 'Links',
     linksHint: 'One per line',
     newEmail: 'Links that were sent to the old address will stop working.',
     locked: 'Only an admin can change the name and email address: this account is used elsewhere.',

@@ -6,7 +6,7 @@
   import { address, Form, needed } from '../../../parts/form.svelte.ts';
   import Modal from '../../../parts/Modal.svelte';
   import { t } from '../../../strings.ts';
-  import { type DetailName, detailNames } from '../../strings/candidates.ts';
+  import { detailLabels, type DetailName, detailNames } from '../../strings/candidates.ts';
   import { formText } from '../../strings/positionForms.ts';
   import Button from '../../../ui/Button.svelte';
   import Disclosure from '../../../ui/Disclosure.svelte';
@@ -24,7 +24,8 @@
   }
   let { candidate, ondone, onclose }: Props = $props();
   const s = formText.candidate;
-  type Line = keyof typeof s.labels;
+  const labels = { display_name: s.name, email: s.email, ...detailLabels, links: s.links };
+  type Line = keyof typeof labels;
   type Values = Record<Line, string> & { other: { id: string; label: string; value: string }[] };
 
   function valuesOf({ display_name, email, details }: Candidate): Values {
@@ -43,7 +44,7 @@
     };
   }
   const describe = (values: Values): Fact[] => [
-    ...Object.entries(s.labels).map(([key, label]) => ({ key, label, text: values[key as Line] })),
+    ...Object.entries(labels).map(([key, label]) => ({ key, label, text: values[key as Line] })),
     ...values.other.map(({ id, label, value }) => ({ key: id, label, text: value })),
   ];
 
@@ -99,7 +100,7 @@
   <TextField
     {name}
     {type}
-    label={s.labels[name]}
+    label={labels[name]}
     autocomplete="off"
     error={form.errors[name]}
     bind:value={editor.values[name]}
@@ -125,7 +126,7 @@
     </div>
     <TextField
       name="links"
-      label={s.labels.links}
+      label={labels.links}
       placeholder={s.linksHint}
       rows={2}
       error={form.errors['links']}
