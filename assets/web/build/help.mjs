@@ -18,8 +18,9 @@ const style = await hashed('css', [
 const script = await hashed('js', [new URL('help.js', HELP)]);
 const pages = handbook();
 for (const page of pages) writeFileSync(new URL(`help/${page.name}.html`, DIST), whole(page));
+// Of the schema page only the introduction: table names such as `scorecard` would outrank the guides.
 const sections = pages.slice(1).flatMap(({ name, label, group, sections }) =>
-  sections.map(({ id, heading, text }) => ({
+  sections.filter(({ id }) => name !== 'schema' || !id).map(({ id, heading, text }) => ({
     to: address(name) + (id && `#${id}`),
     page: label,
     group,
