@@ -167,7 +167,8 @@ class Reader {
 // Messages stand in the first column of tables about what can go wrong, with `…` for what differs; so do numbers.
 function messages(page) {
   const rows = [...readFileSync(join(ROOT, page.file), 'utf8').matchAll(/^\| (.*?) \|/gm)].map(([, cell]) => cell);
-  return rows.flatMap((cell) => [...cell.matchAll(/`([^`]*[a-z] [a-z][^`]*)`/g)].map(([, text]) => text));
+  const spans = rows.flatMap((cell) => [...cell.matchAll(/`([^`]*)`/g)].map(([, text]) => text));
+  return spans.filter((text) => /[a-z] [a-z]/.test(text));
 }
 
 // Every sentence of the program, with lines put together that the sources break.
