@@ -99,6 +99,9 @@ pub const DELETIONS: u32 = 27;
 /// The schema version that adds kept answers. With it, bands began to cover how an answer is told.
 pub const KEPT_ANSWERS: u32 = 28;
 
+/// The schema version that adds groups, with their assignments, hand-ins and comments.
+pub const GROUPS: u32 = 29;
+
 /// A kit without the fields that a state of this schema version does not store.
 pub fn storable(mut kit: Kit, version: u32) -> Kit {
     for question in &mut kit.questions {
