@@ -166,7 +166,7 @@ async fn read_title(
         (engine.job(&ad).title, is_ad(&engine, &ad))
     };
     match app.analyst.desk.compute(Some(person), work).await? {
-        (_, false) => Err(nothing_to_ask().into()),
+        (_, false) => Err(nothing_to_ask("text").into()),
         (title, true) => Ok(title.and_then(|title| text_validation::name("title", &title).ok())),
     }
 }
@@ -184,10 +184,10 @@ fn not_found() -> Refusal {
     Refusal::not_found("job ad")
 }
 
-fn nothing_to_ask() -> Refusal {
+pub(crate) fn nothing_to_ask(field: &str) -> Refusal {
     let detail = "no requirements or duties to ask about were found; paste the whole ad, in \
         English, with one list item per line";
-    Refusal::field("text", detail)
+    Refusal::field(field, detail)
 }
 
 async fn saved(app: &SharedApp, person: PersonId, ad: JobAdId) -> Result<SavedJobAd, ApiError> {

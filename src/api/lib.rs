@@ -12,6 +12,7 @@ mod colleague;
 mod content;
 mod cv_upload;
 mod files;
+mod groups;
 mod hiring;
 mod intake;
 mod interview_context;

@@ -4,6 +4,7 @@
 mod accounts;
 mod admin;
 mod candidates;
+mod groups;
 mod interviews;
 mod kits;
 mod positions;
@@ -19,6 +20,7 @@ pub(crate) fn table() -> Vec<Route> {
         accounts::table(),
         admin::table(),
         candidates::table(),
+        groups::table(),
         interviews::table(),
         kits::table(),
         positions::table(),

@@ -7,6 +7,7 @@
 //! **Invariant:** each token has exactly one valid encoding; any change invalidates it.
 
 pub mod application_link;
+pub mod group_link;
 
 use std::fmt;
 use std::sync::{Arc, PoisonError, RwLock};

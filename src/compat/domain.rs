@@ -221,11 +221,10 @@ pub mod metrics_sample {
     pub use greenroom_domain::metrics_sample::{MinuteMetrics as Minute, MinuteMetrics, beginning};
 }
 pub mod permission {
-    pub use crate::compat::refusals::may;
+    pub use crate::compat::refusals::{AccessRequest, AccessRequest as Action, may};
     pub use greenroom_domain::permission::{
-        AccessRequest, AccessRequest as Action, Actor, Actor as Who, CardPermission,
-        CardPermission as OnCards, CardProgress, CardProgress as Standing, Permission,
-        RoomPermission as InRoom, RoomPermission,
+        Actor, Actor as Who, CardPermission, CardPermission as OnCards, CardProgress,
+        CardProgress as Standing, Permission, RoomPermission as InRoom, RoomPermission,
     };
 }
 pub mod person {

@@ -4,9 +4,12 @@ use greenroom_auth::compat::VerifyError;
 use greenroom_auth::external_token::{self, ExternalClaims, ExternalUser};
 use greenroom_auth::password;
 use greenroom_domain::compat::{FieldError, Freeze, Refusal};
-use greenroom_domain::permission::{self, AccessRequest, Actor};
+use greenroom_domain::permission::{
+    self, Actor, CardPermission, CardProgress, Permission, RoomPermission,
+};
 use greenroom_domain::privacy::{self, RetentionRule};
 use greenroom_domain::rate_policy::{self, RateRule};
+use greenroom_domain::room::Room;
 use greenroom_domain::{analysis::TimedWord, fixed_point::Milli, time::Time};
 use greenroom_domain::{candidate_profile, position, room_rules, text_validation};
 use greenroom_inference::speech::{self, audio::AudioError};
@@ -34,7 +37,25 @@ pub fn not_correctable() -> Refusal {
     candidate_profile::not_correctable().freeze()
 }
 
+/// The action to authorise.
+#[derive(Clone, Copy, Debug)]
+pub enum AccessRequest<'a> {
+    /// An action in the organisation.
+    In(Permission),
+    /// An action in one interview.
+    Room(RoomPermission, &'a Room),
+    /// An action on the scorecards of one interview.
+    Cards(CardPermission, &'a Room, &'a CardProgress),
+}
+
 pub fn may(actor: impl Into<Actor>, action: AccessRequest<'_>) -> Result<(), Refusal> {
+    let action = match action {
+        AccessRequest::In(action) => permission::AccessRequest::In(action),
+        AccessRequest::Room(action, room) => permission::AccessRequest::Room(action, room),
+        AccessRequest::Cards(action, room, progress) => {
+            permission::AccessRequest::Cards(action, room, progress)
+        }
+    };
     permission::may(actor, action).freeze()
 }
 

@@ -106,6 +106,11 @@ subjects! {
     JobAd(crate::job_ad::JobAdCommand),
     ShareLink(ShareLinkCommand),
 
+    // Groups
+    Group(crate::group::GroupCommand),
+    Assignment(crate::group::assignment::AssignmentCommand),
+    HandIn(crate::group::hand_in::HandInCommand),
+
     // Hiring
     Position(PositionCommand),
     Revision(crate::revision::RevisionCommand),

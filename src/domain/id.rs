@@ -99,6 +99,12 @@ ids! {
     FileId;
     /// A job ad that a person practises for.
     JobAdId;
+    /// A group with coaches and members.
+    GroupId;
+    /// An assignment of a group.
+    AssignmentId;
+    /// A coach's comment on a hand-in.
+    CoachCommentId;
     /// One open socket.
     ConnectionId;
     /// A cluster, assigned when it is founded.

@@ -9,8 +9,10 @@
 pub mod budget;
 pub mod limit;
 
+pub mod band;
 #[expect(clippy::float_arithmetic, reason = "converts to and from JSON numbers")]
 pub mod fixed_point;
+pub mod group;
 pub mod id;
 pub mod time;
 

@@ -22,6 +22,10 @@ pub const ACCOUNT_INVITATION: &str = "account.invitation";
 pub const PASSWORD_RESET: &str = "password.reset";
 /// The event of a password reset that was requested on the sign-in page.
 pub const PASSWORD_FORGOT: &str = "password.forgot";
+/// The event of a coach's reminder. Its reference is the assignment.
+pub const ASSIGNMENT_REMINDER: &str = "assignment.reminder";
+/// The event of a coach's review. Its reference is the practice.
+pub const HAND_IN_REVIEWED: &str = "hand_in.reviewed";
 
 /// How long a requested reset link works, and the period in which requests are counted. They are
 /// equal, so a person whose requests a stranger used up always has a working link.

@@ -2,13 +2,15 @@
 //!
 //! Organisation permissions follow from the account's role, and interview permissions from the
 //! member's role in that interview. Managers and admins can read live interviews without being
-//! members; a practice is invisible to all but its owner. State (started, over, declined) is not
-//! checked here, except for scorecards, which open progressively (`scorecards`).
+//! members; a practice is invisible to all but its owner, unless it is handed in (`groups`). State
+//! (started, over, declined) is not checked here, except for scorecards, which open progressively.
 //!
 //! **Invariant:** the result depends only on the arguments, so all nodes agree.
 
+mod groups;
 mod scorecards;
 
+pub use groups::{GroupAccess, GroupPermission};
 pub use scorecards::{CardPermission, CardProgress};
 
 use super::id::PersonId;
@@ -93,6 +95,8 @@ pub enum AccessRequest<'a> {
     Room(RoomPermission, &'a Room),
     /// An action on the scorecards of one interview.
     Cards(CardPermission, &'a Room, &'a CardProgress),
+    /// An action in one group.
+    Group(GroupPermission, GroupAccess),
 }
 
 /// The caller. The default is anonymous, with no role.
@@ -161,6 +165,7 @@ pub fn may(actor: impl Into<Actor>, action: AccessRequest<'_>) -> Result<(), Ref
         AccessRequest::In(permission) if allows(actor.role, permission) => Ok(()),
         AccessRequest::In(_) => Err(Refusal::denied("your role does not allow this; ask an admin")),
         AccessRequest::Room(action, room) => in_room(actor, action, room),
+        AccessRequest::Group(action, access) => groups::in_group(actor, action, access),
         AccessRequest::Cards(action, room, progress) => {
             scorecards::on_cards(actor, action, room, progress)
         }

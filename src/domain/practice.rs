@@ -6,7 +6,7 @@ use utoipa::ToSchema;
 use super::command_policy::Policy;
 use super::id::{AnswerId, InterviewId, PersonId};
 use super::job_ad::JobPractice;
-use super::schema_version::PRACTICES;
+use super::schema_version::{GROUPS, PRACTICES};
 
 /// The rule of a question that is asked again to replace its answer.
 pub const RETRY: &str = "retry";
@@ -32,7 +32,9 @@ pub enum Purpose {
     Practice,
     /// Interviewing candidates.
     Hiring,
-    /// Both.
+    /// Coaching groups of people who practise.
+    Coaching,
+    /// Practice and hiring.
     #[default]
     Both,
 }
@@ -88,6 +90,7 @@ pub enum PracticeCommand {
 impl PracticeCommand {
     pub(crate) fn policy(&self) -> Policy {
         match self {
+            Self::SetPurpose { purpose: Purpose::Coaching } => Policy::since(GROUPS),
             Self::SetPurpose { .. }
             | Self::SetStyle { .. }
             | Self::CopyJob { .. }
@@ -114,6 +117,7 @@ impl Purpose {
         match self {
             Purpose::Practice => "practice",
             Purpose::Hiring => "hiring",
+            Purpose::Coaching => "coaching",
             Purpose::Both => "both",
         }
     }

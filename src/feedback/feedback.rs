@@ -4,7 +4,7 @@ use greenroom_domain::content_detail::AnswerSpan;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::band::Band;
+use crate::Band;
 use crate::delivery::Delivery;
 use crate::faults::Topic;
 
@@ -39,6 +39,9 @@ pub struct Feedback {
     pub dismissed: Vec<Dismissed>,
     /// Whether the result rests on the person's own word: a dismissal, or a claimed key point.
     pub self_assessed: bool,
+    /// Whether a coach's grade has replaced the model's grade and advice.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub by_coach: bool,
 }
 
 /// A warning or advice that was dismissed.

@@ -11,8 +11,8 @@
 use greenroom_domain::analysis::Analysis;
 use greenroom_domain::content_check::{Content, PointStatus, RubricPoint};
 
+use crate::Band;
 use crate::advice::{self, HINT, RELEVANCE, WARNING};
-use crate::band::Band;
 use crate::clauses::Span;
 use crate::context::AnswerContext;
 use crate::delivery::Delivery;
@@ -83,6 +83,7 @@ pub(crate) fn judge(analysis: &Analysis, context: &AnswerContext) -> Judgement {
         deal_breakers: steps::deal_breakers(&judge.content, context)
             .filter(|_| band >= Some(Band::Good)),
         faults: faults.iter().map(|finding| finding.fault.topic()).collect(),
+        by_coach: false,
         self_assessed: has_claims || !dismissed.is_empty(),
         dismissed,
     };

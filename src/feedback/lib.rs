@@ -11,7 +11,6 @@
 //! **Invariant:** an answer with a warning gets no praise and no confirmed point.
 
 mod advice;
-mod band;
 mod check;
 mod clauses;
 mod context;
@@ -23,6 +22,7 @@ mod improved;
 mod judgement;
 mod models;
 mod notes;
+mod overrule;
 mod own_words;
 pub mod review;
 mod similar;
@@ -31,12 +31,12 @@ mod thresholds;
 mod wording;
 mod words;
 
-pub use band::{BAND_SCOPE, Band};
 pub use check::{Checked, PointPlace, Verdict, check, check_reply, locate_points};
 pub use context::AnswerContext;
 pub use delivery::Delivery;
 pub use faults::Topic;
 pub use feedback::{Dismissed, Feedback, NextKind, NextStep, Praise, Prompt};
+pub use greenroom_domain::band::{BAND_SCOPE, Band};
 pub use improved::without_added_facts;
 pub use judgement::{decide, withhold_credit};
 pub use models::ContentModels;

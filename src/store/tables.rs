@@ -7,6 +7,7 @@
 //! it deletes or updates in a released table would make nodes of two releases diverge.
 
 pub(crate) mod candidate_details;
+mod groups;
 mod hiring;
 mod interviews;
 mod operations;
@@ -26,6 +27,7 @@ pub const SUBJECTS: &[(&str, &[Table])] = &[
     ("Kits and calibrations", interviews::KITS),
     ("Interviews", interviews::INTERVIEWS),
     ("Practice", interviews::PRACTICE),
+    ("Groups", groups::GROUPS),
     ("Positions", hiring::POSITIONS),
     ("Candidates", hiring::CANDIDATES),
     ("Scheduling", hiring::SCHEDULING),

@@ -1,6 +1,6 @@
 //! Handlers for share links, which show a report without sign-in until they expire or are revoked.
 
-mod view;
+pub(crate) mod view;
 
 use axum::Json;
 use axum::extract::{Path, Query, State};

@@ -50,6 +50,10 @@ pub(crate) struct MeResponse {
     #[schema(required)]
     organisation: Option<String>,
     purpose: Purpose,
+    /// Whether the caller can create groups.
+    may_coach: bool,
+    /// Whether the caller is in a group, or has handed something in to one that they left.
+    has_groups: bool,
     /// Whether two-factor authentication is on.
     second_factor: bool,
     /// Whether an LLM is configured to write example answers.
@@ -85,19 +89,23 @@ pub(crate) async fn show(
     caller: Caller,
 ) -> Result<Json<MeResponse>, ApiError> {
     let person = caller.person()?;
-    let id = person.id;
+    let (id, account) = (person.id, person.clone());
     let read = move |db: &query::Connection| {
         let zone = query::mail::zones::reported(db, id)?.unwrap_or_default();
         let zone = query::mail::has_lifecycle(db)?.then_some(zone);
         let totp = query::totp::of(db, id)?;
-        Ok((query::cluster::identity(db)?, query::practice::purpose(db)?, totp, zone))
+        let groups = (query::group::may_coach(db, &account)?, query::group::takes_part(db, id)?);
+        Ok((query::cluster::identity(db)?, query::practice::purpose(db)?, totp, zone, groups))
     };
-    let (identity, purpose, totp, time_zone) = app.replica.read(read).await?;
+    let (identity, purpose, totp, time_zone, (may_coach, has_groups)) =
+        app.replica.read(read).await?;
     let reviewer = app.chat.as_ref().filter(|llm| llm.reads);
     Ok(Json(MeResponse {
         account: sign_in::view(person),
         organisation: identity.and_then(|identity| identity.organisation),
         purpose,
+        may_coach,
+        has_groups,
         second_factor: totp.is_some_and(|totp| totp.confirmed),
         model_answers: app.chat.is_some(),
         careful_reader: reviewer.map(|llm| llm.model.clone()),

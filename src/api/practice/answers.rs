@@ -3,6 +3,9 @@
 //! **Invariant:** only this module builds the [`AnswerContext`] of a stored answer, so the room,
 //! follow-up questions, reports, the history and exports agree.
 
+use std::collections::BTreeMap;
+
+use greenroom_domain::band::Band;
 use greenroom_domain::code_run::RunStatus;
 use greenroom_domain::content_check::Content;
 use greenroom_domain::content_detail::PointDetail;
@@ -41,6 +44,7 @@ pub(crate) struct PracticeAnswers<'a> {
     pub(crate) all: Vec<StoredAnswer>,
     pub(crate) unchecked: UncheckedAnswers,
     pub(crate) dismissals: Dismissals,
+    coach_bands: BTreeMap<AnswerId, Band>,
     db: &'a query::Connection,
     reader: &'a AnswerReader,
 }
@@ -71,7 +75,17 @@ impl AnswerReader {
         let mut all = query::interview::answers(db, interview)?;
         attempts.credit_follow_ups(&mut all, self.calibrations.in_force(db)?.calibration());
         let dismissals = Dismissals::load(db, [interview])?;
-        Ok(PracticeAnswers { room, attempts, all, unchecked, dismissals, db, reader: self })
+        let coach_bands = query::group::comment::bands(db, interview)?;
+        Ok(PracticeAnswers {
+            room,
+            attempts,
+            all,
+            unchecked,
+            dismissals,
+            coach_bands,
+            db,
+            reader: self,
+        })
     }
 }
 
@@ -113,6 +127,9 @@ impl PracticeAnswers<'_> {
             for (at, point) in reviewed.points.iter_mut().enumerate() {
                 point.verdict = self.reader.verdicts.get(&(answer.id, at)).copied();
             }
+        }
+        if let Some(band) = self.coach_bands.get(&answer.id) {
+            reviewed.feedback.overrule(*band);
         }
         Ok(Some(reviewed))
     }

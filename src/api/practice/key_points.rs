@@ -150,9 +150,18 @@ pub(super) async fn choose_general(
     if !app.has_schema(COACHING).await? {
         return Ok(None);
     }
-    let points = general_points(type_of(app, person, text, None).await?);
-    let rubric = Box::new(ChosenRubric { source: RubricSource::General, question: points });
+    let rubric = Box::new(general(app, person, text).await?);
     Ok(Some(CoachingCommand::ChooseRubric { interview, question, rubric, answer: None }.into()))
+}
+
+/// The general points for the type of a question.
+pub(crate) async fn general(
+    app: &SharedApp,
+    person: PersonId,
+    text: &str,
+) -> Result<ChosenRubric, ApiError> {
+    let question = general_points(type_of(app, person, text, None).await?);
+    Ok(ChosenRubric { source: RubricSource::General, question })
 }
 
 async fn load(

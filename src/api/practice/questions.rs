@@ -8,7 +8,7 @@ pub(crate) mod kept;
 pub(crate) mod list;
 pub(crate) mod preparation;
 pub(crate) mod refresh;
-pub(super) mod rubric;
+pub(crate) mod rubric;
 pub(crate) mod saved;
 pub(crate) mod scope;
 mod suggestion;

@@ -224,7 +224,7 @@ impl Reviewer {
 }
 
 /// Whether there is anything to check an answer against.
-pub(super) fn has_points(rubric: &KitQuestion) -> bool {
+pub(crate) fn has_points(rubric: &KitQuestion) -> bool {
     !rubric.looks_for.is_empty() || rubric.reference.is_some()
 }
 

@@ -1,5 +1,6 @@
-//! Creates a coached practice or a mock interview: with a kit, chosen questions, or a retry.
+//! Creates a coached practice or a mock interview: from a kit, questions, an assignment or a retry.
 
+mod assigned;
 mod chosen;
 
 use axum::Json;
@@ -11,6 +12,7 @@ use greenroom_domain::id::{InterviewId, PersonId, QuestionId};
 use greenroom_domain::interview::{InterviewKind, InterviewPlan, Member, MemberRole, Question};
 use greenroom_domain::kit::KitQuestion;
 use greenroom_domain::limit;
+use greenroom_domain::permission::GroupPermission::Practise;
 use greenroom_domain::permission::RoomPermission;
 use greenroom_domain::person::Person;
 use greenroom_domain::practice::{PracticeCommand, PracticeStyle};
@@ -29,17 +31,24 @@ use utoipa::ToSchema;
 
 use super::answers::AnswerReader;
 use super::{answer_in, key_points, selection};
+use crate::groups::{assignment_for, path_id};
 use crate::interview_context::view::view_after;
 use crate::interview_context::{interview_id, planned_question, room_for};
 
 /// Answers whose questions are asked last: about six practices.
 const ANSWERS_REMEMBERED: usize = 100;
 
-/// A new practice. Give one of `kit_id`, `retry`, `question_ids` and `questions`.
+/// A new practice. Give one of `assignment_id`, `kit_id`, `retry`, `question_ids` and `questions`.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct NewPractice {
-    style: PracticeStyle,
+    /// Required, except with `assignment_id`: an assignment has its own.
+    #[serde(default)]
+    style: Option<PracticeStyle>,
+    /// An assignment of a group that you are in. The practice is private until you hand it in.
+    #[serde(default)]
+    #[schema(format = "uuid")]
+    assignment_id: Option<String>,
     /// Up to five of its questions are asked, between the usual opening and closing questions.
     #[serde(default)]
     kit_id: Option<String>,
@@ -76,23 +85,32 @@ pub(crate) async fn create(
     let person = write.caller.person()?;
     let command = async || {
         let NewPractice { kit_id, retry, question_ids, questions, job_id, .. } = &write.body;
-        let (plan, questions) = match (kit_id, retry, question_ids, questions) {
-            (None, None, Some(ids), None) => chosen::by_id(&app, &write, ids).await?,
-            (None, None, None, Some(texts)) => chosen::typed(&app, &write, texts).await?,
+        let assignment = match &write.body.assignment_id {
+            Some(id) => {
+                Some(assignment_for(&app, person, path_id("assignment", id)?, Practise).await?)
+            }
+            None => None,
+        };
+        let style = assignment.as_ref().map(|it| it.style).or(write.body.style);
+        let style = style.ok_or_else(|| Refusal::field("style", "give coached or mock"))?;
+        let (plan, questions) = match (assignment, kit_id, retry, question_ids, questions) {
+            (None, None, None, Some(ids), None) => chosen::by_id(&app, &write, ids).await?,
+            (None, None, None, None, Some(texts)) => chosen::typed(&app, &write, texts).await?,
             (.., None, None) if job_id.is_some() => {
                 return Err(Refusal::field("job_id", "give question_ids or questions too").into());
             }
-            (Some(kit), None, None, None) => with_kit(&app, person, kit).await?,
-            (None, Some(answer), None, None) if answer.harder => {
+            (Some(it), None, None, None, None) => assigned::planned(&app, &write, it).await?,
+            (None, Some(kit), None, None, None) => with_kit(&app, person, kit).await?,
+            (None, None, Some(answer), None, None) if answer.harder => {
                 harder(&app, &write, answer).await?
             }
-            (None, Some(answer), None, None) => to_retry(&app, &write, answer).await?,
+            (None, None, Some(answer), None, None) => to_retry(&app, &write, answer).await?,
             _ => {
-                let detail = "give one of kit_id, retry, question_ids and questions";
+                let detail = "give one of assignment_id, kit_id, retry, question_ids and questions";
                 return Err(Refusal::field("kit_id", detail).into());
             }
         };
-        write.staged.after(set_style(&app, plan.id, write.body.style).await?);
+        write.staged.after(set_style(&app, plan.id, style).await?);
         Ok(create_command(plan, questions))
     };
     let done = write.run(&app, command).await?;
@@ -153,6 +171,7 @@ async fn to_retry(
                 .after([PracticeCommand::CopyJob { interview: plan.id, from, practice }.into()]);
         }
     }
+    write.staged.after(assigned::link_retry(app, write.caller.person()?, from, plan.id).await?);
     if app.has_schema(COACHING).await? {
         let interview = plan.id;
         write.staged.after([CoachingCommand::LinkRetry { interview, answer: answer.id }.into()]);

@@ -63,6 +63,11 @@ pub enum CommandOutcome {
         /// Its new version.
         version: u32,
     },
+    /// A record was created. The command says of which kind.
+    Created {
+        /// Its id.
+        id: Uuid,
+    },
     /// A job ad was added.
     JobAd {
         /// Its id.
@@ -137,6 +142,7 @@ mod tests {
             | CommandOutcome::Invited { .. }
             | CommandOutcome::Admitted { .. }
             | CommandOutcome::FileKept { .. }
+            | CommandOutcome::Created { .. }
             | CommandOutcome::JobAd { .. }
             | CommandOutcome::Interview { .. }
             | CommandOutcome::Acted { .. }

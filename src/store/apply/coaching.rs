@@ -8,7 +8,7 @@ use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, params};
 
 use super::{ApplyResult, content_checks, saved_questions};
-use crate::query;
+use crate::query::{self, group::assignment};
 
 /// Choices of key points for one question. Each is stored, and may cost a run of the model.
 const REVISIONS_MAX: u32 = 20;
@@ -38,7 +38,11 @@ pub(super) fn apply(
         )?)?,
         CoachingCommand::ChooseRubric { interview, question, rubric, answer } => {
             let revision = store_rubric(db, (*interview, *question), rubric, at)?;
-            saved_questions::keep_rubric(db, (*interview, *question), rubric)?;
+            // An assignment's key points must not replace those that the member saved.
+            let assigned = envelope.by.map(|by| assignment::of_practice(db, by, *interview));
+            if revision > 1 || assigned.transpose()?.flatten().is_none() {
+                saved_questions::keep_rubric(db, (*interview, *question), rubric)?;
+            }
             if let Some((answer, analysis)) = answer {
                 check_again(db, (*interview, *answer), analysis, revision, at)?;
             }

@@ -30,6 +30,7 @@ mod ended_links;
 pub(super) mod erase;
 mod file_store;
 mod funnel;
+mod groups;
 mod guests;
 mod held_versions;
 mod hiring;

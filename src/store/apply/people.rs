@@ -118,6 +118,7 @@ pub(super) fn change(
         person.invite_generation
     ];
     keeping_cv_terms(db, &person, || update.execute(values))?;
+    super::groups::renamed(db, &person)?;
     if person.disabled {
         revoke_all(db, id, envelope.at)?;
     }
@@ -169,6 +170,7 @@ pub(super) fn accept(
     account_changes::password_set_by_link(db, &person)?;
     if let Some(name) = display_name {
         person.display_name = name.to_owned();
+        super::groups::renamed(db, &person)?;
     }
     person.joined = true;
     person.invite_expires_at = None;

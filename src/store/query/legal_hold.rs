@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
-use greenroom_domain::schema_version::{ACCESS, EVIDENCE, TRUST};
+use greenroom_domain::schema_version::{ACCESS, EVIDENCE, GROUPS, TRUST};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 use uuid::Uuid;
@@ -52,9 +52,15 @@ pub(crate) fn newest_on(
     person: &str,
     interview: &str,
 ) -> Result<Option<Time>, Fault> {
-    let mut statement = db.prepare_cached(
+    let by_coach = if schema_version::current(db)? < GROUPS {
+        ""
+    } else {
+        "OR h.person IN (SELECT by FROM coach_comment WHERE interview = ?2
+                         UNION ALL SELECT by FROM comment_draft WHERE interview = ?2)"
+    };
+    let mut statement = db.prepare_cached(&format!(
         "SELECT max(h.at) AS at FROM hold AS h WHERE h.ended_at IS NULL AND (
-             h.person = ?1 OR h.interview = ?2
+             h.person = ?1 OR h.interview = ?2 {by_coach}
              OR EXISTS (SELECT 1 FROM member WHERE interview = ?2 AND person = h.person)
              OR EXISTS (SELECT 1 FROM scorecard WHERE interview = ?2 AND person = h.person)
              OR EXISTS (SELECT 1 FROM decision WHERE interview = ?2 AND by = h.person)
@@ -62,7 +68,7 @@ pub(crate) fn newest_on(
                         AND json_extract(data, '$.person_id') = +h.person AND interview = ?2)
              OR ?2 = '' AND EXISTS (SELECT 1 FROM member
                         WHERE interview = h.interview AND person = ?1 AND part = 'candidate'))",
-    )?;
+    ))?;
     Ok(statement.query_row([person, interview], |row| optional_time(row, "at"))?)
 }
 
@@ -122,6 +128,10 @@ fn participation(
     let mut sql = format!("WITH {TOOK_PART} SELECT * FROM took_part WHERE person = ?1");
     if schema_version::current(db)? >= EVIDENCE {
         sql += " UNION ALL SELECT by, interview, 0 FROM outline_correction WHERE by = ?1";
+    }
+    if schema_version::current(db)? >= GROUPS {
+        sql += " UNION ALL SELECT by, interview, 0 FROM coach_comment WHERE by = ?1
+                 UNION ALL SELECT by, interview, 0 FROM comment_draft WHERE by = ?1";
     }
     let rows = db
         .prepare_cached(&sql)?

@@ -26,6 +26,7 @@ pub mod event;
 pub mod fairness;
 pub mod feedback;
 pub mod funnel;
+pub mod group;
 pub mod guest_request;
 pub mod guest_session;
 pub mod hiring_todos;

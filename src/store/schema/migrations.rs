@@ -66,4 +66,5 @@ pub(crate) const STATE: &[Migration] = migrations! {
         "own questions, cue notes, interview dates, deleting a practice or an attempt",
     "0027_deletions": "a record of deleted files, shorter pauses for large positions",
     "0028_kept_answers": "the answer that a person keeps for a question",
+    "0029_groups": "groups, assignments, hand-ins and the comments of coaches",
 };

@@ -1,4 +1,4 @@
-//! What a share link shows. Its owner's preview is built by the same code.
+//! What a share link or a hand-in shows. Its owner's preview is built by the same code.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -28,7 +28,7 @@ const CV_OPENINGS: [&str; 4] =
     ["Your CV says ", "Your CV lists ", "Tell me about your work as ", GAP_OPENING];
 
 /// One practice, as a link with some scope shows it.
-pub(super) struct SharedView {
+pub(crate) struct SharedView {
     interview: InterviewId,
     scope: ShareScope,
     owner_name: Option<String>,
@@ -39,7 +39,7 @@ pub(super) struct SharedView {
 }
 
 impl SharedView {
-    pub(super) async fn load(
+    pub(crate) async fn load(
         app: &SharedApp,
         interview: InterviewId,
         scope: ShareScope,
@@ -102,7 +102,7 @@ impl SharedView {
         app.analyst.desk.compute(None, redact).await?
     }
 
-    pub(super) async fn review(&self, app: &SharedApp) -> Result<PracticeReview, ApiError> {
+    pub(crate) async fn review(&self, app: &SharedApp) -> Result<PracticeReview, ApiError> {
         let mut review = review::load(app, self.interview, Reader::Link).await?;
         let is_hidden = |id: &str| !self.scope.cv && self.cv_questions.contains_key(id);
         for question in review.unanswered.iter_mut().filter(|one| is_hidden(&one.question_id)) {

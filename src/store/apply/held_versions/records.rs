@@ -7,6 +7,7 @@ use greenroom_domain::booking::BookingCommand;
 use greenroom_domain::command::{
     AccountCommand, Command, CvCommand, Envelope, InterviewCommand, ScoringCommand,
 };
+use greenroom_domain::group::hand_in::HandInCommand;
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::job_ad::JobAdCommand;
 use greenroom_domain::quote::QuoteCommand;
@@ -32,6 +33,9 @@ const QUOTES: &str = "SELECT 'quotes/' || competency || '/' || id, parts FROM sc
 
 const PAD_DRAFTS: &str = "SELECT 'code-drafts/' || base_version || '/' || late, changes
     FROM pad_draft WHERE by = ?1 AND interview = ?2";
+
+const COMMENT_DRAFTS: &str =
+    "SELECT 'comment-drafts/' || id, text FROM comment_draft WHERE by = ?1 AND interview = ?2";
 
 const FEEDBACK: &str = "SELECT 'feedback', json_object('accurate', accurate, 'note', note)
     FROM feedback WHERE person = ?1 AND interview = ?2";
@@ -101,6 +105,10 @@ impl Record {
             Command::Interview(InterviewCommand::SavePadDraft(draft)) => {
                 own(draft.interview, PAD_DRAFTS)
             }
+            Command::HandIn(
+                HandInCommand::EditDraft { interview, .. }
+                | HandInCommand::DeleteDraft { interview, .. },
+            ) => own(*interview, COMMENT_DRAFTS),
             Command::Quote(QuoteCommand::Remove { interview, .. }) => own(*interview, QUOTES),
             Command::Booking(
                 BookingCommand::Adjust { link, .. } | BookingCommand::RequestTimes { link, .. },

@@ -15,8 +15,9 @@ use greenroom_domain::room::{self, Room};
 use rusqlite::{Connection, params};
 
 use super::code;
+use crate::apply::groups::hand_ins;
 use crate::apply::{ApplyResult, rooms};
-use crate::query;
+use crate::{query, tables};
 
 /// An answer with its follow-up question and the replies to that.
 pub(super) struct Attempt {
@@ -55,8 +56,9 @@ impl Attempt {
         envelope: &Envelope,
         mut room: Room,
     ) -> ApplyResult<Event> {
-        // The readers of a link were never meant to see the earlier attempt.
+        // Coaches and the readers of a link were never meant to see the earlier attempt.
         if self.uncovers_earlier(db, &room)? {
+            hand_ins::withdraw(db, envelope.at, room.plan.id)?;
             db.execute(
                 "UPDATE share SET revoked_at = ?2
                  WHERE interview = ?1 AND revoked_at IS NULL AND expires_at > ?2",
@@ -161,7 +163,11 @@ impl Attempt {
 /// Deletes the answers to a JSON array of questions, and what was made from them.
 fn delete_answers(db: &Connection, interview: &str, questions: &str) -> ApplyResult<()> {
     let of_questions = "interview = ?1 AND question_id IN (SELECT value FROM json_each(?2))";
-    for table in ["content_check", "reading", "point_claim", "conflict_dismissal"] {
+    let mut on_answers = vec!["content_check", "reading", "point_claim", "conflict_dismissal"];
+    if tables::has(db, "coach_comment")? {
+        on_answers.extend(["coach_comment", "comment_draft"]);
+    }
+    for table in on_answers {
         let sql = format!(
             "DELETE FROM {table}
              WHERE interview = ?1 AND answer IN (SELECT id FROM answer WHERE {of_questions})"

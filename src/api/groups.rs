@@ -1,0 +1,78 @@
+//! Groups, and what their handlers share.
+
+pub(crate) mod assignments;
+pub(crate) mod comments;
+pub(crate) mod hand_ins;
+pub(crate) mod own_work;
+pub(crate) mod people;
+pub(crate) mod questions;
+pub(crate) mod roster;
+pub(crate) mod settings;
+
+use std::str::FromStr;
+
+use greenroom_auth::cluster_secrets::group_link;
+use greenroom_domain::command::CommandOutcome;
+use greenroom_domain::group::assignment::Assignment;
+use greenroom_domain::group::{Group, invalid_link};
+use greenroom_domain::id::{AssignmentId, GroupId};
+use greenroom_domain::permission::GroupPermission;
+use greenroom_domain::person::Person;
+use greenroom_domain::refusal::Refusal;
+use greenroom_http::error::ApiError;
+use greenroom_services::app::SharedApp;
+use greenroom_store::query;
+use uuid::Uuid;
+
+/// A group in which this person has a permission.
+pub(crate) async fn group_for(
+    app: &SharedApp,
+    person: &Person,
+    id: GroupId,
+    action: GroupPermission,
+) -> Result<Group, ApiError> {
+    let person = person.clone();
+    Ok(app.replica.read(move |db| query::group::permitted(db, &person, id, action)).await??)
+}
+
+/// An assignment in whose group this person has a permission.
+pub(crate) async fn assignment_for(
+    app: &SharedApp,
+    person: &Person,
+    id: AssignmentId,
+    action: GroupPermission,
+) -> Result<Assignment, ApiError> {
+    let person = person.clone();
+    let read =
+        move |db: &query::Connection| query::group::assignment::permitted(db, &person, id, action);
+    Ok(app.replica.read(read).await??.1)
+}
+
+/// The group that a join link admits people to now.
+pub(crate) async fn open_link(app: &SharedApp, token: &str) -> Result<Group, ApiError> {
+    let (id, generation) = group_link::open(&app.secrets, token.trim()).ok_or_else(invalid_link)?;
+    let group = app.replica.read(move |db| query::group::by_id(db, id)).await?;
+    let group = group.ok_or_else(invalid_link)?;
+    group.check_link(generation)?;
+    Ok(group)
+}
+
+/// A group's join link, unless it is turned off or archived.
+pub(crate) fn join_url(app: &SharedApp, base_url: &str, group: &Group) -> Option<String> {
+    group.check_link(group.link_generation).ok()?;
+    let token = group_link::token(&app.secrets, group.id, group.link_generation);
+    Some(format!("{base_url}/groups/join#{token}"))
+}
+
+/// Parses an id from a path. A malformed one is `not_found`.
+pub(crate) fn path_id<T: FromStr>(noun: &str, text: &str) -> Result<T, Refusal> {
+    text.parse().map_err(|_| Refusal::not_found(noun))
+}
+
+/// The id of a new record. For a repeated request it is that of the first.
+fn created(outcome: &CommandOutcome) -> Result<Uuid, Refusal> {
+    match outcome {
+        CommandOutcome::Created { id } => Ok(*id),
+        _ => Err(Refusal::not_found("record")),
+    }
+}

@@ -1,0 +1,130 @@
+//! Saves a coach's drafts, and offers their earlier comments for reuse.
+
+use axum::Json;
+use axum::extract::{Path, Query, State};
+use greenroom_cluster::fresh;
+use greenroom_domain::band::Band;
+use greenroom_domain::group::hand_in::{
+    COMMENT_BYTES_MAX, CoachComment, CommentContent, HandInCommand,
+};
+use greenroom_domain::id::{AnswerId, CoachCommentId, InterviewId, PersonId};
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::text_validation;
+use greenroom_feedback::review::PracticeReview;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::extract::pagination::{Page, Paging};
+use greenroom_http::router::reply::{Created, NoContent, Reply};
+use greenroom_http::write::{EmptyBody, WriteRequest};
+use greenroom_services::app::SharedApp;
+use greenroom_store::query::{Connection, group as groups};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::{created, hand_ins, path_id};
+
+/// A draft on the whole hand-in, on an answer, or on some of its words.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct CommentDraft {
+    /// At most 4,000 bytes.
+    text: String,
+    /// An answer, or the reply to its follow-up.
+    #[serde(default)]
+    answer_id: Option<AnswerId>,
+    /// The first code point of the words.
+    #[serde(default)]
+    from: Option<u32>,
+    /// One past their last code point.
+    #[serde(default)]
+    to: Option<u32>,
+    /// Your grade for the answer. It overrules the model's grade and advice.
+    #[serde(default)]
+    band: Option<Band>,
+}
+
+/// The text of some of your latest 500 comments and 500 drafts.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct ReusableComment {
+    text: String,
+    uses: u32,
+}
+
+pub(crate) async fn add(
+    State(app): State<SharedApp>,
+    Path(id): Path<String>,
+    write: WriteRequest<CommentDraft>,
+) -> Result<Created<CoachComment>, ApiError> {
+    let (coach, interview) = (write.caller.person()?, path_id("hand-in", &id)?);
+    let content = checked(&write.body, &hand_ins::open(&app, coach, interview).await?.1)?;
+    let add = HandInCommand::AddDraft { interview, comment: CoachCommentId(fresh()), content };
+    let done = write.run(&app, async || Ok(add.into())).await?;
+    let comment = CoachCommentId(created(&done.outcome)?);
+    Ok(done.reply(stored(&app, coach.id, interview, comment).await?))
+}
+
+pub(crate) async fn edit(
+    State(app): State<SharedApp>,
+    Path((id, comment)): Path<(String, String)>,
+    write: WriteRequest<CommentDraft>,
+) -> Result<Reply<CoachComment>, ApiError> {
+    let (interview, comment) = (path_id("hand-in", &id)?, path_id("draft", &comment)?);
+    let coach = write.caller.person()?;
+    let content = checked(&write.body, &hand_ins::open(&app, coach, interview).await?.1)?;
+    let edit = HandInCommand::EditDraft { interview, comment, content };
+    let done = write.run(&app, async || Ok(edit.into())).await?;
+    Ok(done.reply(stored(&app, coach.id, interview, comment).await?))
+}
+
+pub(crate) async fn remove(
+    State(app): State<SharedApp>,
+    Path((id, comment)): Path<(String, String)>,
+    write: WriteRequest<EmptyBody>,
+) -> Result<NoContent, ApiError> {
+    let (interview, comment) = (path_id("hand-in", &id)?, path_id("draft", &comment)?);
+    let delete = HandInCommand::DeleteDraft { interview, comment };
+    Ok(write.run(&app, async || Ok(delete.into())).await?.no_content())
+}
+
+pub(crate) async fn reusable(
+    State(app): State<SharedApp>,
+    caller: Caller,
+    Query(paging): Query<Paging>,
+) -> Result<Json<Page<ReusableComment>>, ApiError> {
+    let coach = caller.person()?.id;
+    let all = app.replica.read(move |db| groups::comment::reusable(db, coach)).await?.into_iter();
+    Ok(Json(paging.paginate(all.map(|(text, uses)| ReusableComment { text, uses }).collect())?))
+}
+
+/// A comment's quote is read from its answer, so that must be one which the coach may read.
+fn checked(draft: &CommentDraft, review: &PracticeReview) -> Result<CommentContent, Refusal> {
+    let CommentDraft { answer_id, from, to, band, .. } = *draft;
+    let text = text_validation::prose("text", draft.text.trim(), COMMENT_BYTES_MAX)?;
+    let answer = review.answers.iter().find(|it| Some(it.answer_id) == answer_id);
+    let mut follow_ups = review.answers.iter().filter_map(|it| it.follow_up.as_ref());
+    let reply = follow_ups.find(|it| it.answer_id == answer_id).and_then(|it| it.text.as_ref());
+    let words = answer.map(|it| &it.text).or(reply);
+    if answer_id.is_some() && words.is_none() {
+        return Err(Refusal::field("answer_id", "this answer is not in the hand-in; reload it"));
+    }
+    if band.is_some() && answer.is_none() {
+        return Err(Refusal::field("band", "a grade needs the answer_id of a question's answer"));
+    }
+    match (from, to, words) {
+        (None, None, _) => {}
+        (Some(from), Some(to), Some(all)) if from < to && to as usize <= all.chars().count() => {}
+        _ => return Err(Refusal::field("to", "from and to must mark some words of the answer")),
+    }
+    Ok(CommentContent { answer_id, from, to, text, band })
+}
+
+async fn stored(
+    app: &SharedApp,
+    coach: PersonId,
+    interview: InterviewId,
+    comment: CoachCommentId,
+) -> Result<Json<CoachComment>, ApiError> {
+    let read = move |db: &Connection| groups::comment::of_practice(db, interview, Some(coach));
+    let found = app.replica.read(read).await?.into_iter().find(|it| it.id == comment);
+    Ok(Json(found.ok_or_else(|| Refusal::not_found("draft"))?))
+}

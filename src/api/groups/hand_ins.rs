@@ -1,0 +1,104 @@
+//! Shows a hand-in to a coach, as its share preview has it, and sends reviews.
+
+use axum::Json;
+use axum::extract::{Path, State};
+use greenroom_domain::group::hand_in::{CoachComment, HandIn, HandInCommand};
+use greenroom_domain::id::{AssignmentId, InterviewId, PersonId};
+use greenroom_domain::person::Person;
+use greenroom_domain::practice_privacy::ShareScope;
+use greenroom_domain::time::Time;
+use greenroom_feedback::review::PracticeReview;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::NoContent;
+use greenroom_http::write::{EmptyBody, WriteRequest};
+use greenroom_services::app::SharedApp;
+use greenroom_store::query::{Connection, group as groups};
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use super::path_id;
+use crate::interviews::share_links::view::SharedView;
+
+/// A hand-in, as a coach sees it.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct HandInResponse {
+    #[serde(flatten)]
+    round: HandInRound,
+    assignment_id: AssignmentId,
+    person_id: PersonId,
+    /// With the member's name, and without anything from their CV, notes or earlier attempts.
+    review: PracticeReview,
+    /// The sent comments of all coaches, and your drafts.
+    comments: Vec<CoachComment>,
+    /// All of this member's hand-ins for the assignment, oldest first.
+    rounds: Vec<HandInRound>,
+}
+
+/// One of a member's hand-ins for an assignment.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct HandInRound {
+    interview_id: InterviewId,
+    handed_in_at: Time,
+    #[schema(required)]
+    reviewed_at: Option<Time>,
+}
+
+impl From<&HandIn> for HandInRound {
+    fn from(&HandIn { interview, handed_in_at, reviewed_at, .. }: &HandIn) -> HandInRound {
+        HandInRound { interview_id: interview, handed_in_at, reviewed_at }
+    }
+}
+
+pub(crate) async fn show(
+    State(app): State<SharedApp>,
+    caller: Caller,
+    Path(id): Path<String>,
+) -> Result<Json<HandInResponse>, ApiError> {
+    let coach = caller.person()?;
+    let (hand_in, review) = open(&app, coach, path_id("hand-in", &id)?).await?;
+    let (HandIn { interview, assignment, person, .. }, coach) = (hand_in, coach.id);
+    let read = move |db: &Connection| {
+        let rounds = groups::hand_in::progress(db, assignment, person)?.rounds;
+        Ok(HandInResponse {
+            round: HandInRound::from(&hand_in),
+            assignment_id: assignment,
+            person_id: person,
+            review,
+            comments: groups::comment::of_practice(db, interview, Some(coach))?,
+            rounds: rounds.iter().map(HandInRound::from).collect(),
+        })
+    };
+    Ok(Json(app.replica.read(read).await?))
+}
+
+pub(crate) async fn send(
+    State(app): State<SharedApp>,
+    Path(id): Path<String>,
+    write: WriteRequest<EmptyBody>,
+) -> Result<NoContent, ApiError> {
+    let send = HandInCommand::Send { interview: path_id("hand-in", &id)? };
+    Ok(write.run(&app, async || Ok(send.into())).await?.no_content())
+}
+
+pub(crate) async fn send_all(
+    State(app): State<SharedApp>,
+    Path(id): Path<String>,
+    write: WriteRequest<EmptyBody>,
+) -> Result<NoContent, ApiError> {
+    let send = HandInCommand::SendAll { assignment: path_id("assignment", &id)? };
+    Ok(write.run(&app, async || Ok(send.into())).await?.no_content())
+}
+
+/// A hand-in that this person may review, and all that they may read of it.
+pub(super) async fn open(
+    app: &SharedApp,
+    coach: &Person,
+    interview: InterviewId,
+) -> Result<(HandIn, PracticeReview), ApiError> {
+    let coach = coach.clone();
+    let read = move |db: &Connection| groups::hand_in::to_review(db, &coach, interview);
+    let (_, _, hand_in) = app.replica.read(read).await??;
+    let view = SharedView::load(app, interview, ShareScope { cv: false, name: true }).await?;
+    Ok((hand_in, view.review(app).await?))
+}

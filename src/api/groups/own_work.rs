@@ -1,0 +1,225 @@
+//! A member's side of a group: their assignments, handing in, and the comments that they got.
+
+use axum::Json;
+use axum::extract::{Path, Query, State};
+use greenroom_domain::group::assignment::{Assignment, AssignmentState};
+use greenroom_domain::group::hand_in::{CoachComment, HandInCommand};
+use greenroom_domain::group::{Group, GroupRole};
+use greenroom_domain::id::{AnswerId, InterviewId, PersonId};
+use greenroom_domain::interview::InterviewState;
+use greenroom_domain::permission::GroupPermission;
+use greenroom_domain::person::Person;
+use greenroom_domain::room::RoomCommand;
+use greenroom_domain::time::Time;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::extract::pagination::{Page, Paging};
+use greenroom_http::router::reply::{NoContent, Reply};
+use greenroom_http::write::{EmptyBody, WriteRequest};
+use greenroom_room::attempts::QuestionAttempts;
+use greenroom_services::app::SharedApp;
+use greenroom_store::Fault;
+use greenroom_store::query::{self, Connection, group as groups};
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use super::hand_ins::HandInRound;
+use super::settings::coaches;
+use crate::colleague::Colleague;
+use crate::interview_context::{interview_id, room_of};
+use crate::interviews::room_commands;
+
+/// An assignment, as a member sees it.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct OwnAssignment {
+    #[serde(flatten)]
+    assignment: Assignment,
+    group_name: String,
+    /// Who reads what you hand in.
+    coaches: Vec<Colleague>,
+    /// False once the group is archived.
+    open: bool,
+    state: AssignmentState,
+    /// Your hand-ins, oldest first.
+    rounds: Vec<HandInRound>,
+    /// The latest of them with a review that you have not opened.
+    #[schema(required)]
+    unread: Option<InterviewId>,
+    /// Your newest practice for it, unless you have handed in since starting that.
+    #[schema(required)]
+    practice: Option<AssignedPractice>,
+}
+
+/// A practice that is not handed in.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct AssignedPractice {
+    interview_id: InterviewId,
+    /// Whether it is ready to hand in. Otherwise it can be continued.
+    finished: bool,
+}
+
+/// What groups add to a practice.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct PracticeCoaching {
+    /// Null unless it is for an assignment of a group that you are in.
+    #[schema(required)]
+    assignment: Option<OwnAssignment>,
+    /// Null unless it is handed in.
+    #[schema(required)]
+    hand_in: Option<HandInRound>,
+    /// Whether it has a review that you have not opened.
+    unread: bool,
+    /// They stay if you take it back or leave.
+    comments: Vec<CoachComment>,
+    /// For its questions that you have handed in before.
+    earlier: Vec<EarlierComments>,
+}
+
+/// The comments of the last review that had this question.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct EarlierComments {
+    question: String,
+    /// Those on its answer and follow-up, and on that whole hand-in.
+    comments: Vec<CoachComment>,
+}
+
+/// By due date, and then oldest first.
+pub(crate) async fn list(
+    State(app): State<SharedApp>,
+    caller: Caller,
+    Query(paging): Query<Paging>,
+) -> Result<Json<Page<OwnAssignment>>, ApiError> {
+    let person = caller.person()?.id;
+    let read = move |db: &Connection| {
+        let mut all = Vec::new();
+        for group in groups::active(db, person, GroupRole::Member)? {
+            for assignment in groups::assignment::of_group(db, group.id)? {
+                all.push(own_assignment(db, person, &group, assignment)?);
+            }
+        }
+        all.sort_by_key(|it| (it.assignment.due_at.unwrap_or(Time(i64::MAX)), it.assignment.id));
+        Ok(all)
+    };
+    Ok(Json(paging.paginate(app.replica.read(read).await?)?))
+}
+
+pub(crate) async fn show(
+    State(app): State<SharedApp>,
+    caller: Caller,
+    Path(id): Path<String>,
+) -> Result<Json<PracticeCoaching>, ApiError> {
+    let (person, interview) = (caller.person()?, interview_id(&id)?);
+    room_of(&app, interview, person).await?;
+    coaching(&app, person, interview).await
+}
+
+/// A practice that still runs is finished first, so that nothing is added to it unseen.
+pub(crate) async fn hand_in(
+    State(app): State<SharedApp>,
+    Path(id): Path<String>,
+    write: WriteRequest<EmptyBody>,
+) -> Result<Reply<PracticeCoaching>, ApiError> {
+    let (person, interview) = (write.caller.person()?, interview_id(&id)?);
+    let room = room_of(&app, interview, person).await?;
+    let command = async || {
+        let submit = HandInCommand::Submit { interview }.into();
+        if room.state != InterviewState::Live {
+            return Ok(submit);
+        }
+        write.staged.after([submit]);
+        Ok(room_commands::command(interview, RoomCommand::Finish {}))
+    };
+    let done = write.run(&app, command).await?;
+    Ok(done.reply(coaching(&app, person, interview).await?))
+}
+
+pub(crate) async fn take_back(
+    State(app): State<SharedApp>,
+    Path(id): Path<String>,
+    write: WriteRequest<EmptyBody>,
+) -> Result<NoContent, ApiError> {
+    let withdraw = HandInCommand::Withdraw { interview: interview_id(&id)? };
+    Ok(write.run(&app, async || Ok(withdraw.into())).await?.no_content())
+}
+
+pub(crate) async fn mark_read(
+    State(app): State<SharedApp>,
+    Path(id): Path<String>,
+    write: WriteRequest<EmptyBody>,
+) -> Result<NoContent, ApiError> {
+    let mark = HandInCommand::MarkRead { interview: interview_id(&id)? };
+    Ok(write.run(&app, async || Ok(mark.into())).await?.no_content())
+}
+
+async fn coaching(
+    app: &SharedApp,
+    person: &Person,
+    interview: InterviewId,
+) -> Result<Json<PracticeCoaching>, ApiError> {
+    let person = person.clone();
+    let read = move |db: &Connection| {
+        let (mut assignment, mut hand_in, mut comments) = (None, None, Vec::new());
+        if let Some(id) = groups::assignment::of_practice(db, person.id, interview)? {
+            let found = groups::assignment::permitted(db, &person, id, GroupPermission::Practise)?;
+            assignment = found.ok().map(|(group, it)| own_assignment(db, person.id, &group, it));
+            hand_in = groups::hand_in::of_practice(db, interview)?;
+            comments = groups::comment::of_practice(db, interview, None)?;
+        }
+        Ok(PracticeCoaching {
+            assignment: assignment.transpose()?,
+            hand_in: hand_in.as_ref().filter(|it| !it.is_withdrawn).map(HandInRound::from),
+            unread: hand_in.is_some_and(|it| it.is_unread),
+            comments,
+            earlier: earlier(db, person.id, interview)?,
+        })
+    };
+    Ok(Json(app.replica.read(read).await?))
+}
+
+fn own_assignment(
+    db: &Connection,
+    person: PersonId,
+    group: &Group,
+    assignment: Assignment,
+) -> Result<OwnAssignment, Fault> {
+    let progress = groups::hand_in::progress(db, assignment.id, person)?;
+    let latest = groups::assignment::latest_practice(db, assignment.id, person)?;
+    let latest = latest.filter(|(id, _, started)| {
+        progress.rounds.iter().all(|it| it.interview != *id && it.handed_in_at <= *started)
+    });
+    Ok(OwnAssignment {
+        assignment,
+        group_name: group.name.clone(),
+        coaches: coaches(db, group.id)?,
+        open: group.archived_at.is_none(),
+        state: progress.state(),
+        rounds: progress.rounds.iter().map(HandInRound::from).collect(),
+        unread: progress.rounds.iter().rfind(|it| it.is_unread).map(|it| it.interview),
+        practice: latest.map(|(interview_id, state, _)| AssignedPractice {
+            interview_id,
+            finished: state.is_over(),
+        }),
+    })
+}
+
+fn earlier(
+    db: &Connection,
+    person: PersonId,
+    interview: InterviewId,
+) -> Result<Vec<EarlierComments>, Fault> {
+    let mut found = Vec::new();
+    for (question, practice) in groups::comment::earlier_practices(db, person, interview)? {
+        let Some(room) = query::room::load(db, practice)? else { continue };
+        let attempts = QuestionAttempts::load(db, practice)?;
+        let is_on_it = |answer: AnswerId| {
+            let asked = room.questions.iter().find(|it| it.answer_id == Some(answer));
+            let first =
+                asked.and_then(|it| room.question(attempts.follows(it.id).unwrap_or(it.id)));
+            first.is_some_and(|it| it.text == question)
+        };
+        let mut comments = groups::comment::of_practice(db, practice, None)?;
+        comments.retain(|comment| comment.content.answer_id.is_none_or(is_on_it));
+        found.extend((!comments.is_empty()).then_some(EarlierComments { question, comments }));
+    }
+    Ok(found)
+}

@@ -1,0 +1,100 @@
+//! The members and coaches of a group, and who may coach at all.
+
+use axum::Json;
+use axum::extract::{Path, Query, State};
+use axum::http::Method;
+use greenroom_domain::group::{GroupCommand, GroupRole};
+use greenroom_domain::id::PersonId;
+use greenroom_domain::permission::GroupPermission;
+use greenroom_domain::person::Person;
+use greenroom_domain::text_validation::Email;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::extract::pagination::{Page, Paging};
+use greenroom_http::router::reply::NoContent;
+use greenroom_http::write::{EmptyBody, WriteRequest};
+use greenroom_services::app::SharedApp;
+use greenroom_store::query::{Connection, group as groups};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::{group_for, path_id};
+use crate::colleague::Colleague;
+
+/// A member, as their coaches see them.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct GroupMember {
+    person_id: PersonId,
+    display_name: String,
+    email: Email,
+}
+
+/// All coaches of a group. Leave yourself out to hand it over.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct GroupCoaches {
+    /// 1 to 10 ids from `GET /api/v1/coaches`.
+    person_ids: Vec<PersonId>,
+}
+
+pub(crate) async fn members(
+    State(app): State<SharedApp>,
+    caller: Caller,
+    Path(id): Path<String>,
+    Query(paging): Query<Paging>,
+) -> Result<Json<Page<GroupMember>>, ApiError> {
+    let group = path_id("group", &id)?;
+    group_for(&app, caller.person()?, group, GroupPermission::Coach).await?;
+    let all = app.replica.read(move |db| groups::people(db, group, GroupRole::Member)).await?;
+    let member =
+        |Person { id, display_name, email, .. }| GroupMember { person_id: id, display_name, email };
+    Ok(Json(paging.paginate(all.into_iter().map(member).collect())?))
+}
+
+pub(crate) async fn remove_member(
+    State(app): State<SharedApp>,
+    Path((id, person)): Path<(String, String)>,
+    write: WriteRequest<EmptyBody>,
+) -> Result<NoContent, ApiError> {
+    let leave =
+        GroupCommand::Leave { group: path_id("group", &id)?, person: path_id("member", &person)? };
+    Ok(write.run(&app, async || Ok(leave.into())).await?.no_content())
+}
+
+pub(crate) async fn set_coaches(
+    State(app): State<SharedApp>,
+    Path(id): Path<String>,
+    write: WriteRequest<GroupCoaches>,
+) -> Result<NoContent, ApiError> {
+    let coaches = write.body.person_ids.clone();
+    let set = GroupCommand::SetCoaches { group: path_id("group", &id)?, coaches };
+    Ok(write.run(&app, async || Ok(set.into())).await?.no_content())
+}
+
+/// The list is empty for someone who is not on it.
+pub(crate) async fn possible_coaches(
+    State(app): State<SharedApp>,
+    caller: Caller,
+    Query(paging): Query<Paging>,
+) -> Result<Json<Page<Colleague>>, ApiError> {
+    let person = caller.person()?.clone();
+    let read = move |db: &Connection| {
+        if groups::may_coach(db, &person)? { groups::possible_coaches(db) } else { Ok(Vec::new()) }
+    };
+    let all = app.replica.read(read).await?;
+    Ok(Json(paging.paginate(all.iter().map(Colleague::from).collect())?))
+}
+
+/// PUT allows it, and DELETE ends it.
+pub(crate) async fn allow_coach(
+    State(app): State<SharedApp>,
+    method: Method,
+    Path(id): Path<String>,
+    write: WriteRequest<EmptyBody>,
+) -> Result<NoContent, ApiError> {
+    let allow = GroupCommand::AllowCoach {
+        person: path_id("person", &id)?,
+        allowed: method == Method::PUT,
+    };
+    Ok(write.run(&app, async || Ok(allow.into())).await?.no_content())
+}

@@ -1,0 +1,151 @@
+//! Finds the questions of a new assignment and their key points. The coach's CV plays no part.
+
+use axum::Json;
+use axum::extract::{Path, State};
+use greenroom_domain::coaching::{ChosenRubric, RubricSource};
+use greenroom_domain::group::assignment::QUESTIONS_MAX;
+use greenroom_domain::id::PersonId;
+use greenroom_domain::job_ad::{AD_BYTES_MAX, JobQuestion};
+use greenroom_domain::kit::KitQuestion;
+use greenroom_domain::permission::GroupPermission;
+use greenroom_domain::person::Person;
+use greenroom_domain::person::Role;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::text_validation;
+use greenroom_formats::kits::for_practice;
+use greenroom_http::error::ApiError;
+use greenroom_http::extract::pagination::Page;
+use greenroom_http::write::WriteRequest;
+use greenroom_insight::StopSignal;
+use greenroom_insight::coach::job_questions::{Sources, rank};
+use greenroom_services::app::SharedApp;
+use greenroom_services::question_index::library::{Entry, Library};
+use greenroom_services::question_index::wording::{Wording, key_of};
+use greenroom_store::Fault;
+use greenroom_store::query::{self, Connection};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::assignments::NewAssignment;
+use super::{group_for, path_id};
+use crate::job_ads::nothing_to_ask;
+use crate::practice::key_points;
+use crate::practice::questions::rubric::QuestionRubric;
+use crate::practice::questions::scope::question_in;
+use crate::practice::questions::{refresh, saved};
+use crate::practice::review::has_points;
+
+/// Questions for an ad, if the coach chooses none.
+const FROM_AD: usize = 5;
+
+/// A job ad to find questions for.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct AssignmentAd {
+    /// Plain text in English, at most 30,000 bytes.
+    ad: String,
+}
+
+/// A question for an ad.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct AdQuestion {
+    text: String,
+    /// The line that it was chosen for.
+    quote: String,
+}
+
+/// The best questions come first.
+pub(crate) async fn suggest(
+    State(app): State<SharedApp>,
+    Path(id): Path<String>,
+    write: WriteRequest<AssignmentAd>,
+) -> Result<Json<Page<AdQuestion>>, ApiError> {
+    let coach = write.caller.person()?;
+    group_for(&app, coach, path_id("group", &id)?, GroupPermission::Coach).await?;
+    let found = for_ad(&app, coach.id, &write.body.ad).await?.into_iter();
+    let items = found.map(|it| AdQuestion { text: it.question.text, quote: it.quote });
+    Ok(Json(Page::whole(items.collect())))
+}
+
+/// Each question once, with a copy of its key points.
+pub(super) async fn pin(
+    app: &SharedApp,
+    coach: &Person,
+    NewAssignment { questions, question_ids, ad, .. }: &NewAssignment,
+) -> Result<Vec<(String, ChosenRubric)>, ApiError> {
+    let library = refresh::library(app, coach).await?;
+    let on_ad = match ad {
+        Some(ad) => for_ad(app, coach.id, ad).await?,
+        None => Vec::new(),
+    };
+    let mut texts = questions.clone();
+    for id in question_ids.iter().take(QUESTIONS_MAX + 1) {
+        let detail = "one of these questions is not in your list; reload the list";
+        let entry =
+            question_in(&library, id).map_err(|_| Refusal::field("question_ids", detail))?;
+        texts.push(entry.wording.text.clone());
+    }
+    if texts.is_empty() {
+        texts.extend(on_ad.iter().take(FROM_AD).map(|it| it.question.text.clone()));
+    }
+    if !(1..=QUESTIONS_MAX).contains(&texts.len()) {
+        let detail = format!("give 1 to {QUESTIONS_MAX} questions");
+        return Err(Refusal::field("questions", detail).into());
+    }
+    let mut pinned = Vec::new();
+    for (id, text) in saved::typed("questions", &texts)? {
+        let new = Entry::new(id, Wording::of(&text));
+        let rubric = match on_ad.iter().find(|it| key_of(&it.question.text) == id) {
+            Some(made) => copy_of(made.question.clone()),
+            None => rubric(app, coach.id, &library, library.current(id).unwrap_or(&new)).await?,
+        };
+        pinned.push((text, rubric));
+    }
+    Ok(pinned)
+}
+
+async fn rubric(
+    app: &SharedApp,
+    coach: PersonId,
+    library: &Library,
+    entry: &Entry,
+) -> Result<ChosenRubric, ApiError> {
+    let text = &entry.wording.text;
+    if entry.kits.first().is_some_and(|kit| kit.is_code) {
+        let detail = "a hand-in has no code, so a programming problem cannot be set; remove it";
+        return Err(Refusal::field("questions", detail).into());
+    }
+    if is_open_to_members(app, entry).await? {
+        let found = QuestionRubric::of(app, library, entry, None).await?;
+        let known = Some(found.question).filter(has_points).map(copy_of);
+        if let Some(rubric) = known.or(found.chosen) {
+            return Ok(rubric);
+        }
+    }
+    key_points::general(app, coach, text).await
+}
+
+/// A coach who also hires must not hand out the key points of a kit for live interviews.
+async fn is_open_to_members(app: &SharedApp, entry: &Entry) -> Result<bool, Fault> {
+    let Some(id) = entry.needed_kit().map(str::to_owned) else { return Ok(true) };
+    let read = move |db: &Connection| {
+        let kit = query::kit::list(db)?.into_iter().find(|kit| kit.id == id);
+        kit.map_or(Ok(false), |kit| query::kit::is_seen_by(db, &kit, Role::Candidate))
+    };
+    app.replica.read(read).await
+}
+
+fn copy_of(question: KitQuestion) -> ChosenRubric {
+    ChosenRubric { source: RubricSource::Similar, question }
+}
+
+async fn for_ad(app: &SharedApp, coach: PersonId, ad: &str) -> Result<Vec<JobQuestion>, ApiError> {
+    let (shared, ad) = (app.clone(), text_validation::prose("ad", ad, AD_BYTES_MAX)?);
+    let work = move |stop: &StopSignal| {
+        let (kits, bank) = (for_practice(), &shared.bank);
+        let sources = Sources { ad: &ad, cv: "", career: None, asked_before: &[], kits, bank };
+        rank(&shared.engine.until(stop), &sources).on_ad
+    };
+    let found = app.analyst.desk.compute(Some(coach), work).await?;
+    if found.is_empty() { Err(nothing_to_ask("ad").into()) } else { Ok(found) }
+}

@@ -1,0 +1,216 @@
+//! Shows who has done an assignment, by name. It has no grade, and nothing from a private practice.
+
+use axum::Json;
+use axum::extract::{Path, Query, State};
+use axum::response::Response;
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use greenroom_domain::csv::CsvWriter;
+use greenroom_domain::group::GroupRole;
+use greenroom_domain::group::assignment::{Assignment, AssignmentState};
+use greenroom_domain::group::hand_in::Progress;
+use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::permission::GroupPermission;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::text_validation::Email;
+use greenroom_domain::time::Time;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::download::attachment;
+use greenroom_http::error::ApiError;
+use greenroom_http::extract::pagination::Paging;
+use greenroom_services::app::SharedApp;
+use greenroom_store::Fault;
+use greenroom_store::query::group::roster::{self, Place, RosterView};
+use greenroom_store::query::{self, Connection, group as groups};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::{assignment_for, path_id};
+
+#[derive(Deserialize)]
+pub(crate) struct RosterQuery {
+    #[serde(default)]
+    view: RosterView,
+    question: Option<usize>,
+    limit: Option<usize>,
+    cursor: Option<String>,
+}
+
+/// A page of a roster.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct Roster {
+    items: Vec<RosterRow>,
+    /// The cursor of the next page.
+    #[schema(required)]
+    next: Option<String>,
+    counts: RosterCounts,
+    /// Your unsent comments in the whole assignment.
+    drafts: u32,
+}
+
+/// The members of the whole group, by how far they are.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct RosterCounts {
+    members: u32,
+    /// Reviewed or not.
+    handed_in: u32,
+    to_review: u32,
+}
+
+/// One member.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct RosterRow {
+    person_id: PersonId,
+    display_name: String,
+    /// Tells namesakes apart.
+    email: Email,
+    state: AssignmentState,
+    /// Their latest hand-in.
+    #[schema(required)]
+    interview_id: Option<InterviewId>,
+    #[schema(required)]
+    handed_in_at: Option<Time>,
+    /// Whether their first hand-in came after the due date.
+    late: bool,
+    /// The number of their hand-ins.
+    rounds: usize,
+    /// Your unsent comments on them.
+    drafts: u32,
+    /// With `question`: their answer in the latest hand-in that has one.
+    #[schema(required)]
+    answer: Option<RosterAnswer>,
+}
+
+/// An answer that was handed in.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct RosterAnswer {
+    interview_id: InterviewId,
+    text: String,
+}
+
+impl RosterCounts {
+    pub(super) fn of(db: &Connection, assignment: &Assignment) -> Result<RosterCounts, Fault> {
+        let (handed_in, reviewed) = roster::counts(db, assignment.id)?;
+        let members = groups::member_count(db, assignment.group_id)?;
+        Ok(RosterCounts { members, handed_in, to_review: handed_in - reviewed })
+    }
+}
+
+pub(crate) async fn show(
+    State(app): State<SharedApp>,
+    caller: Caller,
+    Path(id): Path<String>,
+    Query(asked): Query<RosterQuery>,
+) -> Result<Json<Roster>, ApiError> {
+    let (coach, id) = (caller.person()?, path_id("assignment", &id)?);
+    let assignment = assignment_for(&app, coach, id, GroupPermission::Coach).await?;
+    let (coach, paging) = (coach.id, Paging::of(asked.limit, asked.cursor));
+    let (after, limit) = (paging.cursor::<Cursor>()?.map(|it| it.0), paging.limit()?);
+    let unknown = || Refusal::field("question", "no such question; they are counted from 0");
+    let question = asked.question.map(|n| assignment.questions.get(n).cloned().ok_or_else(unknown));
+    let question = question.transpose()?;
+    let read = move |db: &Connection| {
+        let mut places = roster::page(db, &assignment, asked.view, after, limit + 1)?;
+        let next = (places.len() > limit).then(|| Cursor::after(&places[limit - 1]));
+        places.truncate(limit);
+        let drafts = groups::comment::draft_counts(db, coach, id)?;
+        let mut items = Vec::new();
+        for (_, member) in places {
+            let Some(member) = query::person::by_id(db, member)? else { continue };
+            let progress = groups::hand_in::progress(db, id, member.id)?;
+            items.push(RosterRow {
+                person_id: member.id,
+                display_name: member.display_name,
+                email: member.email,
+                state: progress.state(),
+                interview_id: progress.rounds.last().map(|it| it.interview),
+                handed_in_at: progress.rounds.last().map(|it| it.handed_in_at),
+                late: progress.is_late(&assignment),
+                rounds: progress.rounds.len(),
+                drafts: progress.rounds.iter().filter_map(|it| drafts.get(&it.interview)).sum(),
+                answer: question.as_ref().map_or(Ok(None), |it| answer(db, &progress, it))?,
+            });
+        }
+        let counts = RosterCounts::of(db, &assignment)?;
+        Ok(Roster { items, next, counts, drafts: drafts.values().sum() })
+    };
+    Ok(Json(app.replica.read(read).await?))
+}
+
+pub(crate) async fn export(
+    State(app): State<SharedApp>,
+    caller: Caller,
+    Path(id): Path<String>,
+) -> Result<Response, ApiError> {
+    let id = path_id("assignment", &id)?;
+    let assignment = assignment_for(&app, caller.person()?, id, GroupPermission::Coach).await?;
+    let read = move |db: &Connection| {
+        let mut csv = CsvWriter::default();
+        csv.row([
+            "Name",
+            "Email",
+            "Assignment",
+            "Status",
+            "First handed in (UTC)",
+            "Late",
+            "Rounds",
+        ]);
+        for member in groups::people(db, assignment.group_id, GroupRole::Member)? {
+            let progress = groups::hand_in::progress(db, id, member.id)?;
+            let status = match progress.state() {
+                AssignmentState::NotStarted => "Not started",
+                AssignmentState::Started => "Started",
+                AssignmentState::HandedIn => "Handed in",
+                AssignmentState::Reviewed => "Reviewed",
+            };
+            let first = progress.rounds.first().map(|it| to_minute(it.handed_in_at));
+            csv.row([
+                member.display_name.as_str(),
+                member.email.as_str(),
+                &assignment.title,
+                status,
+                &first.unwrap_or_default(),
+                if progress.is_late(&assignment) { "Yes" } else { "" },
+                &progress.rounds.len().to_string(),
+            ]);
+        }
+        Ok(csv.finish())
+    };
+    Ok(attachment("completion.csv", "text/csv; charset=utf-8", app.replica.read(read).await?))
+}
+
+fn answer(
+    db: &Connection,
+    progress: &Progress,
+    question: &str,
+) -> Result<Option<RosterAnswer>, Fault> {
+    for round in progress.rounds.iter().rev() {
+        if let Some(text) = groups::hand_in::answer(db, round.interview, question)? {
+            return Ok(Some(RosterAnswer { interview_id: round.interview, text }));
+        }
+    }
+    Ok(None)
+}
+
+/// The form that spreadsheets read as a time.
+fn to_minute(at: Time) -> String {
+    at.to_string().replace('T', " ").chars().take("2027-01-08 17:00".len()).collect()
+}
+
+struct Cursor(Place);
+
+impl Cursor {
+    fn after((name, person): &Place) -> String {
+        format!("{person}.{}", URL_SAFE_NO_PAD.encode(name))
+    }
+}
+
+impl std::str::FromStr for Cursor {
+    type Err = ();
+
+    fn from_str(text: &str) -> Result<Cursor, ()> {
+        let (person, name) = text.split_once('.').ok_or(())?;
+        let name = URL_SAFE_NO_PAD.decode(name).ok().and_then(|it| String::from_utf8(it).ok());
+        name.zip(person.parse().ok()).map(Cursor).ok_or(())
+    }
+}

@@ -1,0 +1,246 @@
+//! Creates, lists and changes groups, and replaces their join links.
+
+use axum::Json;
+use axum::extract::{Path, Query, State};
+use axum::http::Method;
+use greenroom_cluster::fresh;
+use greenroom_domain::group::{
+    DOMAINS_MAX, Group, GroupChange, GroupCommand, GroupRole, SEATS, SEATS_MAX,
+};
+use greenroom_domain::id::GroupId;
+use greenroom_domain::permission::GroupPermission;
+use greenroom_domain::permission::{AccessRequest, Permission, may};
+use greenroom_domain::person::Person;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::text_validation;
+use greenroom_domain::text_validation::Email;
+use greenroom_domain::time::Time;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::extract::base_url::BaseUrl;
+use greenroom_http::extract::pagination::{Page, Paging, page};
+use greenroom_http::router::reply::{Created, Reply};
+use greenroom_http::write::{EmptyBody, WriteRequest};
+use greenroom_services::app::SharedApp;
+use greenroom_store::Fault;
+use greenroom_store::query::{Connection, group as groups};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::{created, join_url, open_link, path_id};
+use crate::colleague::Colleague;
+
+/// A new group.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct NewGroup {
+    name: String,
+    /// The most members: 1 to 1,000. Defaults to 500.
+    #[serde(default)]
+    seats: Option<u32>,
+    /// Up to 20 email domains that may join, with their subdomains. Empty allows all.
+    #[serde(default)]
+    domains: Vec<String>,
+}
+
+/// Changes to a group. Fewer seats or domains remove no member.
+#[derive(Default, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields, default)]
+pub(crate) struct GroupPatch {
+    name: Option<String>,
+    seats: Option<u32>,
+    domains: Option<Vec<String>>,
+    /// An archived group is read-only, and its assignments leave the Practise page.
+    archived: Option<bool>,
+}
+
+/// A join link.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct GroupToken {
+    /// The part after `#`.
+    token: String,
+}
+
+/// A group. Members learn nothing about each other from it.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct GroupResponse {
+    id: GroupId,
+    name: String,
+    /// The caller's. Null for an admin who is not in it.
+    #[schema(required)]
+    role: Option<GroupRole>,
+    /// Empty if none of them may coach any more. An admin can then choose another.
+    coaches: Vec<Colleague>,
+    #[schema(required)]
+    archived_at: Option<Time>,
+    seats: u32,
+    domains: Vec<String>,
+    /// Null for a member.
+    #[schema(required)]
+    members: Option<u32>,
+    /// Only for its coaches, while it admits people.
+    #[schema(required)]
+    join_url: Option<String>,
+}
+
+/// Builds the responses for one caller.
+struct Viewer {
+    app: SharedApp,
+    person: Person,
+    base_url: BaseUrl,
+}
+
+/// An admin gets every group, so that one whose coach has left can be handed over.
+pub(crate) async fn list(
+    State(app): State<SharedApp>,
+    base_url: BaseUrl,
+    caller: Caller,
+    Query(paging): Query<Paging>,
+) -> Result<Json<Page<GroupResponse>>, ApiError> {
+    let (person, before, limit) = (caller.person()?.clone(), paging.cursor()?, paging.limit()?);
+    let of = may(&person, AccessRequest::In(Permission::ManagePeople)).err().map(|_| person.id);
+    let viewer = Viewer { app: app.clone(), person, base_url };
+    let read = move |db: &Connection| {
+        let all = page(groups::list(db, of, before, limit)?, limit, |it| it.id.to_string());
+        let items = all.items.into_iter().filter_map(|group| viewer.see(db, group).transpose());
+        Ok(Page { items: items.collect::<Result<_, _>>()?, next: all.next })
+    };
+    Ok(Json(app.replica.read(read).await?))
+}
+
+pub(crate) async fn create(
+    State(app): State<SharedApp>,
+    base_url: BaseUrl,
+    write: WriteRequest<NewGroup>,
+) -> Result<Created<GroupResponse>, ApiError> {
+    let create = GroupCommand::Create {
+        group: GroupId(fresh()),
+        name: text_validation::name("name", &write.body.name)?,
+        seats: checked_seats(write.body.seats.unwrap_or(SEATS))?,
+        domains: checked_domains(&write.body.domains)?,
+    };
+    let done = write.run(&app, async || Ok(create.into())).await?;
+    let group = GroupId(created(&done.outcome)?);
+    Ok(done.reply(view(&app, &write.caller, base_url, group).await?))
+}
+
+pub(crate) async fn show(
+    State(app): State<SharedApp>,
+    base_url: BaseUrl,
+    caller: Caller,
+    Path(id): Path<String>,
+) -> Result<Json<GroupResponse>, ApiError> {
+    view(&app, &caller, base_url, path_id("group", &id)?).await
+}
+
+pub(crate) async fn change(
+    State(app): State<SharedApp>,
+    base_url: BaseUrl,
+    Path(id): Path<String>,
+    write: WriteRequest<GroupPatch>,
+) -> Result<Reply<GroupResponse>, ApiError> {
+    let (group, GroupPatch { name, seats, domains, archived }) =
+        (path_id("group", &id)?, &write.body);
+    let change = GroupChange {
+        name: name.as_deref().map(|name| text_validation::name("name", name)).transpose()?,
+        seats: seats.map(checked_seats).transpose()?,
+        domains: domains.as_deref().map(checked_domains).transpose()?,
+        archived: *archived,
+    };
+    let done = write.run(&app, async || Ok(GroupCommand::Change { group, change }.into())).await?;
+    Ok(done.reply(view(&app, &write.caller, base_url, group).await?))
+}
+
+/// POST replaces the link, and DELETE leaves the group without one.
+pub(crate) async fn replace_link(
+    State(app): State<SharedApp>,
+    base_url: BaseUrl,
+    method: Method,
+    Path(id): Path<String>,
+    write: WriteRequest<EmptyBody>,
+) -> Result<Reply<GroupResponse>, ApiError> {
+    let group = path_id("group", &id)?;
+    let replace = GroupCommand::ReplaceLink { group, open: method == Method::POST };
+    let done = write.run(&app, async || Ok(replace.into())).await?;
+    Ok(done.reply(view(&app, &write.caller, base_url, group).await?))
+}
+
+pub(crate) async fn join(
+    State(app): State<SharedApp>,
+    base_url: BaseUrl,
+    write: WriteRequest<GroupToken>,
+) -> Result<Reply<GroupResponse>, ApiError> {
+    let Group { id: group, link_generation, .. } = open_link(&app, &write.body.token).await?;
+    let person = write.caller.person()?.id;
+    let join = GroupCommand::Join { group, person, generation: link_generation };
+    let done = write.run(&app, async || Ok(join.into())).await?;
+    Ok(done.reply(view(&app, &write.caller, base_url, group).await?))
+}
+
+async fn view(
+    app: &SharedApp,
+    caller: &Caller,
+    base_url: BaseUrl,
+    id: GroupId,
+) -> Result<Json<GroupResponse>, ApiError> {
+    let viewer = Viewer { app: app.clone(), person: caller.person()?.clone(), base_url };
+    let read =
+        move |db: &Connection| groups::by_id(db, id)?.map_or(Ok(None), |it| viewer.see(db, it));
+    Ok(Json(app.replica.read(read).await?.ok_or_else(|| Refusal::not_found("group"))?))
+}
+
+/// The coaches who can read a group's hand-ins now.
+pub(super) fn coaches(db: &Connection, group: GroupId) -> Result<Vec<Colleague>, Fault> {
+    let mut found = Vec::new();
+    for coach in groups::people(db, group, GroupRole::Coach)? {
+        found.extend(groups::may_coach(db, &coach)?.then(|| Colleague::from(&coach)));
+    }
+    Ok(found)
+}
+
+impl Viewer {
+    fn see(&self, db: &Connection, group: Group) -> Result<Option<GroupResponse>, Fault> {
+        let access = groups::access(db, self.person.id, Some(group.id))?;
+        let can = |action| may(&self.person, AccessRequest::Group(action, access)).is_ok();
+        if !can(GroupPermission::See) {
+            return Ok(None);
+        }
+        let members = can(GroupPermission::Manage).then(|| groups::member_count(db, group.id));
+        let link = join_url(&self.app, &self.base_url.0, &group);
+        Ok(Some(GroupResponse {
+            id: group.id,
+            name: group.name,
+            role: access.role,
+            coaches: coaches(db, group.id)?,
+            archived_at: group.archived_at,
+            seats: group.seats,
+            domains: group.domains,
+            members: members.transpose()?,
+            join_url: link.filter(|_| can(GroupPermission::Coach)),
+        }))
+    }
+}
+
+fn checked_seats(seats: u32) -> Result<u32, Refusal> {
+    if (1..=SEATS_MAX).contains(&seats) {
+        return Ok(seats);
+    }
+    Err(Refusal::field("seats", format!("give 1 to {SEATS_MAX} seats")))
+}
+
+/// Accepts a domain with a leading `@` too, as people write it.
+fn checked_domains(domains: &[String]) -> Result<Vec<String>, Refusal> {
+    if domains.len() > DOMAINS_MAX {
+        return Err(Refusal::field("domains", format!("give at most {DOMAINS_MAX} domains")));
+    }
+    let checked = |domain: &String| {
+        let domain = Email::normalize(domain.trim().trim_start_matches(['@', '*', '.']));
+        let has_only_labels = domain.chars().all(|c| c.is_alphanumeric() || ".-".contains(c));
+        if has_only_labels && Email::new("domains", &format!("a@{domain}")).is_ok() {
+            return Ok(domain);
+        }
+        Err(Refusal::field("domains", "give only the part after the @, such as example.edu"))
+    };
+    domains.iter().map(checked).collect()
+}

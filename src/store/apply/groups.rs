@@ -1,0 +1,200 @@
+//! Applies the commands on groups and the people in them.
+
+pub(super) mod assignments;
+mod comments;
+pub(super) mod hand_ins;
+
+use greenroom_domain::command::{CommandOutcome, Envelope};
+use greenroom_domain::group::{
+    COACHES_MAX, Group, GroupChange, GroupCommand, GroupRole, invalid_link,
+};
+use greenroom_domain::id::{GroupId, PersonId};
+use greenroom_domain::permission::{AccessRequest, GroupPermission, may};
+use greenroom_domain::person::Person;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::schema_version::GROUPS;
+use greenroom_domain::search::fold;
+use greenroom_domain::time::Time;
+use rusqlite::{Connection, params};
+
+use super::{ApplyResult, people};
+use crate::audit;
+use crate::query::{self, group as groups};
+
+pub(super) fn apply(
+    db: &Connection,
+    envelope: &Envelope,
+    step: &GroupCommand,
+) -> ApplyResult<CommandOutcome> {
+    let managed = |group: &GroupId| -> ApplyResult<Group> {
+        Ok(groups::permitted(db, &caller(db, envelope)?, *group, GroupPermission::Manage)??)
+    };
+    match step {
+        GroupCommand::AllowCoach { person, allowed } => allow(db, envelope, *person, *allowed)?,
+        GroupCommand::Create { group, name, seats, domains } => {
+            let coach = caller(db, envelope)?;
+            let access = groups::access(db, coach.id, None)?;
+            may(&coach, AccessRequest::Group(GroupPermission::Create, access))?;
+            db.execute(
+                "INSERT INTO coaching_group VALUES (?1, ?2, ?3, ?4, 0, 1, ?5, NULL)",
+                params![group, name, seats, serde_json::to_string(domains)?, envelope.at.0],
+            )?;
+            insert(db, envelope.at, *group, &coach, GroupRole::Coach)?;
+            audit::record(db, envelope, "group.create", group)?;
+            return Ok(CommandOutcome::Created { id: group.0 });
+        }
+        GroupCommand::Change { group, change } => update(db, envelope, managed(group)?, change)?,
+        GroupCommand::ReplaceLink { group, open } => replace_link(db, managed(group)?.id, *open)?,
+        GroupCommand::Join { group, person, generation } => {
+            let group = groups::by_id(db, *group)?.ok_or_else(invalid_link)?;
+            group.check_link(*generation)?;
+            admit(db, envelope.at, &group, &people::existing(db, *person)?)?;
+        }
+        GroupCommand::SetCoaches { group, coaches } => {
+            set_coaches(db, envelope, managed(group)?.id, coaches)?;
+        }
+        GroupCommand::Leave { group, person } => leave(db, envelope, *group, *person)?,
+    }
+    Ok(CommandOutcome::Done)
+}
+
+/// Adds a member, within the group's domains and seats. Someone who is in it stays as they are.
+pub(super) fn admit(db: &Connection, at: Time, group: &Group, person: &Person) -> ApplyResult<()> {
+    if groups::access(db, person.id, Some(group.id))?.role.is_some() {
+        return Ok(());
+    }
+    group.check_address(&person.email)?;
+    group.check_seat(groups::member_count(db, group.id)?)?;
+    insert(db, at, group.id, person, GroupRole::Member)
+}
+
+/// Keeps rosters in order after a change of name.
+pub(super) fn renamed(db: &Connection, person: &Person) -> ApplyResult<()> {
+    if query::schema_version::current(db)? >= GROUPS {
+        db.prepare_cached("UPDATE group_member SET sort_name = ?2 WHERE person = ?1")?
+            .execute(params![person.id, fold(&person.display_name)])?;
+    }
+    Ok(())
+}
+
+fn caller(db: &Connection, envelope: &Envelope) -> ApplyResult<Person> {
+    people::existing(db, envelope.by.ok_or_else(|| Refusal::denied("sign in first"))?)
+}
+
+fn insert(
+    db: &Connection,
+    at: Time,
+    group: GroupId,
+    person: &Person,
+    role: GroupRole,
+) -> ApplyResult<()> {
+    let (name, most) = (&person.display_name, role.groups_max());
+    if groups::active(db, person.id, role)?.len() >= most as usize {
+        let detail = match role {
+            GroupRole::Coach => format!("{name} already coaches {most} groups; archive one first"),
+            GroupRole::Member => format!("you are already in {most} groups; leave one first"),
+        };
+        return Err(Refusal::conflict(detail).into());
+    }
+    db.prepare_cached("INSERT INTO group_member VALUES (?1, ?2, ?3, ?4, ?5)")?.execute(params![
+        group,
+        person.id,
+        role == GroupRole::Coach,
+        fold(name),
+        at.0
+    ])?;
+    Ok(())
+}
+
+fn allow(db: &Connection, envelope: &Envelope, person: PersonId, allowed: bool) -> ApplyResult<()> {
+    people::existing(db, person)?;
+    let (sql, action) = if allowed {
+        ("INSERT OR IGNORE INTO coach VALUES (?1)", "coach.allow")
+    } else {
+        ("DELETE FROM coach WHERE person = ?1", "coach.revoke")
+    };
+    if db.execute(sql, [person])? > 0 {
+        audit::record(db, envelope, action, person)?;
+    }
+    Ok(())
+}
+
+fn update(
+    db: &Connection,
+    envelope: &Envelope,
+    group: Group,
+    GroupChange { name, seats, domains, archived }: &GroupChange,
+) -> ApplyResult<()> {
+    let archived_at = archived.map_or(group.archived_at, |archived| {
+        archived.then(|| group.archived_at.unwrap_or(envelope.at))
+    });
+    let domains = serde_json::to_string(domains.as_ref().unwrap_or(&group.domains))?;
+    db.execute(
+        "UPDATE coaching_group SET name = coalesce(?2, name), seats = coalesce(?3, seats),
+         domains = ?4, archived_at = ?5 WHERE id = ?1",
+        params![group.id, name, seats, domains, archived_at.map(|at| at.0)],
+    )?;
+    Ok(audit::record(db, envelope, "group.change", group.id)?)
+}
+
+fn replace_link(db: &Connection, group: GroupId, open: bool) -> ApplyResult<()> {
+    db.execute(
+        "UPDATE coaching_group SET link_generation = link_generation + 1, link_open = ?2
+         WHERE id = ?1",
+        params![group, open],
+    )?;
+    Ok(())
+}
+
+fn set_coaches(
+    db: &Connection,
+    envelope: &Envelope,
+    group: GroupId,
+    coaches: &[PersonId],
+) -> ApplyResult<()> {
+    let wrong = |detail: String| Refusal::field("person_ids", detail);
+    if !(1..=COACHES_MAX).contains(&coaches.len()) {
+        return Err(wrong(format!("a group has 1 to {COACHES_MAX} coaches")).into());
+    }
+    db.execute(
+        "DELETE FROM group_member WHERE group_id = ?1 AND is_coach = 1
+         AND person NOT IN (SELECT value FROM json_each(?2))",
+        params![group, serde_json::to_string(coaches)?],
+    )?;
+    for id in coaches {
+        let coach = match query::person::by_id(db, *id)? {
+            Some(coach) if groups::may_coach(db, &coach)? => coach,
+            _ => return Err(wrong("this person may not coach; ask an admin".to_owned()).into()),
+        };
+        match groups::access(db, *id, Some(group))?.role {
+            None => insert(db, envelope.at, group, &coach, GroupRole::Coach)?,
+            Some(GroupRole::Coach) => {}
+            Some(GroupRole::Member) => {
+                let name = coach.display_name;
+                return Err(wrong(format!("{name} is a member; remove them as one first")).into());
+            }
+        }
+    }
+    Ok(audit::record(db, envelope, "group.coaches", group)?)
+}
+
+fn leave(
+    db: &Connection,
+    envelope: &Envelope,
+    group: GroupId,
+    person: PersonId,
+) -> ApplyResult<()> {
+    let by = caller(db, envelope)?;
+    let action = if by.id == person { GroupPermission::Practise } else { GroupPermission::Coach };
+    groups::permitted(db, &by, group, action)??;
+    let remove = "DELETE FROM group_member WHERE person = ?1 AND group_id = ?2 AND NOT is_coach";
+    if db.execute(remove, params![person, group])? == 0 {
+        return Err(Refusal::not_found("member").into());
+    }
+    db.execute(
+        "UPDATE hand_in SET withdrawn_at = ?3 WHERE person = ?1 AND withdrawn_at IS NULL
+         AND assignment IN (SELECT id FROM assignment WHERE group_id = ?2)",
+        params![person, group, envelope.at.0],
+    )?;
+    Ok(())
+}

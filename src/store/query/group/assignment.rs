@@ -1,0 +1,89 @@
+//! Reads assignments, and the practices that were started from them.
+
+use greenroom_domain::coaching::ChosenRubric;
+use greenroom_domain::group::Group;
+use greenroom_domain::group::assignment::Assignment;
+use greenroom_domain::id::{AssignmentId, GroupId, InterviewId, PersonId};
+use greenroom_domain::interview::InterviewState;
+use greenroom_domain::permission::GroupPermission;
+use greenroom_domain::person::Person;
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::time::Time;
+use rusqlite::{Connection, Row, params};
+
+use super::{json, rows};
+use crate::Fault;
+use crate::query::{optional_time, time, word};
+
+const SELECT: &str =
+    "SELECT id, group_id, title, note, style, questions, due_at, reminded_at FROM assignment";
+
+/// One assignment.
+pub fn by_id(db: &Connection, id: AssignmentId) -> Result<Option<Assignment>, Fault> {
+    Ok(rows(db, &format!("{SELECT} WHERE id = ?1"), [id], read)?.pop())
+}
+
+/// An assignment with its group, if the person has this permission there.
+pub fn permitted(
+    db: &Connection,
+    person: &Person,
+    id: AssignmentId,
+    action: GroupPermission,
+) -> Result<Result<(Group, Assignment), Refusal>, Fault> {
+    let absent = Refusal::not_found("assignment");
+    let Some(assignment) = by_id(db, id)? else { return Ok(Err(absent)) };
+    Ok(match super::permitted(db, person, assignment.group_id, action)? {
+        Err(refusal) if refusal.code == RefusalCode::NotFound => Err(absent),
+        group => group.map(|group| (group, assignment)),
+    })
+}
+
+/// A group's assignments, newest first.
+pub fn of_group(db: &Connection, group: GroupId) -> Result<Vec<Assignment>, Fault> {
+    rows(db, &format!("{SELECT} WHERE group_id = ?1 ORDER BY id DESC"), [group], read)
+}
+
+/// The assignment that a person's practice was started from.
+pub fn of_practice(
+    db: &Connection,
+    person: PersonId,
+    interview: InterviewId,
+) -> Result<Option<AssignmentId>, Fault> {
+    let sql = "SELECT assignment FROM assigned_practice WHERE interview = ?1 AND person = ?2";
+    Ok(rows(db, sql, params![interview, person], |row| row.get(0))?.pop())
+}
+
+/// The key points of each question.
+pub fn rubrics(db: &Connection, id: AssignmentId) -> Result<Vec<ChosenRubric>, Fault> {
+    let sql = "SELECT rubrics FROM assignment WHERE id = ?1";
+    Ok(rows(db, sql, [id], |row| json(row, "rubrics"))?.pop().unwrap_or_default())
+}
+
+/// A member's newest practice that is open or has an answer, with when it was created.
+pub fn latest_practice(
+    db: &Connection,
+    assignment: AssignmentId,
+    person: PersonId,
+) -> Result<Option<(InterviewId, InterviewState, Time)>, Fault> {
+    let sql = "SELECT i.id, i.state, i.created_at FROM assigned_practice AS p
+               JOIN interview AS i ON i.id = p.interview
+               WHERE p.assignment = ?1 AND p.person = ?2
+                 AND (i.state IN ('scheduled', 'lobby', 'live') OR i.state = 'finished'
+                      AND EXISTS (SELECT 1 FROM answer WHERE interview = i.id))
+               ORDER BY p.interview DESC LIMIT 1";
+    let read = |row: &Row<'_>| Ok((row.get("id")?, word(row, "state")?, time(row, "created_at")?));
+    Ok(rows(db, sql, params![assignment, person], read)?.pop())
+}
+
+fn read(row: &Row<'_>) -> rusqlite::Result<Assignment> {
+    Ok(Assignment {
+        id: row.get("id")?,
+        group_id: row.get("group_id")?,
+        title: row.get("title")?,
+        note: row.get("note")?,
+        style: word(row, "style")?,
+        questions: json(row, "questions")?,
+        due_at: optional_time(row, "due_at")?,
+        reminded_at: optional_time(row, "reminded_at")?,
+    })
+}

@@ -1,0 +1,98 @@
+//! Reads the comments of coaches.
+
+use std::collections::BTreeMap;
+
+use greenroom_domain::band::Band;
+use greenroom_domain::group::hand_in::{CoachComment, CommentContent};
+use greenroom_domain::id::{AnswerId, AssignmentId, InterviewId, PersonId};
+use rusqlite::{Connection, Row, params};
+
+use super::rows;
+use crate::Fault;
+use crate::query::{optional_time, word};
+
+/// A coach's newest comments, and as many drafts, are offered for reuse: a term's work.
+const REUSED_MAX: u32 = 500;
+
+/// The sent comments on a practice, with one coach's drafts, oldest first.
+pub fn of_practice(
+    db: &Connection,
+    interview: InterviewId,
+    drafts_of: Option<PersonId>,
+) -> Result<Vec<CoachComment>, Fault> {
+    let sql = "SELECT c.*, p.display_name,
+                      substr(a.text, span_from + 1, span_to - span_from) AS quote
+               FROM (SELECT *, at AS sent_at FROM coach_comment WHERE interview = ?1 UNION ALL
+                     SELECT *, NULL FROM comment_draft WHERE interview = ?1 AND by = ?2) AS c
+               LEFT JOIN person AS p ON p.id = c.by LEFT JOIN answer AS a ON a.id = c.answer
+               ORDER BY c.id";
+    rows(db, sql, params![interview, drafts_of], read)
+}
+
+/// The grade that a coach last gave to each answer of a practice.
+pub fn bands(db: &Connection, interview: InterviewId) -> Result<BTreeMap<AnswerId, Band>, Fault> {
+    let sql = "SELECT answer, band FROM coach_comment WHERE interview = ?1 AND band IS NOT NULL
+               ORDER BY at, id";
+    let read = |row: &Row<'_>| Ok((row.get("answer")?, word(row, "band")?));
+    Ok(rows(db, sql, [interview], read)?.into_iter().collect())
+}
+
+/// For each question of a person's practice, their latest earlier practice with a comment on it.
+pub fn earlier_practices(
+    db: &Connection,
+    person: PersonId,
+    interview: InterviewId,
+) -> Result<Vec<(String, InterviewId)>, Fault> {
+    // A comment on the reply to a follow-up is on another question, so any comment will do here.
+    let sql = "SELECT q.text, max(h.interview) FROM hand_in AS h
+               JOIN question AS q ON q.interview = h.interview AND q.answer_id IS NOT NULL
+               WHERE h.person = ?1 AND h.interview < ?2
+                 AND EXISTS (SELECT 1 FROM coach_comment WHERE interview = h.interview)
+                 AND q.text IN (SELECT text FROM question WHERE interview = ?2)
+               GROUP BY q.text";
+    rows(db, sql, params![person, interview], |row| row.try_into())
+}
+
+/// The number of a coach's drafts on each hand-in of an assignment that has any.
+pub fn draft_counts(
+    db: &Connection,
+    coach: PersonId,
+    assignment: AssignmentId,
+) -> Result<BTreeMap<InterviewId, u32>, Fault> {
+    let sql = "SELECT d.interview, count(*) FROM comment_draft AS d
+               CROSS JOIN hand_in AS h ON h.interview = d.interview
+               WHERE d.by = ?1 AND h.assignment = ?2 AND h.withdrawn_at IS NULL
+               GROUP BY d.interview";
+    let counts: Vec<(InterviewId, u32)> =
+        rows(db, sql, params![coach, assignment], |row| row.try_into())?;
+    Ok(counts.into_iter().collect())
+}
+
+/// A coach's recent texts with how often each was used: the most used first, then the newest.
+pub fn reusable(db: &Connection, coach: PersonId) -> Result<Vec<(String, u32)>, Fault> {
+    let sql = "WITH sent AS (SELECT id, text FROM coach_comment WHERE by = ?1
+                             ORDER BY id DESC LIMIT ?2),
+                    drafts AS (SELECT id, text FROM comment_draft WHERE by = ?1
+                               ORDER BY id DESC LIMIT ?2)
+               SELECT text, count(*) FROM (SELECT * FROM sent UNION ALL SELECT * FROM drafts)
+               GROUP BY text ORDER BY count(*) DESC, max(id) DESC";
+    rows(db, sql, params![coach, REUSED_MAX], |row| row.try_into())
+}
+
+fn read(row: &Row<'_>) -> rusqlite::Result<CoachComment> {
+    let band = row.get::<_, Option<String>>("band")?.map(|_| word(row, "band")).transpose()?;
+    Ok(CoachComment {
+        id: row.get("id")?,
+        content: CommentContent {
+            answer_id: row.get("answer")?,
+            from: row.get("span_from")?,
+            to: row.get("span_to")?,
+            text: row.get("text")?,
+            band,
+        },
+        quote: row.get("quote")?,
+        author_id: row.get("by")?,
+        author: row.get("display_name")?,
+        sent_at: optional_time(row, "sent_at")?,
+    })
+}
