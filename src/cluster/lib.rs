@@ -71,6 +71,7 @@ pub mod compat;
 mod model_store;
 mod model_sync;
 mod model_transfer_rpc;
+mod shared_checks;
 
 pub use clock::ClockAnomaly;
 pub use connect::PeerStream;
@@ -87,6 +88,7 @@ pub use raft_status::RaftStatus;
 pub use replica::{Replica, ReplicaExtras, ReplicaOptions, fresh};
 pub use run::{FenceReason, fence_reason};
 pub use schema_version::{UndoPreview, UpgradeObstacle, UpgradeStatus};
+pub use shared_checks::PeerCheckHandler;
 pub use startup_check::sign_of_lost_journal;
 pub use state_machine::OnApplied;
 pub use version_negotiation::{MemberBuild, NodeBuild};

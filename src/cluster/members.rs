@@ -332,6 +332,7 @@ impl NodeCalls for Replica {
                 RpcKind::PutFile => self.receive_file(body).await,
                 RpcKind::GetFile => self.send_file(body).await,
                 RpcKind::Health => self.answer_report(from, body),
+                RpcKind::ContentCheck => self.serve_check(body).await,
                 _ => Err(io::Error::other("unknown call")),
             }
         })

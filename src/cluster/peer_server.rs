@@ -42,7 +42,7 @@ pub type PeerHttpHandler =
 
 /// Serves the calls that need the whole replica.
 pub(super) trait NodeCalls: Send + Sync {
-    /// Serves a call about files or health.
+    /// Serves a call about files, health or a content check.
     fn serve<'a>(&'a self, from: u64, call: RpcKind, body: &'a [u8]) -> CallResponse<'a>;
 
     /// Serves [`PeerService::Rejoin`].
@@ -260,7 +260,7 @@ impl ClusterServer {
             RpcKind::Models => {
                 Ok(serde_json::to_vec(&model_transfer_rpc::reports(&self.models).await?)?)
             }
-            RpcKind::PutFile | RpcKind::GetFile | RpcKind::Health => {
+            RpcKind::PutFile | RpcKind::GetFile | RpcKind::Health | RpcKind::ContentCheck => {
                 self.node_calls.serve(from, call, body).await
             }
             RpcKind::ModelFile => Err(io::Error::other("a model's file is sent as a stream")),

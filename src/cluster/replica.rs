@@ -43,6 +43,7 @@ use super::peer_calls::PeerCalls;
 use super::peer_server::PeerHttpHandler;
 use super::raft_types::{Proposal, RaftPeer, RaftTypes};
 use super::run_ledger::RunLedger;
+use super::shared_checks::PeerCheckHandler;
 use super::snapshot_source::SnapshotSource;
 use super::state_digest::StateDigests;
 use super::state_machine::{MachineAdapter, OnApplied};
@@ -101,6 +102,7 @@ pub(super) struct ReplicaInner {
     pub(super) about: Arc<Mutex<NodeInfo>>,
     pub(super) dialer: Arc<OnceLock<Dialer>>,
     pub(super) http_handler: Arc<OnceLock<PeerHttpHandler>>,
+    pub(super) check_handler: OnceLock<PeerCheckHandler>,
     /// The cluster port's listener, until it starts serving.
     pub(super) listener: Mutex<Option<TcpListener>>,
     /// Background tasks, which stop with the replica.
@@ -193,6 +195,7 @@ impl Replica {
             calls: PeerCalls::new(dialer.clone()),
             dialer,
             http_handler: Arc::default(),
+            check_handler: OnceLock::new(),
             listener: Mutex::new(Some(listener)),
             background_tasks: Mutex::default(),
             leader_location: leader_location::watch(&raft, leader_contact.clone()),

@@ -204,6 +204,8 @@ pub(super) enum RpcKind {
     GetFile = 9,
     /// Exchanges health reports.
     Health = 10,
+    /// Runs a stage of a content check.
+    ContentCheck = 11,
 }
 
 impl RpcKind {
@@ -218,7 +220,7 @@ impl RpcKind {
         ]
         .into_iter()
         .chain([RpcKind::Models, RpcKind::ModelFile])
-        .chain([RpcKind::PutFile, RpcKind::GetFile, RpcKind::Health])
+        .chain([RpcKind::PutFile, RpcKind::GetFile, RpcKind::Health, RpcKind::ContentCheck])
         .find(|call| *call as u8 == byte)
     }
 }
