@@ -6,6 +6,7 @@
 
 mod quotes;
 mod relevance;
+mod stages;
 mod warnings;
 
 use greenroom_domain::content_check::{Content, PointStatus, RubricPoint};
@@ -13,7 +14,8 @@ use greenroom_domain::content_detail::{AnswerSpan, ContentDetail, PointDetail};
 use greenroom_domain::fixed_point::Milli;
 use greenroom_inference::entailment::{Inference, ModelError};
 use greenroom_insight::{AnswerInput, ContentTask, Engine};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
+pub use stages::{CheckStage, PausedCheck, check_stage};
 use utoipa::ToSchema;
 
 use crate::clauses::{self, Span};
@@ -23,7 +25,7 @@ use crate::thresholds::{SHORT_WORDS_MAX, Verdicts};
 use crate::{gap, notes, words};
 
 /// The result of a check.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Checked {
     /// Pass it to [`greenroom_insight::Calibration::rescore`].
     pub content: Content,
@@ -32,7 +34,7 @@ pub struct Checked {
 }
 
 /// Whether an answer makes a key point.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ToSchema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 #[schema(as = KeyPointVerdict)]
 pub enum Verdict {
@@ -78,17 +80,6 @@ pub fn check(
     progress: &dyn Fn(usize, Verdict),
 ) -> Result<Option<Checked>, ModelError> {
     Checker::new(models, engine, input, None).map(|checker| checker.run(progress)).transpose()
-}
-
-/// Checks the reply to a follow-up, by itself and as the continuation of the first answer.
-pub fn check_reply(
-    models: &ContentModels,
-    engine: &Engine,
-    input: &AnswerInput,
-    first_answer: &str,
-) -> Result<Option<Checked>, ModelError> {
-    let checker = Checker::new(models, engine, input, Some(first_answer));
-    checker.map(|checker| checker.run(&|_, _| ())).transpose()
 }
 
 /// Finds the words for each key point in an answer or a part of one, without a score or warnings.
@@ -144,17 +135,26 @@ impl<'a> Checker<'a> {
     }
 
     fn run(&self, progress: &dyn Fn(usize, Verdict)) -> Result<Checked, ModelError> {
+        self.conclude(&self.read_points(progress)?)
+    }
+
+    fn read_points(&self, progress: &dyn Fn(usize, Verdict)) -> Result<Vec<Inference>, ModelError> {
         let mut found = Vec::new();
         for at in 0..self.task.without_model().points.len() {
             found.push(self.read(self.statement(at))?);
             progress(at, self.verdict(&found[at]));
         }
-        let content = self.score_and_warn(&found)?;
+        Ok(found)
+    }
+
+    /// Adds the warnings, the quotes and the relevance to the reader's results.
+    fn conclude(&self, found: &[Inference]) -> Result<Checked, ModelError> {
+        let content = self.score_and_warn(found)?;
         let detail = |one: &Inference| PointDetail { log_odds: one.verdict.entailed, maybe: None };
         let detail = ContentDetail { points: found.iter().map(detail).collect(), off_topic: None };
         let mut checked = Checked { content, detail };
         if !withhold_credit(&mut checked.content) {
-            self.mark_points(&mut checked, &found)?;
+            self.mark_points(&mut checked, found)?;
             checked.detail.off_topic = self.is_off_topic(&checked)?;
         }
         // In an answer to another question, what resembles a key point does so by chance.

@@ -31,7 +31,9 @@ mod thresholds;
 mod wording;
 mod words;
 
-pub use check::{Checked, PointPlace, Verdict, check, check_reply, locate_points};
+pub use check::{
+    CheckStage, Checked, PausedCheck, PointPlace, Verdict, check, check_stage, locate_points,
+};
 pub use context::AnswerContext;
 pub use delivery::Delivery;
 pub use faults::Topic;

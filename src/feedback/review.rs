@@ -123,6 +123,10 @@ pub struct ReviewedAnswer {
     pub text: String,
     /// Whether a model is still checking it, or the reply to its follow-up.
     pub pending: bool,
+    /// While it is pending among other answers: how long that will last.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub wait: Option<CheckWait>,
     /// How its content was checked.
     pub method: CheckMethod,
     /// The band, the praise and the next step.
@@ -154,6 +158,20 @@ pub struct ReviewedAnswer {
     /// Null unless its key points were chosen.
     #[schema(required)]
     pub points_source: Option<RubricSource>,
+}
+
+/// An answer's place in the queue for content checks. The times follow from recent checks.
+#[derive(Clone, Copy, Debug, Serialize, ToSchema)]
+pub struct CheckWait {
+    /// How many answers get their feedback first.
+    pub ahead: usize,
+    /// Seconds until each point has its `verdict`. Null once it has, if the verdicts come with the
+    /// feedback, and until such a check has been timed.
+    #[schema(required)]
+    pub verdicts_s: Option<u64>,
+    /// Seconds until the check ends. Null until a whole check has been timed.
+    #[schema(required)]
+    pub feedback_s: Option<u64>,
 }
 
 /// A follow-up question and its reply, which counts towards the answer that it follows.
@@ -243,6 +261,7 @@ impl From<AnswerToReview> for ReviewedAnswer {
             question: stored.question,
             text: stored.text,
             pending: stored.pending,
+            wait: None,
             method: content.method,
             feedback,
             confirmed: points.iter().filter(|point| point.is_made()).count(),

@@ -1,7 +1,10 @@
 //! Background checks of answers against their rubric, by the local model and the operator's LLM.
 
+mod job;
 mod llm_judge;
 pub mod local_model;
+mod peers;
+mod schedule;
 pub mod worker;
 
 use greenroom_clients::llm::LlmClient;

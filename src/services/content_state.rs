@@ -8,16 +8,28 @@ use std::time::Instant;
 
 use greenroom_domain::id::AnswerId;
 use greenroom_domain::limit::pools;
+use greenroom_feedback::review::CheckWait;
 use greenroom_feedback::{ContentModels, Verdict};
 use greenroom_inference::embedding::SentenceEncoder;
 use greenroom_inference::entailment::ModelError;
 use greenroom_inference::models::content::InstalledContentModel;
 use greenroom_runtime::pool::Pool;
 
-/// The verdicts of the running check so far, by answer and index of the key point.
-pub type EarlyVerdicts = BTreeMap<(AnswerId, usize), Verdict>;
+/// The progress of each answer in the queue.
+pub type QueueProgress = BTreeMap<AnswerId, CheckProgress>;
 
-/// The models in memory, and the progress of the check that is running.
+/// What is known of a pending check.
+#[derive(Clone, Debug, Default)]
+pub struct CheckProgress {
+    /// The verdicts so far, by the index of the key point.
+    pub verdicts: BTreeMap<usize, Verdict>,
+    /// The revision of those key points, if they were chosen after the answer.
+    pub revision: Option<u32>,
+    /// `None` if no other answer is queued.
+    pub wait: Option<CheckWait>,
+}
+
+/// The models in memory, and the progress of the pending checks.
 pub struct ContentState {
     /// Turns at the models.
     pub(crate) turns: Pool,
@@ -26,7 +38,7 @@ pub struct ContentState {
     /// The encoder with its folder, for as long as the content models or outlines use it.
     encoder: Mutex<(PathBuf, Weak<SentenceEncoder>)>,
     is_expected: AtomicBool,
-    verdicts: Mutex<EarlyVerdicts>,
+    progress: Mutex<QueueProgress>,
 }
 
 pub(crate) struct LoadedModels {
@@ -42,7 +54,7 @@ impl Default for ContentState {
             loaded: Mutex::default(),
             encoder: Mutex::default(),
             is_expected: AtomicBool::default(),
-            verdicts: Mutex::default(),
+            progress: Mutex::default(),
         }
     }
 }
@@ -53,9 +65,9 @@ impl ContentState {
         self.is_expected.store(true, Ordering::Relaxed);
     }
 
-    /// A copy of the running check's verdicts.
-    pub fn early_verdicts(&self) -> EarlyVerdicts {
-        self.verdicts().clone()
+    /// A copy of the pending checks' progress.
+    pub fn progress(&self) -> QueueProgress {
+        self.lock_progress().clone()
     }
 
     /// The encoder in this folder. Blocks to load it, unless it is in memory.
@@ -74,7 +86,32 @@ impl ContentState {
         self.is_expected.swap(false, Ordering::Relaxed)
     }
 
-    pub(crate) fn verdicts(&self) -> MutexGuard<'_, EarlyVerdicts> {
-        self.verdicts.lock().unwrap_or_else(PoisonError::into_inner)
+    /// Publishes a verdict. Those for another revision are dropped.
+    pub(crate) fn add_verdict(
+        &self,
+        answer: AnswerId,
+        revision: Option<u32>,
+        point: usize,
+        verdict: Verdict,
+    ) {
+        let mut all = self.lock_progress();
+        let progress = all.entry(answer).or_default();
+        if progress.revision != revision {
+            (progress.revision, progress.verdicts) = (revision, BTreeMap::new());
+        }
+        progress.verdicts.insert(point, verdict);
+    }
+
+    /// Publishes the waits of the queued answers, and forgets all other answers.
+    pub(crate) fn set_waits(&self, waits: BTreeMap<AnswerId, Option<CheckWait>>) {
+        let mut all = self.lock_progress();
+        all.retain(|answer, _| waits.contains_key(answer));
+        for (answer, wait) in waits {
+            all.entry(answer).or_default().wait = wait;
+        }
+    }
+
+    fn lock_progress(&self) -> MutexGuard<'_, QueueProgress> {
+        self.progress.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

@@ -21,7 +21,7 @@ use greenroom_room::calibrations::Calibrations;
 use greenroom_room::rubrics::Rubrics;
 use greenroom_services::app::SharedApp;
 use greenroom_services::content::checker_since;
-use greenroom_services::content_state::EarlyVerdicts;
+use greenroom_services::content_state::QueueProgress;
 use greenroom_store::query::coaching::Dismissals;
 use greenroom_store::query::content_check::UncheckedAnswers;
 use greenroom_store::query::interview::StoredAnswer;
@@ -33,7 +33,7 @@ pub(crate) struct AnswerReader {
     rubrics: Rubrics,
     now: Time,
     checker_since: Option<Time>,
-    verdicts: EarlyVerdicts,
+    progress: QueueProgress,
 }
 
 /// The answers of one practice.
@@ -56,7 +56,7 @@ impl AnswerReader {
             rubrics: app.analyst.rubrics.clone(),
             now: app.replica.now(),
             checker_since: checker_since(app),
-            verdicts: app.content.early_verdicts(),
+            progress: app.content.progress(),
         }
     }
 
@@ -123,9 +123,15 @@ impl PracticeAnswers<'_> {
             }),
             pending: is_pending(answer) || reply.is_some_and(is_pending),
         });
-        if is_pending(answer) {
+        let progress_of =
+            |one: &StoredAnswer| self.reader.progress.get(&one.id).filter(|_| is_pending(one));
+        let own = progress_of(answer);
+        reviewed.wait = reply.and_then(progress_of).or(own).and_then(|progress| progress.wait);
+        if let Some(own) = own
+            && own.revision == query::coaching::check_revision(self.db, answer.id)?
+        {
             for (at, point) in reviewed.points.iter_mut().enumerate() {
-                point.verdict = self.reader.verdicts.get(&(answer.id, at)).copied();
+                point.verdict = own.verdicts.get(&at).copied();
             }
         }
         if let Some(band) = self.coach_bands.get(&answer.id) {

@@ -184,7 +184,10 @@ fn a_reply_is_also_read_as_the_end_of_the_first_answer() {
     let mut reply = input("I rang her the next day.");
     reply.rubric.looks_for = vec![point(3)];
     assert!(!run(&large, &reply).content.is_confirmed());
-    let checked = check_reply(&large, &Engine::built_in(), &reply, ANSWER).unwrap().unwrap();
+    let engine = Engine::built_in();
+    let stage = |paused| check_stage(&large, &engine, &reply, Some(ANSWER), paused, &|_, _| ());
+    let Ok(CheckStage::Paused(paused)) = stage(None) else { panic!("it did not pause") };
+    let Ok(CheckStage::Done(Some(checked))) = stage(Some(paused)) else { panic!("no result") };
     assert!(checked.content.is_confirmed());
 }
 
@@ -208,4 +211,29 @@ fn one_sentence_is_not_quoted_for_every_point() {
     let [first, second, third, fourth] = &quotes.collect::<Vec<_>>()[..] else { panic!() };
     assert_eq!((second.as_deref(), fourth), (Some("apologised for the stress,"), &None));
     assert!(first == third && first.as_ref().unwrap().starts_with("I let him finish, apologised"));
+}
+
+#[test]
+fn two_stages_give_the_same_result_with_the_same_runs_of_the_model() {
+    let rules = vec![("let her talk", point(0), 1), ("drove over", point(2), -3)];
+    let texts_read = Arc::<Mutex<Vec<String>>>::default();
+    let reader = Box::new(Scripted { rules, texts_read: texts_read.clone() });
+    let (large, engine) = (ContentModels::new(reader, &LARGE), Engine::built_in());
+    let whole = run(&large, &input(ANSWER));
+    let read_for_whole = std::mem::take(&mut *texts_read.lock().unwrap());
+    let stage = |paused| check_stage(&large, &engine, &input(ANSWER), None, paused, &|_, _| ());
+    let CheckStage::Paused(paused) = stage(None).unwrap() else { panic!("it did not pause") };
+    use Verdict::{Confirmed, NotHeard, Unsure};
+    assert_eq!(paused.verdicts(), [Confirmed, NotHeard, Unsure, NotHeard]);
+    assert_eq!(texts_read.lock().unwrap().len(), 4);
+    assert_eq!(stage(Some(paused)).unwrap(), CheckStage::Done(Some(whole)));
+    assert_eq!(*texts_read.lock().unwrap(), read_for_whole);
+}
+
+#[test]
+fn a_check_does_not_pause_on_a_verdict_that_a_passage_may_change() {
+    let rules = vec![("drove over", question_notes().points[2].also[0].clone(), 6)];
+    let (small, input) = (models(rules, &SMALL), input(ANSWER));
+    let stage = check_stage(&small, &Engine::built_in(), &input, None, None, &|_, _| ());
+    assert_eq!(stage.unwrap(), CheckStage::Done(Some(run(&small, &input))));
 }

@@ -59,6 +59,8 @@ pub struct Metrics {
     pub backup_time: LatencyHistogram,
     /// Hints shown in practices.
     pub hints: Counter,
+    /// Content checks that this node's model completed.
+    pub content_checks: Counter,
     /// Call processes that ended and were replaced.
     pub call_restarts: Counter,
     /// Audio and video calls.
@@ -156,6 +158,7 @@ impl Metrics {
             snapshot: seconds(to, "snapshot", "Time to build a snapshot"),
             backup_time: seconds(to, "backup", "Time to create and verify a backup"),
             hints: metric(to, "hints", "Hints shown in practices"),
+            content_checks: metric(to, "content_checks", "Answers checked by this node's model"),
             call_restarts: metric(to, "call_process_restarts", "Restarts of the call process"),
             calls: CallMetrics::new(to),
             sockets: metric(to, "sockets", "Open sockets"),

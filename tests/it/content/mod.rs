@@ -13,6 +13,7 @@ mod install;
 mod job_series;
 mod kept_answers;
 mod key_points;
+mod load;
 mod model;
 mod nodes;
 mod practice;

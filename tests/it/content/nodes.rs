@@ -16,7 +16,7 @@ use crate::node::{Node, run};
 use crate::org::Org;
 
 const MODELS: &str = "/api/v1/admin/models";
-const CONTENT: usize = 0;
+pub(super) const CONTENT: usize = 0;
 const SPEECH: usize = 1;
 
 async fn with_hub(url: &str) -> Org {
@@ -25,7 +25,11 @@ async fn with_hub(url: &str) -> Org {
 }
 
 /// Waits until what the nodes report about one kind of model passes a check.
-async fn reported(admin: &Api, kind: usize, check: impl Fn(&[Value]) -> bool) -> Vec<Value> {
+pub(super) async fn reported(
+    admin: &Api,
+    kind: usize,
+    check: impl Fn(&[Value]) -> bool,
+) -> Vec<Value> {
     until("the models' state", async || {
         let reply = admin.get(MODELS).await;
         let list = (reply.status == 200).then(|| reply.json())?;
@@ -34,7 +38,7 @@ async fn reported(admin: &Api, kind: usize, check: impl Fn(&[Value]) -> bool) ->
     .await
 }
 
-fn states(nodes: &[Value]) -> Vec<String> {
+pub(super) fn states(nodes: &[Value]) -> Vec<String> {
     nodes.iter().map(|node| text(&node["state"])).collect()
 }
 

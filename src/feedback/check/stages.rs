@@ -1,0 +1,94 @@
+//! A check in two stages, so that other answers can get their verdicts in between.
+//!
+//! **Invariant:** the two stages give the same result as [`super::check`], and repeat no run of a
+//! model.
+
+use greenroom_domain::content_check::PointStatus;
+use greenroom_domain::fixed_point::Milli;
+use greenroom_inference::entailment::{Inference, ModelError};
+use greenroom_insight::{AnswerInput, Engine, EntailmentVerdict};
+use serde::{Deserialize, Serialize};
+
+use super::{Checked, Checker, Verdict};
+use crate::clauses::Span;
+use crate::models::ContentModels;
+
+/// How far a check has come.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum CheckStage {
+    /// It has the verdicts. Only a warning, or being off topic, can still overrule them.
+    Paused(PausedCheck),
+    /// It has ended; with `None` if there was nothing to check.
+    Done(Option<Checked>),
+}
+
+/// What the reader found for each key point. It holds none of the answer's words.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PausedCheck(Vec<PointResult>);
+
+/// An [`Inference`] with its verdict. The log-odds are in thousandths.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+struct PointResult {
+    verdict: Verdict,
+    entailed: i64,
+    contradicted: i64,
+    quote: Option<Span>,
+    attended: Vec<Span>,
+}
+
+/// Runs the first stage, or with `paused` the second, which needs the same input and models.
+/// The reply to a follow-up is also read as the continuation of its `first_answer`. A check does
+/// not pause if the search for quotes or word overlap may still confirm a point.
+pub fn check_stage(
+    models: &ContentModels,
+    engine: &Engine,
+    input: &AnswerInput,
+    first_answer: Option<&str>,
+    paused: Option<PausedCheck>,
+    progress: &dyn Fn(usize, Verdict),
+) -> Result<CheckStage, ModelError> {
+    let Some(checker) = Checker::new(models, engine, input, first_answer) else {
+        return Ok(CheckStage::Done(None));
+    };
+    let points = &checker.task.without_model().points;
+    if let Some(paused) = paused.filter(|paused| paused.0.len() == points.len()) {
+        let found = Vec::from_iter(paused.0.into_iter().map(PointResult::into_inference));
+        return Ok(CheckStage::Done(Some(checker.conclude(&found)?)));
+    }
+    let found = checker.read_points(progress)?;
+    let may_rise = |at: usize| {
+        checker.verdict(&found[at]) != Verdict::Confirmed
+            && (checker.has_second_try(at) || points[at].status == PointStatus::Covered)
+    };
+    if (0..found.len()).any(may_rise) {
+        return Ok(CheckStage::Done(Some(checker.conclude(&found)?)));
+    }
+    let results = found.into_iter().map(|one| PointResult::new(checker.verdict(&one), one));
+    Ok(CheckStage::Paused(PausedCheck(results.collect())))
+}
+
+impl PausedCheck {
+    /// The verdict on each key point.
+    pub fn verdicts(&self) -> Vec<Verdict> {
+        self.0.iter().map(|point| point.verdict).collect()
+    }
+}
+
+impl PointResult {
+    fn new(verdict: Verdict, found: Inference) -> PointResult {
+        PointResult {
+            verdict,
+            entailed: found.verdict.entailed.0,
+            contradicted: found.verdict.contradicted.0,
+            quote: found.verdict.quote,
+            attended: found.attended,
+        }
+    }
+
+    fn into_inference(self) -> Inference {
+        let (entailed, contradicted) = (Milli(self.entailed), Milli(self.contradicted));
+        let verdict = EntailmentVerdict { entailed, contradicted, quote: self.quote };
+        Inference { verdict, attended: self.attended }
+    }
+}
