@@ -5,6 +5,7 @@
   import { type PracticeReview, reviewApi } from '../api/review.ts';
   import Notice from '../../parts/Notice.svelte';
   import { reviewText as s } from '../strings/review.ts';
+  import { waitText } from '../strings/wait.ts';
   import type { ReviewLoader } from './loader.svelte.ts';
 
   let { review, own }: { review: PracticeReview; own: ReviewLoader | null } = $props();
@@ -13,6 +14,9 @@
   let busy = $state(false);
   let problem = $state('');
   let { totals, previous } = $derived(review);
+  let longestWait = $derived(
+    review.answers.flatMap(({ wait }) => wait ?? []).sort((a, b) => b.ahead - a.ahead)[0],
+  );
 
   async function check(): Promise<void> {
     if (busy) return;
@@ -33,6 +37,9 @@
   {#if review.pending > 0}
     <p class="soft" role="status">{s.checkingShort}</p>
     <progress aria-label={s.checkingShort}></progress>
+    {#if longestWait}
+      <p class="small soft" data-wait>{waitText.expected(longestWait)} {waitText.canLeave}</p>
+    {/if}
   {:else}
     {#if totals}
       <p data-totals>

@@ -4,6 +4,7 @@
   import type { ReviewedAnswer } from '../api/review.ts';
   import { adviceText } from '../strings/advice.ts';
   import { reviewText as s } from '../strings/review.ts';
+  import { waitText } from '../strings/wait.ts';
   import BandBadge from './BandBadge.svelte';
   import Icon from './Icon.svelte';
   import type { ReviewLoader } from './loader.svelte.ts';
@@ -74,8 +75,14 @@
   </div>
   {#if pending}
     {@const done = points.filter(({ verdict }) => verdict).length}
+    {@const hasVerdicts = done > 0 && done === points.length}
     <div class="part step waiting">
-      <p class="soft">{done > 0 && done === points.length ? s.findingWords : s.findingPoints}</p>
+      {#if answer.wait}
+        <p data-wait>{waitText.expected(answer.wait)}</p>
+        {#if hasVerdicts}<p class="small soft">{waitText.provisional}</p>{/if}
+      {:else}
+        <p class="soft">{hasVerdicts ? s.findingWords : s.findingPoints}</p>
+      {/if}
       <!-- Without a value, because some screen readers sound every change of one. -->
       <progress aria-label={s.checking}></progress>
     </div>
@@ -135,6 +142,7 @@
   }
   .waiting {
     align-items: center;
+    text-align: center;
   }
   .warns {
     border-color: var(--bad);

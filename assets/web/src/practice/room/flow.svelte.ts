@@ -23,6 +23,9 @@ export type Step =
 // A check takes up to 15 s. After twice that, a coached practice lets the person move on without
 // its feedback and follow-up. The check itself continues.
 const CHECK_WAIT_MS = 30_000;
+// It does so at once if the server expects this wait or, before it can tell, has this many ahead.
+const LONG_WAIT_S = 10;
+const LONG_QUEUE = 3;
 
 // Create it while a component initialises: its effects end with that component.
 export class Flow {
@@ -81,6 +84,13 @@ export class Flow {
     });
     // Choosing other key points starts another check, and so another wait.
     $effect(() => (this.reviewingId && this.isPending ? this.limitWait() : undefined));
+    $effect(() => {
+      const wait = this.reviewed?.wait;
+      if (!wait || !this.reviewingId) return;
+      const { ahead, feedback_s: seconds } = wait;
+      const isLong = seconds === null ? ahead >= LONG_QUEUE : seconds >= LONG_WAIT_S;
+      if (isLong) this.checkTimedOut = true;
+    });
     $effect(() => {
       if (this.style !== 'coached') return;
       untrack(() => room.view.state === 'lobby' && this.start());
