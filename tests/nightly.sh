@@ -19,6 +19,7 @@
 #   benchmarks           the Rust benchmarks
 #   pages                server time of the hiring pages with 20,000 candidates
 #   attempts             server time of the Questions page with 2,000 attempts
+#   class                40 answers at once, on one node and on three, with the real models
 #   etcd                 durable writes beside etcd's
 #
 # A missing tool is a failure. The logs are in target/nightly.
@@ -30,7 +31,7 @@ cd "$(dirname "$0")/.."
 . tests/browser/chromium.sh
 
 binary_steps=(traefik pad-network call-network call-failover technical-interview accuracy pages etcd)
-binary_steps+=(faults files attempts questions speech)
+binary_steps+=(faults files attempts questions speech class)
 steps=(advisories benchmarks "${binary_steps[@]}")
 logs=target/nightly strict=yes
 export PATH="$PATH:$PWD/target/tools/bin"
@@ -151,6 +152,13 @@ step_benchmarks() {
 }
 
 step_attempts() { python3 tests/bench/questions.py "$binary"; }
+
+step_class() {
+  local folder=target/models/content
+  unset GREENROOM_BIN
+  [ -f "$folder/model.json" ] || "$binary" --data-dir target/models model install content large
+  python3 tests/bench/class_checks.py "$binary" "$folder/$(node -p "require('./$folder/model.json').folder")"
+}
 
 step_pages() { python3 tests/bench/pages.py "$binary" --allow-known; }
 

@@ -1,4 +1,4 @@
-"""Runs nodes of the real binary and calls their API, for the fault run and the files benchmark."""
+"""Runs nodes of the real binary and calls their API, for the fault run and benchmarks."""
 
 import http.client
 import json
@@ -78,8 +78,8 @@ class Node:
 class Admin:
     """The admin's client. It signs in again when its token has expired."""
 
-    def __init__(self, timeout=TIMEOUT_SECONDS):
-        self.timeout, self.token = timeout, ""
+    def __init__(self, timeout=TIMEOUT_SECONDS, login=LOGIN):
+        self.timeout, self.login, self.token = timeout, login, ""
 
     def set_up(self, node):
         token = (node.data / "setup-token").read_text().strip()
@@ -102,7 +102,7 @@ class Admin:
         finally:
             connection.close()
         if status == 401 and path != "/auth/login":
-            status, reply = self.send(node, "POST", "/auth/login", LOGIN)
+            status, reply = self.send(node, "POST", "/auth/login", self.login)
             if status == 200:
                 self.token = json.loads(reply)["access_token"]
                 return self.send(node, method, path, body, kind, timeout)
