@@ -28,6 +28,12 @@ async fn answer_at_once(people: &[Api], kit: &str) -> Class {
     practices.into_iter().zip(answers).collect()
 }
 
+/// The tests poll faster than a page does.
+async fn without_rate_limits() -> Org {
+    let wrapper = ["env", "RATE_LIMIT_ENABLED=false"].map(str::to_owned);
+    Org::on(Node::start_in(&wrapper, "127.0.0.1:0")).await
+}
+
 async fn four_people(org: &Org) -> Vec<Api> {
     let mut people = vec![org.admin.api.clone()];
     for _ in 0..3 {
@@ -81,7 +87,7 @@ async fn answer_until(
 
 /// Three nodes with the model, four people at the leader, a kit, and an idle node's result.
 async fn three_nodes() -> (Cluster, Vec<Api>, String, Value) {
-    let org = Org::start().await;
+    let org = without_rate_limits().await;
     install_files(&org, &tiny::two_label_marker());
     let (people, kit) = (four_people(&org).await, publish(&org).await);
     let idle = common_result(&answer_at_once(&people[..1], &kit).await).await;
@@ -94,7 +100,7 @@ async fn three_nodes() -> (Cluster, Vec<Api>, String, Value) {
 
 #[tokio::test]
 async fn everyone_has_verdicts_before_anyone_has_quotes_and_is_told_the_wait() {
-    let org = Org::start().await;
+    let org = without_rate_limits().await;
     let (people, kit) = (four_people(&org).await, publish(&org).await);
     // All are queued before the first check can start.
     let class = answer_at_once(&people, &kit).await;
