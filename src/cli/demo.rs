@@ -1,9 +1,10 @@
-//! `greenroom demo`: replays a practice and fills a hiring pipeline on a temporary instance.
+//! `greenroom demo`: replays a practice and adds positions and a class on a temporary instance.
 //!
 //! It uses the public interfaces (HTTP, a ticket, a WebSocket), so it shows what the product really
 //! does. Only `checks` writes directly: it stores results that the content models gave earlier.
 
 mod checks;
+mod class;
 mod instance;
 mod script;
 
@@ -17,6 +18,7 @@ mod users;
 
 use std::time::Duration;
 
+use class::ClassScript;
 use greenroom_insight::reports::report::Report;
 use hiring::HiringTeam;
 use instance::{DemoNode, StopSignals};
@@ -75,7 +77,7 @@ fn interrupted() -> CliError {
 
 async fn show(args: &DemoArgs, script: &DemoScript, instance: &DemoNode) -> Result<(), CliError> {
     let client = NodeClient::to_address(instance.address());
-    let cast = DemoAccounts::settle(&client, script, instance.setup_token()).await?;
+    let mut cast = DemoAccounts::settle(&client, script, instance.setup_token()).await?;
     let candidate = client.signed_in(cast.candidate()?.token.as_str());
     candidate.put("/api/v1/me/context", &json!(script.context)).await?;
     let kit = kit(&candidate, script).await?;
@@ -106,8 +108,10 @@ async fn show(args: &DemoArgs, script: &DemoScript, instance: &DemoNode) -> Resu
     let share = json!({"expires_in": SHARE_SECONDS});
     let share = candidate.post(&format!("/api/v1/interviews/{id}/shares"), &share).await?;
     let shared = share["url"].as_str().unwrap_or_default();
-    note("Adding positions, candidates and scorecards…");
+    note("Adding positions, candidates, scorecards and a class…");
     let position = HiringTeam::of(&client, &cast)?.hire().await?;
+    let class = ClassScript::built_in().play(instance, &client, cast.with_role("admin")?).await?;
+    cast.logins.extend(class);
     let key = instance.offer(&cast.logins);
     output::text(&links(instance.url(), &key, (&id, &position), shared, &cast.logins))?;
     note("Anyone who has a link with #demo= can sign in as the admin.");

@@ -18,24 +18,35 @@ ASSETS = Path(__file__).resolve().parents[2] / "assets"
 RUBRIC = ("looks_for", "reference", "red_flags")
 
 
-def checks(command: str) -> list[dict[str, object]]:
+def read(path: str) -> dict:
+    return tomllib.loads((ASSETS / path).read_text("utf-8"))
+
+
+def samples() -> list[tuple[str, str, str]]:
+    """The kit, question and text of each answer: the replayed practice's, then the class's."""
+    script, group = read("demo/interview.toml"), read("demo/class.toml")
+    own = [(script["interview"]["kit"], it["question"], it["text"]) for it in script["answers"]]
+    return own + [
+        (group["kit"], name, text)
+        for member in group["members"]
+        for name, text in zip(group["questions"], member.get("answers", []), strict=False)
+    ]
+
+
+def checks(command: str, answers: list[tuple[str, str, str]]) -> list[dict[str, object]]:
     """Each answer with what it was checked against, so that a test can detect a stale result."""
-    script = tomllib.loads((ASSETS / "demo/interview.toml").read_text("utf-8"))
-    kit = tomllib.loads((ASSETS / f"kits/{script['interview']['kit']}.toml").read_text("utf-8"))
-    questions = {question["id"]: question for question in kit["questions"]}
-    answers = {answer["question"]: answer["text"] for answer in script["answers"]}
     requests = [
-        {"id": name, "kit_id": kit["id"], "question_id": name, "answer": text}
-        for name, text in answers.items()
+        {"id": str(n), "kit_id": kit, "question_id": name, "answer": text}
+        for n, (kit, name, text) in enumerate(answers)
     ]
     found = []
-    for result in engine.score(command, requests):
-        name, content = result["id"], result["content"]
+    for result, (kit, name, text) in zip(engine.score(command, requests), answers, strict=True):
+        content = result["content"]
         if content["method"] != "model":
             sys.exit(f"no model checked the answer to `{name}`; add --content-model DIR to --cmd")
-        question = questions[name]
+        question = next(it for it in read(f"kits/{kit}.toml")["questions"] if it["id"] == name)
         rubric = {field: question[field] for field in RUBRIC if field in question}
-        asked = {"question": question["text"], "rubric": rubric, "answer": answers[name]}
+        asked = {"question": question["text"], "rubric": rubric, "answer": text}
         found.append({**asked, "content": content})
     return found
 
@@ -43,7 +54,7 @@ def checks(command: str) -> list[dict[str, object]]:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--cmd", required=True, help="greenroom score --content-model DIR")
-    text = json.dumps(checks(parser.parse_args().cmd), ensure_ascii=False, indent=2)
+    text = json.dumps(checks(parser.parse_args().cmd, samples()), ensure_ascii=False, indent=2)
     (ASSETS / "demo/checks.json").write_text(text + "\n", "utf-8")
 
 

@@ -61,6 +61,7 @@ fn failed(why: impl Display) -> CliError {
 mod tests {
     use greenroom_domain::content_check::{CheckMethod, Rubric};
 
+    use super::super::class::ClassScript;
     use super::super::script::DemoScript;
     use super::*;
 
@@ -70,11 +71,15 @@ mod tests {
         let script = DemoScript::built_in();
         let checks: Vec<Value> = serde_json::from_str(BUILT_IN).unwrap();
         let kits = greenroom_formats::kits::built_in();
-        let kit = kits.iter().find(|kit| kit.id == script.interview.kit).unwrap();
-        assert_eq!(checks.len(), script.answers.len(), "{FIX}");
-        for (check, answer) in checks.iter().zip(&script.answers) {
-            let question = kit.questions.iter().find(|one| one.id == answer.question).unwrap();
-            assert_eq!(check["answer"], answer.text, "{FIX}");
+        let class = ClassScript::built_in();
+        let own = script.answers.iter().map(|it| (&script.interview.kit, &it.question, &it.text));
+        let in_class = class.members.iter().flat_map(|it| class.questions.iter().zip(&it.answers));
+        let all: Vec<_> = own.chain(in_class.map(|(id, text)| (&class.kit, id, text))).collect();
+        assert_eq!(checks.len(), all.len(), "{FIX}");
+        for (check, (kit, question, text)) in checks.iter().zip(all) {
+            let kit = kits.iter().find(|one| one.id == *kit).unwrap();
+            let question = kit.questions.iter().find(|one| one.id == *question).unwrap();
+            assert_eq!(check["answer"], *text, "{FIX}");
             assert_eq!(check["question"], question.text, "{FIX}");
             assert_eq!(Rubric::deserialize(&check["rubric"]).unwrap(), question.rubric(), "{FIX}");
             let content = Content::deserialize(&check["content"]).unwrap();

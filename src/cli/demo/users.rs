@@ -66,7 +66,7 @@ impl DemoAccounts {
 }
 
 /// Invites a person as the admin and accepts the invitation.
-async fn join(
+pub(super) async fn join(
     client: &NodeClient,
     admin: &NodeClient,
     person: &ScriptPerson,

@@ -2,8 +2,10 @@
 <script lang="ts">
   import Briefcase from '@lucide/svelte/icons/briefcase';
   import ClipboardList from '@lucide/svelte/icons/clipboard-list';
+  import GraduationCap from '@lucide/svelte/icons/graduation-cap';
   import Mic from '@lucide/svelte/icons/mic';
   import Settings from '@lucide/svelte/icons/settings';
+  import Users from '@lucide/svelte/icons/users';
   import { saying } from '../../api/client.ts';
   import { api } from '../../api/routes.ts';
   import type { Schemas } from '../../lib/api/schemas.ts';
@@ -20,6 +22,8 @@
     { role: 'manager', icon: Briefcase },
     { role: 'interviewer', icon: ClipboardList },
     { role: 'candidate', icon: Mic },
+    { role: 'coach', icon: Users },
+    { role: 'member', icon: GraduationCap },
     { role: 'admin', icon: Settings },
   ] as const;
   let entering = $state<string | null>(null);

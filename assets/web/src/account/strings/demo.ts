@@ -8,6 +8,8 @@ export const demo = {
     manager: { name: 'Recruiter', detail: 'Screen applicants, send booking links and decide' },
     interviewer: { name: 'Interviewer', detail: 'Hold an interview and fill in a scorecard' },
     candidate: { name: 'Job seeker', detail: 'Practise answers and read the feedback' },
+    coach: { name: 'Coach', detail: 'See who handed in, and comment on their answers' },
+    member: { name: 'Student', detail: 'Read a coach’s comments and hand in again' },
     admin: { name: 'Admin', detail: 'Manage staff, email and privacy' },
   },
 };
