@@ -1,3 +1,8 @@
+DROP TABLE invitation_usage;
+DROP TABLE group_invitation;
+DROP INDEX person_by_sign_in_email;
+ALTER TABLE person DROP COLUMN sign_in_email_confirmed;
+ALTER TABLE person DROP COLUMN sign_in_email;
 UPDATE cluster SET purpose = 'practice' WHERE purpose = 'coaching';
 DROP TABLE comment_draft;
 DROP TABLE coach_comment;

@@ -100,3 +100,37 @@ CREATE TABLE comment_draft (
 ) STRICT;
 CREATE INDEX comment_draft_of_interview ON comment_draft (interview, by);
 CREATE INDEX comment_draft_by ON comment_draft (by, interview);
+
+-- The address that was typed on a group's join page. It is only a name for signing in, and `email`
+-- holds a placeholder meanwhile.
+ALTER TABLE person ADD COLUMN sign_in_email TEXT;
+-- Set if they proved that address while another account had it as its `email`.
+ALTER TABLE person ADD COLUMN sign_in_email_confirmed INTEGER;
+CREATE INDEX person_by_sign_in_email ON person (sign_in_email) WHERE sign_in_email IS NOT NULL;
+
+-- A name and address from a coach's list. It is no account, and grants nothing.
+CREATE TABLE group_invitation (
+    id         TEXT PRIMARY KEY,
+    group_id   TEXT NOT NULL,
+    email      TEXT NOT NULL,
+    name       TEXT NOT NULL,
+    by         TEXT REFERENCES person (id),
+    invited_at INTEGER NOT NULL,
+    -- What became of its email.
+    state      TEXT NOT NULL,
+    tried_at   INTEGER,
+    -- 0 if only a legal hold keeps the row.
+    is_listed  INTEGER NOT NULL
+) STRICT, WITHOUT ROWID;
+CREATE INDEX group_invitation_of_group ON group_invitation (group_id, email);
+CREATE INDEX group_invitation_to ON group_invitation (email);
+CREATE INDEX group_invitation_by ON group_invitation (by);
+CREATE INDEX group_invitation_by_age ON group_invitation (is_listed, invited_at);
+CREATE INDEX group_invitation_waiting ON group_invitation (id) WHERE state = 'waiting';
+
+-- How many people a coach invited on the last day that they invited any.
+CREATE TABLE invitation_usage (
+    person  TEXT PRIMARY KEY REFERENCES person (id),
+    day     INTEGER NOT NULL,
+    invited INTEGER NOT NULL
+) STRICT, WITHOUT ROWID;

@@ -18,6 +18,7 @@ mod intake;
 mod interview_context;
 mod interviews;
 mod job_ads;
+mod joining;
 pub(crate) mod kits;
 mod mail;
 mod me;

@@ -6,6 +6,7 @@ mod admin;
 mod candidates;
 mod groups;
 mod interviews;
+mod joining;
 mod kits;
 mod positions;
 mod practice;
@@ -22,6 +23,7 @@ pub(crate) fn table() -> Vec<Route> {
         candidates::table(),
         groups::table(),
         interviews::table(),
+        joining::table(),
         kits::table(),
         positions::table(),
         practice::table(),

@@ -6,6 +6,7 @@
 //!
 //! **Invariant:** each token has exactly one valid encoding; any change invalidates it.
 
+pub mod address_link;
 pub mod application_link;
 pub mod group_link;
 

@@ -22,6 +22,7 @@ use governor::nanos::Nanos;
 use governor::state::StateStore;
 use governor::{Quota, RateLimiter};
 use greenroom_domain::id::PersonId;
+use greenroom_domain::joining::ACCOUNTS_PER_NETWORK;
 use greenroom_domain::limit::http as limit;
 use greenroom_domain::rate_policy::{RateClass, RatePolicy, RateRule, RateTier, by_default};
 use greenroom_domain::text_validation::Email;
@@ -78,6 +79,7 @@ pub struct Limiter {
     addresses: Mutex<BucketStore<(RequesterId, RateClass)>>,
     attempts: Mutex<BucketStore<AuthAttempt>>,
     applications: Mutex<BucketStore<ApplicationLimit>>,
+    new_accounts: Mutex<BucketStore<ClientNetwork>>,
     daily_usage: Mutex<daily_usage::DailyUsage>,
 }
 
@@ -167,6 +169,7 @@ impl Limiter {
             people: Mutex::new(BucketStore::new(limit::RATE_KEYS_MAX)),
             addresses: Mutex::new(BucketStore::new(limit::RATE_KEYS_MAX)),
             attempts: Mutex::new(BucketStore::new(limit::RATE_KEYS_MAX)),
+            new_accounts: Mutex::new(BucketStore::new(limit::RATE_KEYS_MAX)),
             daily_usage: Mutex::default(),
             applications: Mutex::new(BucketStore::new(limit::RATE_KEYS_MAX)),
         }
@@ -233,6 +236,16 @@ impl Limiter {
     /// Refunds a step that failed.
     pub fn uncount_application(&self, key: ApplicationLimit) {
         lock(&self.applications).refund(&key);
+    }
+
+    /// Counts an account from a group's join page; `None` if rate limiting is disabled.
+    pub fn count_new_account(&self, from: ClientNetwork, now: Instant) -> Option<RateStatus> {
+        self.enabled.then(|| take(&self.new_accounts, from, ACCOUNTS_PER_NETWORK, self.since(now)))
+    }
+
+    /// Refunds an account that was not created.
+    pub fn uncount_new_account(&self, from: ClientNetwork) {
+        lock(&self.new_accounts).refund(&from);
     }
 
     fn store_for(&self, requester: RequesterId) -> &Mutex<BucketStore<(RequesterId, RateClass)>> {

@@ -253,6 +253,14 @@ async fn id_of(client: &NodeClient, person: &str) -> Result<Uuid, CliError> {
     let found = people.iter().find(|person| person["email"].as_str() == Some(&wanted));
     let id = found.and_then(|person| person["id"].as_str()?.parse().ok());
     id.ok_or_else(|| {
+        let typed = people.iter().filter(|one| one["sign_in_email"].as_str() == Some(&wanted));
+        let ids = typed.filter_map(|one| one["id"].as_str()).collect::<Vec<_>>().join(", ");
+        if !ids.is_empty() {
+            return CliError::refused(format!(
+                "`{person}` was only typed on a join page, by {ids}"
+            ))
+            .next("check that this is the right person, and use the id");
+        }
         CliError::refused(format!("no person has the email address or id `{person}`"))
             .next("`greenroom person list` shows all people")
     })

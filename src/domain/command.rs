@@ -83,6 +83,7 @@ subjects! {
 
     // People
     Account(AccountCommand),
+    Joining(crate::joining::JoiningCommand),
     Session(SessionCommand),
     Privacy(PrivacyCommand),
 

@@ -30,6 +30,7 @@ pub mod content_check;
 pub mod content_detail;
 pub mod file;
 pub mod job_ad;
+pub mod joining;
 pub mod kit;
 pub mod llm_review;
 pub mod metrics_sample;

@@ -88,9 +88,31 @@ pub struct Person {
     pub invite_expires_at: Option<Time>,
     /// Incremented for each invite link, which invalidates older ones.
     pub invite_generation: u32,
+    /// The address that was typed on a group's join page. `email` is then a placeholder.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub sign_in_email: Option<Box<SignInEmail>>,
+}
+
+/// An address with which a person signs in, but which does not identify their account.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SignInEmail {
+    /// The address.
+    pub address: Email,
+    /// Whether they proved it, at a time when another account had it.
+    pub is_confirmed: bool,
 }
 
 impl Person {
+    /// The address that the person and their coaches see. It may be unproven.
+    pub fn shown_email(&self) -> &Email {
+        self.sign_in_email.as_ref().map_or(&self.email, |typed| &typed.address)
+    }
+
+    /// Whether they typed their address and have yet to prove it.
+    pub fn is_unconfirmed(&self) -> bool {
+        self.sign_in_email.as_ref().is_some_and(|typed| !typed.is_confirmed)
+    }
+
     /// Whether this account can be asked to interview and to write a scorecard.
     pub fn can_interview(&self) -> bool {
         !self.disabled && matches!(self.role, Role::Interviewer | Role::Manager | Role::Admin)

@@ -149,7 +149,7 @@ pub(crate) async fn change_password(
     let command = async || {
         let current = &write.body.current_password;
         verify_password(&app, &person, current, "current_password").await?;
-        let strength = check_strength(new, person.email.as_str(), &[&person.display_name]);
+        let strength = check_strength(new, person.shown_email().as_str(), &[&person.display_name]);
         strength.map_err(|error| Refusal::field("new_password", error.detail))?;
         let password_hash = app.passwords.hash(new.clone()).await?;
         let keep = write.caller.session();
@@ -174,7 +174,7 @@ pub(crate) async fn begin_totp(
     let organisation = app.replica.read(query::cluster::identity).await?;
     let organisation = organisation.and_then(|identity| identity.organisation);
     let organisation = organisation.unwrap_or_else(|| "Greenroom".to_owned());
-    let uri = totp::uri(&secret, &organisation, person.email.as_str());
+    let uri = totp::uri(&secret, &organisation, person.shown_email().as_str());
     let begin = AccountCommand::BeginTotp { person: person.id, secret: secret.clone() }.into();
     let done = write.run(&app, async || Ok(begin)).await?;
     Ok(done.reply(Json(TotpSetupResponse { secret, uri })))

@@ -155,7 +155,7 @@ pub(crate) async fn show(
     };
     Ok(Json(InviteResponse {
         is_reset: person.joined && interview.is_none(),
-        email: person.email,
+        email: person.shown_email().clone(),
         display_name: person.display_name,
         organisation: identity.and_then(|identity| identity.organisation),
         expires_at,
@@ -239,7 +239,7 @@ async fn accept_command(
         return Ok(SessionCommand::SignIn { session }.into());
     };
     let name = display_name.as_deref().unwrap_or(&person.display_name);
-    check_strength(password, person.email.as_str(), &[name])?;
+    check_strength(password, person.shown_email().as_str(), &[name])?;
     let password_hash = app.passwords.hash(password.clone()).await?;
     let now = app.replica.now();
     let has_expired = guest_interview.is_none() && !person.is_invited(now);

@@ -6,7 +6,7 @@ use axum::http::{Extensions, HeaderMap, HeaderValue, header};
 use greenroom_auth::cluster_secrets::TokenPurpose;
 use greenroom_auth::rate_limiter::{AuthAttempt, ClientNetwork};
 use greenroom_cluster::fresh;
-use greenroom_domain::command::{Command, CommandOutcome, SessionCommand};
+use greenroom_domain::command::{CommandOutcome, SessionCommand};
 use greenroom_domain::id::{InterviewId, PersonId, SessionId};
 use greenroom_domain::limit;
 use greenroom_domain::person::{Person, Role, Session};
@@ -37,6 +37,9 @@ pub(crate) struct LoginBody {
     /// The code of the second factor, or a recovery code.
     #[serde(default)]
     code: Option<String>,
+    /// If two accounts have this address and password, opens the one from a group's join page.
+    #[serde(default)]
+    group_account: bool,
 }
 
 /// A refresh token.
@@ -68,6 +71,10 @@ pub(crate) struct SignInResponse {
     expires_in: i64,
     refresh_token: String,
     person: AccountResponse,
+    /// Set if signing in with `group_account` would open another account.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    has_group_account: Option<bool>,
 }
 
 /// A person's own account.
@@ -99,7 +106,7 @@ pub(crate) async fn login(
     }
     // A stored result would admit a caller who knows the idempotency key but not the password.
     let write = write.without_key();
-    let result = write.run(&app, async || login_command(&app, &write.body).await).await;
+    let result = open_session(&app, &write).await;
     let is_wrong_password = matches!(&result, Err(ApiError::Refused(refusal))
         if refusal.code == RefusalCode::AuthInvalid);
     if is_wrong_password {
@@ -109,7 +116,8 @@ pub(crate) async fn login(
             app.limiter.succeeded(attempt);
         }
     }
-    if let Ok(WriteOutcome { outcome: CommandOutcome::SignedIn { person, .. }, .. }) = &result {
+    if let Ok((WriteOutcome { outcome: CommandOutcome::SignedIn { person, .. }, .. }, _)) = &result
+    {
         app.limiter.succeeded(AuthAttempt::Code(person.id));
     }
     app.metrics.login(match &result {
@@ -120,7 +128,15 @@ pub(crate) async fn login(
         }
         Err(_) => LoginResult::Wrong,
     });
-    sign_in_reply(&app, result?, None)
+    let (done, has_other) = result?;
+    let CommandOutcome::SignedIn { person, session } = &done.outcome else {
+        return Err(session_ended().into());
+    };
+    let mut body = tokens(&app, (person, session), None);
+    body.has_group_account = has_other.then_some(true);
+    let mut response = done.reply(Json(body));
+    set_session_cookies(&app, response.headers_mut(), session, None);
+    Ok(response)
 }
 
 pub(crate) async fn refresh(
@@ -237,6 +253,7 @@ pub(crate) fn tokens(
         expires_in: limit::ACCESS_TOKEN_SECONDS,
         refresh_token: app.secrets.link_into(TokenPurpose::Refresh, refresh),
         person: view(person),
+        has_group_account: None,
     }
 }
 
@@ -257,39 +274,62 @@ pub(crate) fn set_session_cookies(
 pub(crate) fn view(person: &Person) -> AccountResponse {
     AccountResponse {
         id: person.id,
-        email: person.email.clone(),
+        email: person.shown_email().clone(),
         display_name: person.display_name.clone(),
         role: person.role,
         tier: person.role.tier(),
     }
 }
 
-async fn login_command(app: &SharedApp, body: &LoginBody) -> Result<Command, ApiError> {
-    let email = body.email.trim().to_lowercase();
-    // The first release stored addresses with their invisible characters.
-    let read = move |db: &query::Connection| match query::person::by_email(db, &email)? {
-        None if !email.is_ascii() => query::person::by_email(db, &Email::normalize(&email)),
-        found => Ok(found),
-    };
-    let found = app.replica.read(read).await?;
-    let (person, hash) = found.map_or((None, None), |(person, hash)| (Some(person), hash));
-    // Hash even if the account does not exist, so that timing does not reveal it.
-    let is_correct =
-        app.passwords.verify(account_security::bounded_password(&body.password), hash).await?;
-    match person {
-        Some(person) if is_correct && !person.disabled => {
-            account_security::open_session_command(
-                app,
-                new_session(app, person.id),
-                body.code.as_deref(),
-            )
-            .await
-        }
-        _ => Err(Refusal::new(RefusalCode::AuthInvalid, "wrong email address or password").into()),
-    }
+/// Signs in, and returns whether the password also opens an account from a join page.
+async fn open_session(
+    app: &SharedApp,
+    write: &WriteRequest<LoginBody>,
+) -> Result<(WriteOutcome, bool), ApiError> {
+    let body = &write.body;
+    let mut accounts = accounts_for(app, &body.email, &body.password).await?;
+    accounts.retain(|person| !person.disabled);
+    let person = if body.group_account { accounts.last() } else { accounts.first() };
+    let person = person
+        .ok_or_else(|| Refusal::new(RefusalCode::AuthInvalid, "wrong email address or password"))?;
+    let session = new_session(app, person.id);
+    let command =
+        account_security::open_session_command(app, session, body.code.as_deref()).await?;
+    Ok((write.run(app, async || Ok(command)).await?, accounts.len() > 1 && !body.group_account))
 }
 
-fn sign_in_reply(
+/// The accounts with this address and password: its owner's, then those from a join page.
+pub(crate) async fn accounts_for(
+    app: &SharedApp,
+    email: &str,
+    password: &str,
+) -> Result<Vec<Person>, ApiError> {
+    let email = email.trim().to_lowercase();
+    let read = move |db: &query::Connection| {
+        let normal = Email::normalize(&email);
+        // The first release stored addresses with their invisible characters.
+        let owner = match query::person::by_email(db, &email)? {
+            None if !email.is_ascii() => query::person::by_email(db, &normal)?,
+            found => found,
+        };
+        Ok((query::person::by_sign_in_email(db, &normal)?, owner))
+    };
+    let (typed, owner) = app.replica.read(read).await?;
+    let password = account_security::bounded_password(password);
+    let (owner, hash) = owner.map_or((None, None), |(person, hash)| (Some(person), hash));
+    // Hash even if the account does not exist, so that timing does not reveal it.
+    let is_correct = app.passwords.verify(password.clone(), hash).await?;
+    let mut matches = Vec::from_iter(owner.filter(|_| is_correct));
+    for (person, hash) in typed {
+        if app.passwords.verify(password.clone(), hash).await? {
+            matches.push(person);
+        }
+    }
+    Ok(matches)
+}
+
+/// The response to a command that opened or refreshed a session.
+pub(crate) fn sign_in_reply(
     app: &App,
     done: WriteOutcome,
     guest_interview: Option<InterviewId>,

@@ -46,8 +46,11 @@ pub(crate) async fn members(
     let group = path_id("group", &id)?;
     group_for(&app, caller.person()?, group, GroupPermission::Coach).await?;
     let all = app.replica.read(move |db| groups::people(db, group, GroupRole::Member)).await?;
-    let member =
-        |Person { id, display_name, email, .. }| GroupMember { person_id: id, display_name, email };
+    let member = |person: Person| GroupMember {
+        person_id: person.id,
+        email: person.shown_email().clone(),
+        display_name: person.display_name,
+    };
     Ok(Json(paging.paginate(all.into_iter().map(member).collect())?))
 }
 

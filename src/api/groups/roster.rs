@@ -120,8 +120,8 @@ pub(crate) async fn show(
             let progress = groups::hand_in::progress(db, id, member.id)?;
             items.push(RosterRow {
                 person_id: member.id,
+                email: member.shown_email().clone(),
                 display_name: member.display_name,
-                email: member.email,
                 state: progress.state(),
                 interview_id: progress.rounds.last().map(|it| it.interview),
                 handed_in_at: progress.rounds.last().map(|it| it.handed_in_at),
@@ -166,7 +166,7 @@ pub(crate) async fn export(
             let first = progress.rounds.first().map(|it| to_minute(it.handed_in_at));
             csv.row([
                 member.display_name.as_str(),
-                member.email.as_str(),
+                member.shown_email().as_str(),
                 &assignment.title,
                 status,
                 &first.unwrap_or_default(),

@@ -96,24 +96,35 @@ pub(crate) async fn forgot(
 /// Checks the limits first, so that requests beyond them write nothing to the log.
 async fn queue_email(app: &App, email: Email) -> Result<(), Fault> {
     let now = app.replica.now();
-    let read = move |db: &Connection| match query::person::by_email(db, email.as_str())? {
-        Some((person, _)) => Ok(may_request_reset(db, &person, now)?.then_some(person.id)),
-        None => Ok(None),
+    let read = move |db: &Connection| {
+        let mut accounts = query::person::by_sign_in_email(db, email.as_str())?;
+        accounts.extend(query::person::by_email(db, email.as_str())?);
+        let mut ids = Vec::new();
+        for (person, _) in accounts {
+            if !person.is_unconfirmed() && may_request_reset(db, &person, now)? {
+                ids.push(person.id);
+            }
+        }
+        Ok(ids)
     };
-    let Some(person) = app.replica.read(read).await? else { return Ok(()) };
-    let envelope = Envelope::own(app.replica.now(), MailCommand::ForgotPassword { person }.into());
-    match app.replica.propose_command(envelope).await {
-        Ok(CommandOutcome::Refused { refusal }) => Err(Fault::plain(refusal.detail)),
-        Ok(_) => Ok(()),
-        Err(unavailable) => Err(Fault::plain(unavailable.to_string())),
+    for person in app.replica.read(read).await? {
+        let command = MailCommand::ForgotPassword { person }.into();
+        match app.replica.propose_command(Envelope::own(app.replica.now(), command)).await {
+            Ok(CommandOutcome::Refused { refusal }) => return Err(Fault::plain(refusal.detail)),
+            Ok(_) => {}
+            Err(unavailable) => return Err(Fault::plain(unavailable.to_string())),
+        }
     }
+    Ok(())
 }
 
 pub(crate) async fn check(
     State(app): State<SharedApp>,
     request: WriteRequest<ResetLinkBody>,
 ) -> Result<Json<ResetLinkResponse>, ApiError> {
-    let Person { id, email, display_name, .. } = resolve(&app, &request.body.token).await?;
+    let account = resolve(&app, &request.body.token).await?;
+    let email = account.shown_email().clone();
+    let Person { id, display_name, .. } = account;
     let factor = app.replica.read(move |db| query::totp::of(db, id)).await?;
     let needs_code = factor.is_some_and(|factor| factor.confirmed);
     Ok(Json(ResetLinkResponse { email, display_name, needs_code }))
@@ -127,7 +138,7 @@ pub(crate) async fn reset(
     let write = write.without_key();
     let body = &write.body;
     let account = resolve(&app, &body.token).await?;
-    check_strength(&body.password, account.email.as_str(), &[&account.display_name])?;
+    check_strength(&body.password, account.shown_email().as_str(), &[&account.display_name])?;
     let session = new_session(&app, account.id);
     let sign_in = open_session_command(&app, session, body.code.as_deref()).await?;
     let reset = MailCommand::ResetPassword {

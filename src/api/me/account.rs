@@ -54,6 +54,10 @@ pub(crate) struct MeResponse {
     may_coach: bool,
     /// Whether the caller is in a group, or has handed something in to one that they left.
     has_groups: bool,
+    /// Set while the address that was typed on a join page can be confirmed by email.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    should_confirm_email: Option<bool>,
     /// Whether two-factor authentication is on.
     second_factor: bool,
     /// Whether an LLM is configured to write example answers.
@@ -106,6 +110,7 @@ pub(crate) async fn show(
         purpose,
         may_coach,
         has_groups,
+        should_confirm_email: (person.is_unconfirmed() && app.post.sends_mail()).then_some(true),
         second_factor: totp.is_some_and(|totp| totp.confirmed),
         model_answers: app.chat.is_some(),
         careful_reader: reviewer.map(|llm| llm.model.clone()),

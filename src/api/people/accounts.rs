@@ -22,7 +22,6 @@ use greenroom_http::extract::pagination::{Page, Paging, page};
 use greenroom_http::router::reply::{Created, Reply};
 use greenroom_http::write::{WriteOutcome, WriteRequest};
 use greenroom_services::app::{App, SharedApp};
-use greenroom_services::notify::templates::has_address;
 use greenroom_store::query;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -74,6 +73,11 @@ pub(crate) struct ChangeBody {
 pub(crate) struct PersonResponse {
     id: PersonId,
     email: Email,
+    /// The address that was typed on a group's join page, and that may be another person's. `email`
+    /// is then a placeholder. Setting `email` replaces both.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    sign_in_email: Option<Email>,
     display_name: String,
     role: Role,
     state: AccountState,
@@ -267,7 +271,7 @@ fn person_reply<const STATUS: u16>(
         let token = app.secrets.link(TokenPurpose::Invite, person.id.0, person.invite_generation);
         body.invite_url = Some(format!("{base_url}/invite#{token}"));
         body.invite_expires_at = Some(end);
-        body.emailed = (emailed && has_address(person)).then_some(true);
+        body.emailed = (emailed && query::mail::is_reachable(person)).then_some(true);
     }
     Ok(done.reply(Json(body)))
 }
@@ -281,6 +285,7 @@ fn view(person: &Person) -> PersonResponse {
     PersonResponse {
         id: person.id,
         email: person.email.clone(),
+        sign_in_email: person.sign_in_email.as_ref().map(|typed| typed.address.clone()),
         display_name: person.display_name.clone(),
         role: person.role,
         state,

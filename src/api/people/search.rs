@@ -113,10 +113,9 @@ fn find(
             if found.people.len() > limit {
                 break;
             }
-            let Some(Person { display_name, email, role, .. }) = query::person::by_id(db, id)?
-            else {
-                continue;
-            };
+            let Some(person) = query::person::by_id(db, id)? else { continue };
+            let email = person.shown_email().clone();
+            let Person { display_name, role, .. } = person;
             if role != Role::Candidate || !found.candidates.iter().any(|item| item.id == id) {
                 found.people.push(PersonMatch { id, display_name, email, role });
             }

@@ -9,7 +9,7 @@ use greenroom_services::jobs::backup::{self, Backups};
 use greenroom_services::jobs::{
     erasure_cleanup, key_rotation, metrics_history, report, retention, token_usage,
 };
-use greenroom_services::notify::outbox;
+use greenroom_services::notify::{group_invitations, outbox};
 use tokio::sync::mpsc;
 
 /// Starts the background jobs.
@@ -32,6 +32,7 @@ pub(super) fn spawn(
     tokio::spawn(greenroom_api::warm_question_indexes(app.clone()));
     if !app.is_drill {
         tokio::spawn(outbox::run(app.clone()));
+        tokio::spawn(group_invitations::run(app.clone()));
         tokio::spawn(backup::offsite::run(app.offsite.clone(), backups.clone()));
         tokio::spawn(backup::run(backups));
     }

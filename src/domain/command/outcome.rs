@@ -177,6 +177,7 @@ mod tests {
             created_at: Time(i64::MAX),
             invite_expires_at: Some(Time(i64::MAX)),
             invite_generation: u32::MAX,
+            sign_in_email: None,
         });
         let session = Session {
             id: crate::id::SessionId(id),

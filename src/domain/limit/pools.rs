@@ -23,6 +23,11 @@ pub struct PoolLimits {
 pub const HASHES: PoolLimits =
     PoolLimits { units: 3, reserve: 1, person: 1, network: 2, waiting: 64 };
 
+/// People who create an account on a join page. A lecture hall waits here, where there is room for
+/// it, and leaves the queue of [`HASHES`] to those who sign in.
+pub const JOINS: PoolLimits =
+    PoolLimits { units: 16, reserve: 0, person: 4, network: 4, waiting: 1_024 };
+
 /// Read connections for requests: more than there are cores, so that heavy readers leave some for
 /// light ones. Waiters are requests, which time out.
 pub const READERS: PoolLimits =

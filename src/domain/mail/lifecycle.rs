@@ -5,8 +5,12 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{ACCOUNT_INVITATION, EmailState, PASSWORD_FORGOT, PASSWORD_RESET};
+use super::{
+    ACCOUNT_INVITATION, ASSIGNMENT_REMINDER, EmailState, HAND_IN_REVIEWED, PASSWORD_FORGOT,
+    PASSWORD_RESET,
+};
 use crate::appointment::invitation::EmailKind;
+use crate::joining::ADDRESS_CONFIRMATION;
 use crate::tasks::ALERT_EVENT;
 use crate::time::Time;
 
@@ -35,7 +39,7 @@ pub enum Topic {
     AccountInvitation,
     /// A reset that an admin sent. Its link is valid only while the email is logged.
     PasswordReset,
-    /// The email about a task, or the response to "Forgot password".
+    /// The email about a task, the response to "Forgot password", or one to a group's member.
     Automatic,
     /// Any other.
     Other,
@@ -53,7 +57,11 @@ impl Topic {
             (_, "booking.link") => Topic::BookingLink,
             (_, ACCOUNT_INVITATION) => Topic::AccountInvitation,
             (_, PASSWORD_RESET) => Topic::PasswordReset,
-            (_, ALERT_EVENT | PASSWORD_FORGOT) => Topic::Automatic,
+            (
+                _,
+                ALERT_EVENT | PASSWORD_FORGOT | ADDRESS_CONFIRMATION | ASSIGNMENT_REMINDER
+                | HAND_IN_REVIEWED,
+            ) => Topic::Automatic,
             _ => Topic::Other,
         }
     }

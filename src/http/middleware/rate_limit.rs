@@ -5,7 +5,7 @@ use std::sync::PoisonError;
 use std::time::{Duration, Instant};
 
 use axum::http::{HeaderMap, HeaderName, HeaderValue};
-use greenroom_auth::rate_limiter::{AuthAttempt, RateStatus, RequesterId};
+use greenroom_auth::rate_limiter::{AuthAttempt, ClientNetwork, RateStatus, RequesterId};
 use greenroom_domain::limit::http as limit;
 use greenroom_domain::rate_policy::{RateClass, RateTier};
 use greenroom_services::app::{App, SharedApp};
@@ -69,6 +69,14 @@ pub fn attempt(app: &App, attempt: AuthAttempt) -> Result<(), ApiError> {
     };
     match app.limiter.attempt(attempt, Instant::now()) {
         Some(status) if !status.within => Err(too_many(what, &status)),
+        _ => Ok(()),
+    }
+}
+
+/// Counts an account from a group's join page, before it is created.
+pub fn new_account(app: &App, from: ClientNetwork) -> Result<(), ApiError> {
+    match app.limiter.count_new_account(from, Instant::now()) {
+        Some(status) if !status.within => Err(too_many("new accounts from your address", &status)),
         _ => Ok(()),
     }
 }

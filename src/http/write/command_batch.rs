@@ -39,6 +39,7 @@ impl StagedCommands {
             created_at: now,
             invite_expires_at: new.invite_expires_at,
             invite_generation: 0,
+            sign_in_email: None,
         };
         self.before(AccountCommand::Create { person: Box::new(new) }.into());
         person

@@ -4,6 +4,7 @@
 
 mod accounts;
 mod direct;
+mod groups;
 
 pub use accounts::is_link_valid;
 pub use direct::{before_erasure, send_now, send_once};
@@ -12,6 +13,7 @@ use greenroom_domain::application::PositionRole;
 use greenroom_domain::appointment::invitation::EmailKind;
 use greenroom_domain::id::PersonId;
 use greenroom_domain::interview::InterviewState;
+use greenroom_domain::joining::ADDRESS_CONFIRMATION;
 use greenroom_domain::mail::{EmailTemplate, TemplateValues};
 use greenroom_domain::person::{Person, Role};
 use greenroom_store::Fault;
@@ -62,11 +64,14 @@ fn render(
     to: PersonId,
     delivery: &StoredDelivery,
 ) -> Result<Rendered, Fault> {
-    let Some(to) = query::person::by_id(db, to)? else {
+    let Some(mut to) = query::person::by_id(db, to)? else {
         return Ok(Err(Obsolete("this person was erased")));
     };
     if to.disabled {
         return Ok(Err(Obsolete("this account is disabled")));
+    }
+    if !to.is_unconfirmed() || delivery.event == ADDRESS_CONFIRMATION {
+        to.email = to.shown_email().clone();
     }
     if !has_address(&to) {
         let why = "this account has no email address; an admin can add one";
@@ -106,6 +111,9 @@ fn other(
     let Some(logged) = query::mail::by_id(db, delivery.id)? else {
         return Ok(Err(Obsolete("the subject of this email was deleted")));
     };
+    if groups::EVENTS.contains(&delivery.event.as_str()) {
+        return groups::render(db, app, to, &logged.email);
+    }
     let queued = logged.email.clone();
     let contact = queued.by.map(|by| query::mail::contact(db, Some(by), queued.position));
     let reply_to = contact.transpose()?.flatten().filter(|person| person.id != to.id);

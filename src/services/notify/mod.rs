@@ -3,6 +3,7 @@
 mod booking_link;
 mod cancellations;
 pub mod emails;
+pub mod group_invitations;
 pub mod mail_server;
 pub mod outbox;
 pub mod reminders;

@@ -149,7 +149,7 @@ fn attempt(queued: &StoredDelivery, result: Result<(), Unsent>, now: Time) -> At
     }
 }
 
-fn is_leader(app: &App) -> bool {
+pub(super) fn is_leader(app: &App) -> bool {
     app.replica.leader_location() == LeaderLocation::Here && !app.is_stopping()
 }
 

@@ -58,6 +58,9 @@ pub(crate) fn person(
     profiles::unfinished_uploads(db, &id, at.is_none())?;
     record_removed_identities(db, &id, at)?;
     unowned_imports(db, &id, &mut counts)?;
+    if has(db, "group_invitation")? {
+        add_count(&mut counts, "group_invitation", super::joining::invitations::erase(db, person)?);
+    }
     // Older nodes delete these records, and all nodes must agree. A backup has no peers.
     if has(db, "scorecard")? && (at.is_none() || query::schema_version::current(db)? >= ACCESS) {
         anonymise::keep_records(db, &id)?;

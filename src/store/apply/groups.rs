@@ -63,8 +63,9 @@ pub(super) fn admit(db: &Connection, at: Time, group: &Group, person: &Person) -
     if groups::access(db, person.id, Some(group.id))?.role.is_some() {
         return Ok(());
     }
-    group.check_address(&person.email)?;
+    group.check_address(person.shown_email())?;
     group.check_seat(groups::member_count(db, group.id)?)?;
+    super::joining::invitations::remove_address(db, group.id, person.shown_email())?;
     insert(db, at, group.id, person, GroupRole::Member)
 }
 

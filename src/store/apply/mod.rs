@@ -38,6 +38,7 @@ mod idempotency;
 mod intake;
 mod interviews;
 mod job_ads;
+mod joining;
 mod key_rotation;
 mod kits;
 mod legacy_import;

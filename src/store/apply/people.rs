@@ -90,6 +90,11 @@ pub(super) fn change(
             return Err(email_taken().into());
         }
         person.email = email.clone();
+        if person.sign_in_email.take().is_some() {
+            let clear = "UPDATE person SET sign_in_email = NULL, sign_in_email_confirmed = NULL
+                WHERE id = ?1";
+            db.execute(clear, [id])?;
+        }
         // A link sent to the old address may be in a stranger's mailbox.
         person.invite_generation += 1;
     }

@@ -53,6 +53,11 @@ pub fn has_address(person: &Person) -> bool {
     domain != Some("invalid")
 }
 
+/// Whether emails reach a person, at their account's address or at a typed one that they proved.
+pub fn is_reachable(person: &Person) -> bool {
+    person.sign_in_email.as_ref().map_or_else(|| has_address(person), |typed| typed.is_confirmed)
+}
+
 /// Who receives replies: the sender, or else the person responsible for the position, or else an
 /// admin. A reply quotes the email's link, so it never reaches a person who has lost access.
 pub fn contact(

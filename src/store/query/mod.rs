@@ -27,6 +27,7 @@ pub mod fairness;
 pub mod feedback;
 pub mod funnel;
 pub mod group;
+pub mod group_invitation;
 pub mod guest_request;
 pub mod guest_session;
 pub mod hiring_todos;

@@ -3,8 +3,10 @@
 use greenroom_domain::career::Career;
 use greenroom_domain::id::{InterviewId, PersonId, SessionId};
 use greenroom_domain::interview::MemberRole;
-use greenroom_domain::person::{BY_INTERVIEW, CandidateContext, Person, Role, Session};
-use greenroom_domain::schema_version::{CAREERS, HIRING, LOCKS, OPERATIONS};
+use greenroom_domain::person::{
+    BY_INTERVIEW, CandidateContext, Person, Role, Session, SignInEmail,
+};
+use greenroom_domain::schema_version::{CAREERS, GROUPS, HIRING, LOCKS, OPERATIONS};
 use greenroom_domain::search::SearchQuery;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row, params};
@@ -37,6 +39,28 @@ pub fn by_email(db: &Connection, email: &str) -> Result<Option<(Person, Option<S
     Ok(found)
 }
 
+/// The accounts for which this address was typed on a join page, oldest first, with their password
+/// hashes. Anyone can type any address, so this must not decide whom something belongs to.
+pub fn by_sign_in_email(
+    db: &Connection,
+    email: &str,
+) -> Result<Vec<(Person, Option<String>)>, Fault> {
+    if schema_version::current(db)? < GROUPS {
+        return Ok(Vec::new());
+    }
+    let found = db
+        .prepare_cached("SELECT * FROM person WHERE sign_in_email = ?1 ORDER BY id")?
+        .query_map([email], |row| Ok((person(row)?, row.get("password_hash")?)))?
+        .collect::<Result<_, _>>()?;
+    Ok(found)
+}
+
+/// The SQL for the address by which an admin finds an account.
+pub(super) fn address_column(db: &Connection) -> Result<&'static str, Fault> {
+    let has_typed = schema_version::current(db)? >= GROUPS;
+    Ok(if has_typed { "coalesce(sign_in_email, email)" } else { "email" })
+}
+
 /// Accounts in order of creation, after an id.
 pub fn list(
     db: &Connection,
@@ -61,7 +85,10 @@ pub fn list_by_kind(
     items_max: usize,
 ) -> Result<Vec<Person>, Fault> {
     let kind = if is_staff { "role <> 'candidate'" } else { "+role = 'candidate'" };
-    let sql = format!("SELECT * FROM person WHERE id > ?1 AND {kind} AND {IS_ACCOUNT} ORDER BY id");
+    let sql = format!(
+        "SELECT *, {} AS address FROM person WHERE id > ?1 AND {kind} AND {IS_ACCOUNT} ORDER BY id",
+        address_column(db)?
+    );
     let mut statement = db.prepare_cached(&sql)?;
     let mut rows = statement.query([after.map(|id| id.to_string()).unwrap_or_default()])?;
     let mut people = Vec::new();
@@ -69,7 +96,7 @@ pub fn list_by_kind(
         && let Some(row) = rows.next()?
     {
         let name: String = row.get("display_name")?;
-        if search.is_empty() || search.rank(&name, &row.get::<_, String>("email")?).is_some() {
+        if search.is_empty() || search.rank(&name, &row.get::<_, String>("address")?).is_some() {
             people.push(person(row)?);
         }
     }
@@ -266,7 +293,20 @@ fn person(row: &Row<'_>) -> Result<Person, rusqlite::Error> {
         created_at: time(row, "created_at")?,
         invite_expires_at: optional_time(row, "invite_expires_at")?,
         invite_generation: row.get("invite_generation")?,
+        sign_in_email: sign_in_email(row)?,
     })
+}
+
+fn sign_in_email(row: &Row<'_>) -> Result<Option<Box<SignInEmail>>, rusqlite::Error> {
+    match row.get::<_, Option<String>>("sign_in_email") {
+        // Earlier schema versions have no such column.
+        Ok(None) | Err(rusqlite::Error::InvalidColumnName(_)) => Ok(None),
+        Err(error) => Err(error),
+        Ok(Some(_)) => Ok(Some(Box::new(SignInEmail {
+            address: word(row, "sign_in_email")?,
+            is_confirmed: row.get::<_, Option<bool>>("sign_in_email_confirmed")? == Some(true),
+        }))),
+    }
 }
 
 /// The id of the placeholder for erased people, in foreign keys that cannot be null.

@@ -73,8 +73,10 @@ pub fn candidates(
 
 /// The ids of all accounts whose name or email address matches, best first.
 pub fn accounts(db: &Connection, query: &SearchQuery) -> Result<Vec<PersonId>, Fault> {
-    let sql =
-        format!("SELECT id, display_name, email, NULL AS phone FROM person WHERE {IS_ACCOUNT}");
+    let sql = format!(
+        "SELECT id, display_name, {} AS email, NULL AS phone FROM person WHERE {IS_ACCOUNT}",
+        person::address_column(db)?
+    );
     ranked(db, &sql, [], query)
 }
 

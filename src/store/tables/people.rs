@@ -23,6 +23,18 @@ pub(super) const ACCOUNTS: &[Table] = &[
         .clock(Past("removed_at"))
         .export(Internal),
     record("approved_invitation", &[PERSON]).export(Internal),
+    // It belongs to the account that has proved its address, if there is one.
+    record("group_invitation", &[Via("person")])
+        .erasure(&[Clear("by")])
+        .retention(Temporary)
+        .clock(Past("invited_at"))
+        .export(Query(
+            "group-invitations",
+            "SELECT group_id, email, name, invited_at FROM group_invitation WHERE email = (
+                 SELECT iif(sign_in_email_confirmed, sign_in_email, email) FROM person
+                 WHERE id = ?1) ORDER BY id",
+        )),
+    table("invitation_usage", &[PERSON]).export(Internal),
     table("ended_link", &[PERSON]).export(Internal),
     table("person_zone", &[PERSON])
         .export(Query("time-zones", "SELECT reported, booked FROM person_zone WHERE person = ?1")),

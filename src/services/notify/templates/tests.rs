@@ -22,6 +22,7 @@ fn person(id: u128, name: &str) -> Person {
         created_at: Time(0),
         invite_expires_at: None,
         invite_generation: 0,
+        sign_in_email: None,
     }
 }
 

@@ -2,6 +2,7 @@
 
 use greenroom_domain::command::Delivery;
 use greenroom_domain::id::InterviewId;
+use greenroom_domain::joining::ADDRESS_CONFIRMATION;
 use greenroom_domain::mail::QueuedEmail;
 use greenroom_domain::tasks::AlertKind;
 use greenroom_domain::time::Time;
@@ -14,9 +15,14 @@ use crate::apply::ApplyResult;
 use crate::query;
 use crate::query::appointment::invitation;
 
-/// Queues an email, unless email is off. Its id is derived, so that every node stores the same.
+/// Queues an email, unless email is off or the address is unproven. Its id is derived, so that
+/// every node stores the same.
 pub(in crate::apply) fn queue(db: &Connection, at: Time, email: &QueuedEmail) -> ApplyResult<()> {
     if !query::mail::known(db)? || invitation::email_enabled(db)? != Some(true) {
+        return Ok(());
+    }
+    let is_unconfirmed = query::person::by_id(db, email.to)?.is_some_and(|to| to.is_unconfirmed());
+    if is_unconfirmed && email.event != ADDRESS_CONFIRMATION {
         return Ok(());
     }
     let mut bytes = [0; 10];

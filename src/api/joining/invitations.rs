@@ -1,0 +1,155 @@
+//! A coach's list of the people who should join. They get the group's link, and join by themselves.
+
+use axum::Json;
+use axum::extract::{Path, State};
+use greenroom_cluster::fresh;
+use greenroom_domain::group::Group;
+use greenroom_domain::joining::{INVITATIONS_MAX, Invitee, JoiningCommand};
+use greenroom_domain::limit::NAME_BYTES_MAX;
+use greenroom_domain::mail::EmailState;
+use greenroom_domain::permission::GroupPermission::Coach;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::text_validation::{self, Email};
+use greenroom_formats::documents::uploads;
+use greenroom_formats::documents::uploads::list::{CandidateList, ListFile, ListedCandidate};
+use greenroom_formats::tables::people::ListOptions;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::{NoContent, Reply};
+use greenroom_http::write::{EmptyBody, WriteRequest};
+use greenroom_services::app::SharedApp;
+use greenroom_store::query::group_invitation::{self, GroupInvitation};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use uuid::Uuid;
+
+use crate::groups::{group_for, path_id};
+
+/// The people to invite.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct GroupInviteBody {
+    /// A table, or names and addresses as a mail program lists them. At most 1,000 people a day.
+    text: String,
+}
+
+/// What became of a list.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct GroupInviteResponse {
+    /// The valid rows, including members and people who were invited before.
+    accepted: usize,
+    /// Whether the new people get an email.
+    emailed: bool,
+    skipped: Vec<SkippedInvitee>,
+}
+
+/// A row that was left out, by its address or else its line.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct SkippedInvitee {
+    #[schema(required)]
+    line: Option<usize>,
+    #[schema(required)]
+    email: Option<String>,
+    problem: String,
+}
+
+/// All invited people who have not joined: at most 1,000.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct GroupInvitees {
+    people: Vec<GroupInvitee>,
+    /// Whether new invitations are emailed.
+    sends_mail: bool,
+}
+
+/// An invited person.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct GroupInvitee {
+    /// The invitation's id.
+    #[schema(value_type = String)]
+    id: Uuid,
+    name: String,
+    email: Email,
+    email_state: EmailState,
+}
+
+pub(crate) async fn list(
+    State(app): State<SharedApp>,
+    caller: Caller,
+    Path(id): Path<String>,
+) -> Result<Json<GroupInvitees>, ApiError> {
+    let group = group_for(&app, caller.person()?, path_id("group", &id)?, Coach).await?.id;
+    let all = app.replica.read(move |db| group_invitation::of_group(db, group)).await?;
+    let view = |GroupInvitation { to, state, .. }| GroupInvitee {
+        id: to.id,
+        name: to.name,
+        email: to.email,
+        email_state: state,
+    };
+    let people = all.into_iter().map(view).collect();
+    Ok(Json(GroupInvitees { people, sends_mail: app.post.sends_mail() }))
+}
+
+pub(crate) async fn add(
+    State(app): State<SharedApp>,
+    Path(id): Path<String>,
+    write: WriteRequest<GroupInviteBody>,
+) -> Result<Reply<GroupInviteResponse>, ApiError> {
+    let coach = write.caller.person()?;
+    let group = group_for(&app, coach, path_id("group", &id)?, Coach).await?;
+    group.check_active()?;
+    let send = app.post.sends_mail();
+    if send && !group.link_open {
+        return Err(Refusal::field("text", "the join link is off; turn it on first").into());
+    }
+    let list = parse(&write.body.text).await?;
+    let unread = |(line, problem)| SkippedInvitee { line: Some(line), email: None, problem };
+    let mut skipped: Vec<_> = list.skipped.into_iter().map(unread).collect();
+    let mut people = Vec::new();
+    for row in list.people {
+        match invitee(&group, &row) {
+            Ok(person) => people.push(person),
+            Err(problem) => {
+                skipped.push(SkippedInvitee { line: None, email: Some(row.email), problem });
+            }
+        }
+    }
+    let response = GroupInviteResponse { accepted: people.len(), emailed: send, skipped };
+    let command = JoiningCommand::Invite { group: group.id, by: coach.id, people, send };
+    Ok(write.run(&app, async || Ok(command.into())).await?.reply(Json(response)))
+}
+
+pub(crate) async fn remove(
+    State(app): State<SharedApp>,
+    Path((id, invitation)): Path<(String, String)>,
+    write: WriteRequest<EmptyBody>,
+) -> Result<NoContent, ApiError> {
+    let group = group_for(&app, write.caller.person()?, path_id("group", &id)?, Coach).await?.id;
+    let invitation = path_id("invitation", &invitation)?;
+    let command = JoiningCommand::RemoveInvitation { group, invitation };
+    Ok(write.run(&app, async || Ok(command.into())).await?.no_content())
+}
+
+async fn parse(text: &str) -> Result<CandidateList, ApiError> {
+    let options = ListOptions { columns: None, header: None, sheet: None, encoding: None };
+    let parser = ListFile { options, skip_hidden: None, is_file: false, import: Some(Vec::new()) };
+    let json = uploads::run(&parser, text.as_bytes()).await?.map_err(|mut refusal| {
+        refusal.fields.pop().map_or(refusal, |error| Refusal::field("text", error.detail))
+    })?;
+    let list: CandidateList = uploads::decode(json).await?;
+    if list.people.len() + list.skipped.len() > INVITATIONS_MAX {
+        let detail = format!("list at most {INVITATIONS_MAX} people, or share the join link");
+        return Err(Refusal::field("text", detail).into());
+    }
+    Ok(list)
+}
+
+fn invitee(group: &Group, row: &ListedCandidate) -> Result<Invitee, String> {
+    let email = Email::new("email", &row.email).map_err(|error| error.detail)?;
+    if group.check_address(&email).is_err() {
+        return Err("this group does not allow addresses at that domain".to_owned());
+    }
+    // A name that comes from the address can be longer than a typed one may be.
+    let name = &row.name[..row.name.floor_char_boundary(NAME_BYTES_MAX)];
+    let name = text_validation::name("name", name).map_err(|error| error.detail)?;
+    Ok(Invitee { id: fresh(), name, email })
+}

@@ -1,0 +1,38 @@
+//! Routes for a group's join page, for confirming an address, and for a coach's list of people.
+
+use greenroom_domain::permission::Permission::{Person, Public};
+use greenroom_domain::rate_policy::RateClass;
+use greenroom_http::router::{Route, delete, get, post};
+
+use crate::joining::{account, confirmation, invitations};
+
+pub(super) fn table() -> Vec<Route> {
+    vec![
+        post("/api/v1/groups/join/check", Public, account::check)
+            .summary("Look up a join link")
+            .unkeyed("it only reads")
+            .rate_class(RateClass::Auth)
+            .has_own_credentials(),
+        post("/api/v1/groups/join/account", Public, account::create)
+            .summary("Create an account and join a group")
+            .unkeyed("repeating it signs in to the same account")
+            .rate_class(RateClass::Auth)
+            .has_own_credentials(),
+        post("/api/v1/me/email/confirmation", Person, confirmation::send)
+            .summary("Email a link that confirms your address")
+            .unkeyed("emails to one account are limited")
+            .in_person(),
+        post("/api/v1/me/email/confirm", Person, confirmation::confirm)
+            .summary("Confirm your address")
+            .unkeyed("repeating it changes nothing")
+            .in_person(),
+        get("/api/v1/groups/{id}/invitations", Person, invitations::list)
+            .summary("List the invited people who have not joined"),
+        post("/api/v1/groups/{id}/invitations", Person, invitations::add)
+            .summary("Invite a list of people to a group")
+            .rate_class(RateClass::Upload)
+            .in_person(),
+        delete("/api/v1/groups/{id}/invitations/{invitation}", Person, invitations::remove)
+            .summary("Remove a person from those invited"),
+    ]
+}

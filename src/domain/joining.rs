@@ -1,0 +1,126 @@
+//! How people get into a group: accounts from its join page, and a coach's list of invitations.
+//!
+//! **Invariant:** an address that was only typed is never an account's `email`, so no look-up by
+//! address finds that account, except the one for signing in.
+
+use serde::{Deserialize, Serialize};
+use uuid::Uuid;
+
+use crate::command_policy::Policy;
+use crate::id::{GroupId, PersonId};
+use crate::limit::PEOPLE_MAX;
+use crate::mail::EmailState;
+use crate::rate_policy::RatePolicy;
+use crate::schema_version::GROUPS;
+use crate::text_validation::Email;
+
+/// The event of the email that confirms a typed address.
+pub const ADDRESS_CONFIRMATION: &str = "address.confirmation";
+
+/// The length of a day, in which confirmation emails are counted.
+pub const DAY_MS: i64 = 24 * 60 * 60 * 1_000;
+
+/// How long a confirmation link works, and an invitation's email is retried.
+pub const EMAIL_DAYS: i64 = 7;
+
+/// Confirmation emails for one account in a day: enough for one that went astray.
+pub const CONFIRMATIONS_PER_DAY_MAX: u32 = 3;
+
+/// Accounts with the same typed address. More than one, so that typing another person's address
+/// does not lock them out; few, because signing in checks the password of each.
+pub const ACCOUNTS_PER_ADDRESS_MAX: usize = 4;
+
+/// Accounts with a typed address. The rest of the organisation's limit stays free for others.
+pub const ACCOUNTS_MAX: usize = PEOPLE_MAX / 2;
+
+/// New accounts from one network: two lecture halls at once, and another every five hours.
+pub const ACCOUNTS_PER_NETWORK: RatePolicy =
+    RatePolicy { requests: 1_000, window_seconds: 12 * 60 * 60 };
+
+/// People on one group's list, and people whom one coach can invite in a day: two lecture halls.
+pub const INVITATIONS_MAX: usize = 1_000;
+
+/// How long the name and address of a person who never joined are kept: about a term.
+pub const INVITATION_MS: i64 = 90 * DAY_MS;
+
+/// A person on a coach's list.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Invitee {
+    /// The invitation's id.
+    pub id: Uuid,
+    /// Their name.
+    pub name: String,
+    /// Their address.
+    pub email: Email,
+}
+
+/// A command on accounts from a join page, or on invitations to a group.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(tag = "step", rename_all = "snake_case")]
+pub enum JoiningCommand {
+    /// Creates an account, and queues its confirmation email. It shares a batch with the command
+    /// that joins the group, which checks the link.
+    CreateAccount {
+        /// The new account.
+        person: PersonId,
+        /// The name.
+        display_name: String,
+        /// The address that was typed.
+        email: Email,
+        /// The password's hash.
+        password_hash: String,
+    },
+    /// Queues another confirmation email.
+    SendConfirmation {
+        /// The account.
+        person: PersonId,
+    },
+    /// Records that a person has proved the address that they typed.
+    ConfirmAddress {
+        /// The account.
+        person: PersonId,
+    },
+    /// Adds people to a group's list, except its members and those who are listed.
+    Invite {
+        /// The group.
+        group: GroupId,
+        /// The coach.
+        by: PersonId,
+        /// The people.
+        people: Vec<Invitee>,
+        /// Whether to email them the join link.
+        send: bool,
+    },
+    /// Takes a person off the list.
+    RemoveInvitation {
+        /// The group.
+        group: GroupId,
+        /// The invitation.
+        invitation: Uuid,
+    },
+    /// Records an attempt to email an invitation.
+    RecordInvitation {
+        /// The invitation.
+        invitation: Uuid,
+        /// The result. A waiting email is tried again.
+        state: EmailState,
+    },
+    /// Deletes invitations that are no longer kept.
+    ExpireInvitations {},
+}
+
+impl JoiningCommand {
+    /// A confirmed address can reset the password, and an invitation carries the join link.
+    pub(crate) fn policy(&self) -> Policy {
+        let policy = Policy::since(GROUPS);
+        match self {
+            Self::CreateAccount { .. } => policy,
+            Self::SendConfirmation { .. } | Self::ConfirmAddress { .. } | Self::Invite { .. } => {
+                policy.interactive()
+            }
+            Self::RemoveInvitation { .. }
+            | Self::RecordInvitation { .. }
+            | Self::ExpireInvitations {} => policy.vital(),
+        }
+    }
+}

@@ -1,0 +1,108 @@
+//! Renders the emails to a group's members. None contains an answer or a comment.
+
+use greenroom_auth::cluster_secrets::address_link;
+use greenroom_domain::joining::{ADDRESS_CONFIRMATION, DAY_MS, EMAIL_DAYS};
+use greenroom_domain::mail::{ASSIGNMENT_REMINDER, HAND_IN_REVIEWED, QueuedEmail};
+use greenroom_domain::permission::GroupPermission::Practise;
+use greenroom_domain::person::Person;
+use greenroom_export::icalendar;
+use greenroom_store::Fault;
+use greenroom_store::query::group::{assignment, hand_in};
+use greenroom_store::query::{self, Connection};
+
+use super::plain;
+use crate::app::App;
+use crate::email_content::{EmailContent, Rendered, base_url, organisation};
+use crate::notify::unsent::Unsent::Obsolete;
+
+/// The events that this module renders.
+pub(super) const EVENTS: [&str; 3] = [ADDRESS_CONFIRMATION, ASSIGNMENT_REMINDER, HAND_IN_REVIEWED];
+
+const GONE: &str = "the work was deleted, or this person left the group";
+
+/// Replies go to the coach.
+pub(super) fn render(
+    db: &Connection,
+    app: &App,
+    mut to: Person,
+    queued: &QueuedEmail,
+) -> Result<super::Rendered, Fault> {
+    let coach = queued.by.map(|id| query::person::by_id(db, id)).transpose()?.flatten();
+    let sender = coach.as_ref().map_or("Your coach", |coach| coach.display_name.as_str());
+    let content = match queued.event.as_str() {
+        ASSIGNMENT_REMINDER => reminder(db, app, (sender, &to), &queued.reference)?,
+        HAND_IN_REVIEWED => review(db, app, (sender, &to), &queued.reference)?,
+        _ => {
+            // A stranger may have typed the name, so it is not even in the header.
+            to.display_name.clear();
+            confirmation(db, app, &to)?
+        }
+    };
+    let reply_to = coach.filter(|coach| !coach.disabled && query::mail::has_address(coach));
+    Ok(match content {
+        Ok(content) => Ok(plain(db, to, reply_to, content)?),
+        Err(why) => Err(Obsolete(why)),
+    })
+}
+
+fn confirmation(db: &Connection, app: &App, to: &Person) -> Result<Rendered, Fault> {
+    if !to.is_unconfirmed() {
+        return Ok(Err("the address is already confirmed"));
+    }
+    let token =
+        address_link::token(&app.secrets, to, app.replica.now().plus_ms(EMAIL_DAYS * DAY_MS));
+    let body = format!(
+        "Hello,\n\nThis address was used to join a practice group at {}. Confirm it to get \
+         reminders, to hear when a coach has commented, and to reset a forgotten password.",
+        organisation(db)?
+    );
+    Ok(Ok(EmailContent::new("Confirm your email address", body)
+        .button("Confirm address", format!("{}/groups/join?confirm#{token}", base_url(app)))
+        .note(format!(
+            "This link works for {EMAIL_DAYS} days. If you did not join, ignore this email and do \
+             not forward it."
+        ))))
+}
+
+fn reminder(
+    db: &Connection,
+    app: &App,
+    (sender, to): (&str, &Person),
+    reference: &str,
+) -> Result<Rendered, Fault> {
+    let Ok(id) = reference.parse() else { return Ok(Err(GONE)) };
+    let Ok((group, work)) = assignment::permitted(db, to, id, Practise)? else {
+        return Ok(Err(GONE));
+    };
+    if group.archived_at.is_some() || !hand_in::progress(db, id, to.id)?.rounds.is_empty() {
+        return Ok(Err("the assignment was handed in, or the group was archived"));
+    }
+    let zone = query::mail::zones::reported(db, to.id)?.unwrap_or_else(|| "UTC".to_owned());
+    let due = work.due_at.map(|at| icalendar::in_zone(at, &zone)).unwrap_or_default();
+    let is_late = work.due_at.is_some_and(|at| at < app.replica.now());
+    let late = if is_late { " The due date has passed, but you still can." } else { "" };
+    let (name, title) = (&to.display_name, &work.title);
+    let body = format!("Hello {name},\n\n{sender} reminds you to hand in \"{title}\".{late}");
+    Ok(Ok(EmailContent::new(format!("Reminder: {title}"), body)
+        .detail("Group", group.name)
+        .detail("Due", due)
+        .button("Open the assignment", format!("{}/practise", base_url(app)))))
+}
+
+fn review(
+    db: &Connection,
+    app: &App,
+    (sender, to): (&str, &Person),
+    reference: &str,
+) -> Result<Rendered, Fault> {
+    let Ok(id) = reference.parse() else { return Ok(Err(GONE)) };
+    let Some(handed_in) = hand_in::of_practice(db, id)? else { return Ok(Err(GONE)) };
+    let Ok((group, work)) = assignment::permitted(db, to, handed_in.assignment, Practise)? else {
+        return Ok(Err(GONE));
+    };
+    let (name, title) = (&to.display_name, &work.title);
+    let body = format!("Hello {name},\n\n{sender} has reviewed your answers for \"{title}\".");
+    Ok(Ok(EmailContent::new(format!("Reviewed: {title}"), body)
+        .detail("Group", group.name)
+        .button("See the review", format!("{}/reports/{id}", base_url(app)))))
+}

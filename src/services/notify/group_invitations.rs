@@ -1,0 +1,115 @@
+//! Invitation worker. The leader emails the join link to the people on a coach's list, and deletes
+//! old entries. The outbox cannot carry these emails, because their recipients have no account.
+//!
+//! **Invariant:** a failure to record a result does not make this leader send the email again.
+
+use std::time::Duration;
+
+use greenroom_auth::cluster_secrets::group_link;
+use greenroom_domain::command::{CommandOutcome, Envelope};
+use greenroom_domain::joining::{DAY_MS, EMAIL_DAYS, JoiningCommand};
+use greenroom_domain::limit;
+use greenroom_domain::mail::EmailState;
+use greenroom_store::Fault;
+use greenroom_store::query::group_invitation::{self, GroupInvitation};
+use greenroom_store::query::{self, Connection};
+
+use super::emails::send_now;
+use super::outbox::is_leader;
+use crate::app::{App, SharedApp};
+use crate::email_content::{EmailContent, base_url, organisation};
+
+const POLL: Duration = Duration::from_secs(limit::DELIVERY_LOOK_SECONDS);
+
+/// The pause after a fault or an outage. Repeating a refused login could lock the mail account.
+const PAUSE: Duration = Duration::from_secs(120);
+
+/// Runs until shutdown.
+pub async fn run(app: SharedApp) {
+    let mut wait = POLL;
+    loop {
+        tokio::select! {
+            () = app.stopping() => return,
+            () = tokio::time::sleep(wait) => {}
+        }
+        if is_leader(&app) {
+            wait = work(&app).await.unwrap_or_else(|fault| {
+                tracing::error!(%fault, "cannot read the invitations to groups");
+                PAUSE
+            });
+        }
+    }
+}
+
+/// Does what is due, and returns how long to wait.
+async fn work(app: &App) -> Result<Duration, Fault> {
+    let now = app.replica.now();
+    let read = move |db: &Connection| {
+        let due = group_invitation::due(db, now, limit::DELIVERIES_A_LOOK)?;
+        Ok((due, group_invitation::expired(db, now)?))
+    };
+    let (due, expired) = app.replica.read(read).await?;
+    if !expired.is_empty() && app.replica.is_time_settled() {
+        commit(app, JoiningCommand::ExpireInvitations {}).await;
+    }
+    for id in due {
+        if !is_leader(app) || !app.post.sends_mail() {
+            break;
+        }
+        let found = app.replica.read(move |db| group_invitation::by_id(db, id)).await?;
+        let Some(invitation) = found else { continue };
+        let (state, is_outage) = send(app, &invitation).await?;
+        commit(app, JoiningCommand::RecordInvitation { invitation: id, state }).await;
+        if is_outage {
+            return Ok(PAUSE);
+        }
+    }
+    Ok(POLL)
+}
+
+/// Makes one attempt. Also returns whether the mail server is down.
+async fn send(app: &App, invitation: &GroupInvitation) -> Result<(EmailState, bool), Fault> {
+    let (group, by, to) = (invitation.group, invitation.by, &invitation.to);
+    let read = move |db: &Connection| {
+        let coach = by.map(|id| query::person::by_id(db, id)).transpose()?.flatten();
+        let coach = match coach {
+            Some(coach) if query::group::may_coach(db, &coach)? => Some(coach),
+            _ => None,
+        };
+        Ok((query::group::by_id(db, group)?, coach, organisation(db)?))
+    };
+    let (group, coach, organisation) = app.replica.read(read).await?;
+    let group = group.filter(|group| group.check_link(group.link_generation).is_ok());
+    let (Some(group), Some(coach)) = (group, coach) else {
+        return Ok((EmailState::Skipped, false));
+    };
+    let token = group_link::token(&app.secrets, group.id, group.link_generation);
+    let body = format!(
+        "Hello {},\n\n{} at {organisation} invites you to practise for job interviews in the group \
+         \"{}\". Your answers stay private until you hand them in.",
+        to.name, coach.display_name, group.name
+    );
+    let content = EmailContent::new(format!("Join {}", group.name), body)
+        .button("Join the group", format!("{}/groups/join#{token}", base_url(app)))
+        .note("If you do not want to join, ignore this email.");
+    let Err(error) = send_now(app, (to.name.as_str(), to.email.as_str()), content).await? else {
+        return Ok((EmailState::Sent, false));
+    };
+    tracing::warn!(invitation = %to.id, why = error.why, "cannot email an invitation to a group");
+    let is_timely = app.replica.now() < invitation.invited_at.plus_ms(EMAIL_DAYS * DAY_MS);
+    let state =
+        if error.is_transient && is_timely { EmailState::Waiting } else { EmailState::Failed };
+    Ok((state, error.is_outage))
+}
+
+/// Proposes a command until it is applied or leadership is lost.
+async fn commit(app: &App, command: JoiningCommand) {
+    while is_leader(app) {
+        let envelope = Envelope::own(app.replica.now(), command.clone().into());
+        if matches!(app.replica.propose_command(envelope).await, Ok(CommandOutcome::Done)) {
+            return;
+        }
+        tracing::warn!("cannot update the invitations to groups yet");
+        tokio::time::sleep(POLL).await;
+    }
+}

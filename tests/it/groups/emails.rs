@@ -1,0 +1,112 @@
+//! The emails of groups, against a mock SMTP server.
+
+use serde_json::json;
+
+use super::joining::{Class, candidate};
+use crate::api::text;
+use crate::deadline::until;
+use crate::fixtures;
+use crate::http::delivery::smtp_server::SmtpServer;
+use crate::org::{Org, PASSWORD, Person};
+
+const CONFIRM: &str = "/api/v1/me/email/confirm";
+
+async fn with_mail() -> (Org, SmtpServer) {
+    let (org, smtp) = (Org::start().await, SmtpServer::open().await);
+    let body = json!({"host": "127.0.0.1", "port": smtp.port, "security": "none",
+        "from": "careers@example.org"});
+    org.admin.api.put("/api/v1/admin/mail", body).await.ok(200);
+    (org, smtp)
+}
+
+/// Waits for an email that has this text.
+async fn email(smtp: &SmtpServer, to: &str, words: &str) -> String {
+    until(words, async || smtp.emails_to(to).into_iter().find(|email| email.contains(words))).await
+}
+
+/// Waits for an email with a link that has this text before its token.
+async fn token(smtp: &SmtpServer, to: &str, link: &str) -> String {
+    let email = email(smtp, to, link).await;
+    email.split_once(link).unwrap().1.split_whitespace().next().unwrap().to_owned()
+}
+
+async fn confirm(smtp: &SmtpServer, member: &Person) {
+    let token = token(smtp, &member.email, "?confirm#").await;
+    member.api.post(CONFIRM, json!({"token": token})).await.ok(204);
+}
+
+async fn forgot(org: &Org, email: &str) {
+    org.node.api().post("/api/v1/auth/forgot-password", json!({"email": email})).await.ok(202);
+}
+
+#[tokio::test]
+async fn only_confirmed_members_get_reminders_reviews_and_resets() {
+    let (org, smtp) = with_mail().await;
+    let (class, admin) = (Class::of(&org).await, &org.admin.api);
+    let (ann, bo) = (class.join("ann@example.org").await, class.join("bo@example.org").await);
+    assert_eq!(ann.api.get("/api/v1/me").await.ok(200)["should_confirm_email"], true);
+    // The owner of a mailbox cannot confirm a stranger's account by opening the link.
+    let link = json!({"token": token(&smtp, &bo.email, "?confirm#").await});
+    assert_eq!(org.node.api().post(CONFIRM, link.clone()).await.status, 401);
+    assert_eq!(ann.api.post(CONFIRM, link).await.status, 404);
+    assert!(!smtp.emails_to(&bo.email)[0].contains("Noor"), "a stranger typed the name");
+    confirm(&smtp, &ann).await;
+    assert_eq!(candidate(&org, &ann.email).await, ann.id);
+
+    ann.api.put("/api/v1/me/time-zone", json!({"time_zone": "Asia/Tokyo"})).await.ok(204);
+    let body = json!({"title": "Week one", "questions": ["Why this job?"],
+        "due_at": "2035-06-15T10:00:00Z"});
+    let set = admin.post(&format!("{}/assignments", class.path), body).await.ok(201);
+    let remind = format!("/api/v1/assignments/{}/reminder", text(&set["id"]));
+    admin.post(&remind, json!({})).await.ok(200);
+    forgot(&org, &bo.email).await;
+    forgot(&org, &ann.email).await;
+    let reminder = email(&smtp, &ann.email, "Week one").await;
+    assert!(reminder.contains("19:00") && reminder.contains("/practise"), "{reminder}");
+    email(&smtp, &ann.email, "/reset-password#").await;
+    assert_eq!(smtp.emails_to(&bo.email).len(), 1);
+
+    let start = ann.api.post("/api/v1/me/practices", json!({"assignment_id": set["id"]})).await;
+    let practice = ann.api.post(&fixtures::path(&start.ok(201), "/start"), json!({})).await.ok(200);
+    fixtures::answer(&ann.api, &practice, 0, "I like helping people find their way.").await;
+    let hand_in = fixtures::path(&practice, "/hand-in");
+    ann.api.put(&hand_in, json!({})).await.ok(200);
+    admin.post(&format!("{hand_in}/comments"), json!({"text": "Too vague"})).await.ok(201);
+    admin.post(&format!("{hand_in}/send"), json!({})).await.ok(204);
+    let review = email(&smtp, &ann.email, &format!("/reports/{}", fixtures::id(&practice))).await;
+    assert!(!review.contains("Too vague"), "{review}");
+
+    for status in [204, 204, 409] {
+        assert_eq!(bo.api.post("/api/v1/me/email/confirmation", json!({})).await.status, status);
+    }
+}
+
+#[tokio::test]
+async fn member_who_applied_before_confirming_keeps_a_separate_account() {
+    let (org, smtp) = with_mail().await;
+    let member = Class::of(&org).await.join("ann@example.org").await;
+    let applicant = candidate(&org, &member.email).await;
+    confirm(&smtp, &member).await;
+    assert_eq!(candidate(&org, &member.email).await, applicant);
+    forgot(&org, &member.email).await;
+    let token = token(&smtp, &member.email, "/reset-password#").await;
+    let body = json!({"token": token, "password": PASSWORD});
+    let reset = org.node.api().post("/api/v1/auth/reset-password", body).await.ok(200);
+    assert_eq!(reset["person"]["id"], member.id);
+}
+
+#[tokio::test]
+async fn listed_people_get_the_join_link_once_and_the_coach_sees_a_bounce() {
+    let (org, smtp) = with_mail().await;
+    let class = Class::of(&org).await;
+    let list = "Ann Lee\tann@example.org\nBo Chen\tgone@example.org";
+    assert_eq!(class.invite(list).await.ok(200)["emailed"], true);
+    assert_eq!(token(&smtp, "ann@example.org", "/groups/join#").await, class.token);
+    class.invite(list).await.ok(200);
+    until("both results", async || {
+        let people = class.invited().await;
+        (people[0]["email_state"] == "sent" && people[1]["email_state"] == "failed").then_some(())
+    })
+    .await;
+    assert_eq!(smtp.emails_to("ann@example.org").len(), 1);
+}

@@ -1,0 +1,183 @@
+//! Joining a group without a mail server, and what a typed address does not give.
+
+use futures_util::future::join_all;
+use serde_json::{Value, json};
+
+use crate::api::{Reply, items, text};
+use crate::org::{self, Org, PASSWORD, Person, fresh_email, token_of};
+
+/// The password of accounts from the join page.
+pub(super) const OWN_PASSWORD: &str = "a phrase that only this student knows";
+
+/// A group that the admin coaches.
+pub(super) struct Class<'a> {
+    org: &'a Org,
+    pub(super) path: String,
+    pub(super) token: String,
+}
+
+impl<'a> Class<'a> {
+    pub(super) async fn of(org: &'a Org) -> Class<'a> {
+        let group = org.admin.api.post("/api/v1/groups", json!({"name": "Spring"})).await.ok(201);
+        let path = format!("/api/v1/groups/{}", text(&group["id"]));
+        Class { org, path, token: token_of(&group["join_url"]) }
+    }
+
+    async fn submit(&self, email: &str, password: &str) -> Reply {
+        let body = json!({"token": self.token, "display_name": "Noor Haddad", "email": email,
+            "password": password});
+        self.org.node.api().post("/api/v1/groups/join/account", body).await
+    }
+
+    pub(super) async fn join(&self, email: &str) -> Person {
+        Person::of(&self.org.node.api(), self.submit(email, OWN_PASSWORD).await.ok(200))
+    }
+
+    async fn check(&self) -> Reply {
+        self.org.node.api().post("/api/v1/groups/join/check", json!({"token": self.token})).await
+    }
+
+    fn invitations(&self) -> String {
+        format!("{}/invitations", self.path)
+    }
+
+    pub(super) async fn invite(&self, list: &str) -> Reply {
+        self.org.admin.api.post(&self.invitations(), json!({"text": list})).await
+    }
+
+    pub(super) async fn invited(&self) -> Vec<Value> {
+        let list = self.org.admin.api.get(&self.invitations()).await.ok(200);
+        list["people"].as_array().unwrap().clone()
+    }
+}
+
+async fn sign_in(org: &Org, email: &str, password: &str) -> Value {
+    let body = json!({"email": email, "password": password});
+    org.node.api().post("/api/v1/auth/login", body).await.ok(200)
+}
+
+/// Adds a candidate to a new position, and returns their id.
+pub(super) async fn candidate(org: &Org, email: &str) -> String {
+    let admin = &org.admin.api;
+    let round =
+        json!({"id": "first", "title": "Screen", "minutes": 30, "interviewers": [org.admin.id]});
+    let body = json!({"title": "Porter", "rounds": [round]});
+    let created = admin.post("/api/v1/positions", body).await.ok(201);
+    let position = format!("/api/v1/positions/{}", text(&created["id"]));
+    let body = json!({"candidates": [{"email": email, "name": "Real Owner"}]});
+    admin.post(&format!("{position}/candidates"), body).await.ok(200);
+    text(&items(&admin.get(&format!("{position}/pipeline")).await.ok(200))[0]["person_id"])
+}
+
+#[tokio::test]
+async fn form_creates_one_account_that_an_admin_can_find_and_reset() {
+    let org = org::shared().await;
+    let (class, email, admin) = (Class::of(org).await, fresh_email("noor"), &org.admin.api);
+    let link = json!({"organisation": "Lighthouse", "name": "Spring", "domains": [],
+        "state": "open"});
+    assert_eq!(class.check().await.ok(200), link);
+    let wrong = class.submit("no address", "short").await.wrong_fields("input.invalid");
+    assert_eq!(wrong, ["email", "password"]);
+    let member = class.join(&email).await;
+    assert_eq!(class.join(&email).await.id, member.id, "a retry makes no second account");
+    assert_eq!(member.api.get("/api/v1/me").await.ok(200)["email"], email);
+    member.api.get("/api/v1/positions").await.refused(403, "access.denied");
+    assert!(admin.get(&format!("{}/members", class.path)).await.text().contains(&email));
+    let search = admin.get(&format!("/api/v1/search?q={email}")).await.ok(200);
+    assert_eq!(search["candidates"], json!([]));
+
+    let found = items(&admin.get(&format!("/api/v1/people?q={email}")).await.ok(200));
+    let found = found.iter().find(|one| one["id"] == member.id).unwrap();
+    assert_eq!(found["sign_in_email"], email);
+    assert_ne!(found["email"], email, "API clients match accounts by this field");
+    let reset = admin.post(&format!("/api/v1/people/{}/invite", member.id), json!({})).await;
+    let body = json!({"token": token_of(&reset.ok(200)["invite_url"]), "password": PASSWORD});
+    org.node.api().post("/api/v1/auth/accept", body).await.ok(200);
+    assert_eq!(sign_in(org, &email, PASSWORD).await["person"]["id"], member.id);
+}
+
+#[tokio::test]
+async fn typed_address_gains_no_earlier_or_later_application() {
+    let org = org::shared().await;
+    let (class, before, after) = (Class::of(org).await, fresh_email("early"), fresh_email("late"));
+    let applicant = candidate(org, &before).await;
+    assert_ne!(class.join(&before).await.id, applicant);
+    let member = class.join(&after).await;
+    assert_ne!(candidate(org, &after).await, member.id);
+    assert_eq!(sign_in(org, &after, OWN_PASSWORD).await["person"]["id"], member.id);
+}
+
+#[tokio::test]
+async fn typed_address_does_not_block_its_owner() {
+    let org = org::shared().await;
+    let (class, email) = (Class::of(org).await, fresh_email("owner"));
+    let squatter = class.join(&email).await;
+    let own = class.submit(&email, PASSWORD).await.ok(200)["person"]["id"].clone();
+    assert_ne!(own, squatter.id);
+    let body =
+        json!({"email": email, "display_name": "Sam", "role": "manager", "password": PASSWORD});
+    let staff = org.admin.api.post("/api/v1/people", body).await.ok(201);
+    assert_eq!(sign_in(org, &email, OWN_PASSWORD).await["person"]["id"], squatter.id);
+
+    // The owner now has two accounts with one password, and can open either.
+    let first = sign_in(org, &email, PASSWORD).await;
+    assert_eq!((&first["person"]["id"], &first["has_group_account"]), (&staff["id"], &json!(true)));
+    let body = json!({"email": email, "password": PASSWORD, "group_account": true});
+    assert_eq!(org.node.api().post("/api/v1/auth/login", body).await.ok(200)["person"]["id"], own);
+}
+
+#[tokio::test]
+async fn class_joins_at_once_from_one_address() {
+    let class = Class::of(org::shared().await).await;
+    let emails: Vec<String> = (0..40).map(|_| fresh_email("student")).collect();
+    let members = join_all(emails.iter().map(|email| class.join(email))).await;
+    assert_eq!(members.into_iter().map(|member| member.email).collect::<Vec<_>>(), emails);
+}
+
+#[tokio::test]
+async fn refused_form_leaves_no_account() {
+    let org = org::shared().await;
+    let (mut class, email) = (Class::of(org).await, fresh_email("refused"));
+    let rules = json!({"seats": 1, "domains": ["example.org"]});
+    org.admin.api.patch(&class.path, rules).await.ok(200);
+    let outsider = class.submit("noor@example.com", OWN_PASSWORD).await;
+    outsider.refused(403, "access.denied");
+    class.join(&fresh_email("first")).await;
+    assert_eq!(class.check().await.ok(200)["state"], "full");
+    class.submit(&email, OWN_PASSWORD).await.refused(409, "conflict.state");
+    class.token.pop();
+    assert_eq!(class.check().await.status, 404);
+    assert_eq!(class.submit(&email, OWN_PASSWORD).await.status, 404);
+    let body = json!({"email": email, "password": OWN_PASSWORD});
+    org.node.api().post("/api/v1/auth/login", body).await.refused(401, "auth.invalid");
+}
+
+#[tokio::test]
+async fn list_treats_accounts_like_strangers_and_shrinks_on_joining_and_erasure() {
+    let org = Org::start().await;
+    let (class, known, admin) =
+        (Class::of(&org).await, org.person("candidate").await, &org.admin.api);
+    let list = format!("Ann Lee <ann@example.org>, Bo Chen <{}>", known.email);
+    for _ in 0..2 {
+        let done = class.invite(&list).await.ok(200);
+        assert_eq!(done, json!({"accepted": 2, "emailed": false, "skipped": []}));
+    }
+    let names =
+        async || class.invited().await.iter().map(|one| text(&one["name"])).collect::<Vec<_>>();
+    assert_eq!(names().await, ["Ann Lee", "Bo Chen"]);
+    assert!(!admin.get(&format!("{}/members", class.path)).await.text().contains(&known.id));
+    let member = class.join("ann@example.org").await;
+    assert_eq!(names().await, ["Bo Chen"]);
+    for api in [&member.api, &known.api] {
+        assert!(matches!(api.get(&class.invitations()).await.status, 403 | 404));
+        let sent = api.post(&class.invitations(), json!({"text": list})).await;
+        assert!(matches!(sent.status, 403 | 404));
+    }
+    admin.delete(&format!("/api/v1/people/{}", known.id)).await.ok(204);
+    assert!(names().await.is_empty());
+
+    // Two of today's 1,000 are used, although the list is empty.
+    let long: Vec<String> = (0..999).map(|n| format!("student{n}@example.org")).collect();
+    assert_eq!(class.invite(&long.join("\n")).await.wrong_fields("input.invalid"), ["text"]);
+    assert!(names().await.is_empty());
+}
