@@ -2,7 +2,8 @@
 import { mount } from 'svelte';
 import App from './App.svelte';
 import { rememberDemoKey } from './lib/demoKey.ts';
-import { listen } from './router.svelte.ts';
+import { pageAfterSignOn } from './lib/signOn.ts';
+import { go, listen } from './router.svelte.ts';
 import { load, watch } from './session.svelte.ts';
 import { addFont } from './ui/styles/font.ts';
 import './ui/styles/tokens.css';
@@ -14,6 +15,8 @@ addFont();
 apply();
 rememberDemoKey();
 listen();
+const next = pageAfterSignOn();
+if (next) go(next, { replace: true });
 watch();
 void load();
 

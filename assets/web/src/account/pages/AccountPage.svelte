@@ -2,6 +2,7 @@
 <script lang="ts">
   import ApiTokens from '../../shared/people/ApiTokens.svelte';
   import ChangePassword from '../settings/ChangePassword.svelte';
+  import ConfirmEmail from '../settings/ConfirmEmail.svelte';
   import Sessions from '../settings/Sessions.svelte';
   import TwoFactor from '../settings/TwoFactor.svelte';
   import { api } from '../../api/routes.ts';
@@ -26,6 +27,7 @@
   <PageHead title={s.account.title} {about} />
   <Section title={s.account.signIn}>
     <ul>
+      {#if me?.should_confirm_email}<ConfirmEmail email={me.email} />{/if}
       <ListItem title={s.account.passwordTitle}>
         <Button onclick={() => (dialog = 'password')}>{s.account.change}</Button>
       </ListItem>

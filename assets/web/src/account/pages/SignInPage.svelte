@@ -32,5 +32,5 @@
 {:else if setup.value?.demo_accounts && !wantsPassword}
   <RoleChoice accounts={setup.value.demo_accounts} onpassword={() => (wantsPassword = true)} />
 {:else}
-  <SignInForm bind:email forgotHref="{href}&forgot" />
+  <SignInForm bind:email {next} forgotHref="{href}&forgot" />
 {/if}

@@ -3,6 +3,8 @@
   import { tick } from 'svelte';
   import { ApiError } from '../../api/client.ts';
   import { api } from '../../api/routes.ts';
+  import { http } from '../../lib/api/http.ts';
+  import { startSignOn } from '../../lib/signOn.ts';
   import { announce } from '../../parts/announce.svelte.ts';
   import Door from '../../parts/Door.svelte';
   import { address, Form, needed } from '../../parts/form.svelte.ts';
@@ -10,7 +12,7 @@
   import Notice from '../../parts/Notice.svelte';
   import Password from '../../parts/Password.svelte';
   import { queryParam } from '../../router.svelte.ts';
-  import { enter } from '../../session.svelte.ts';
+  import { enter, load } from '../../session.svelte.ts';
   import { t } from '../../strings.ts';
   import { entryText } from '../strings/entry.ts';
   import Button from '../../ui/Button.svelte';
@@ -18,7 +20,12 @@
   import TextField from '../../ui/TextField.svelte';
   import CodeField from './CodeField.svelte';
 
-  let { email = $bindable(), forgotHref }: { email: string; forgotHref: string } = $props();
+  interface Props {
+    email: string;
+    next: string;
+    forgotHref: string;
+  }
+  let { email = $bindable(), next, forgotHref }: Props = $props();
   const s = entryText.signIn;
   const form = new Form();
   const providers = new Resource(api.providers);
@@ -26,6 +33,8 @@
   let password = $state('');
   let code = $state('');
   let needsCode = $state(false);
+  // Set if the password opens both a group member's account and another.
+  let hasChoice = $state(false);
   let checks = $derived({
     email: address(email),
     password: needed(password),
@@ -40,7 +49,16 @@
   }
   async function signIn(): Promise<void> {
     try {
-      await api.signIn(email.trim(), password, code.trim());
+      const body = {
+        email: email.trim(),
+        password,
+        ...(code.trim() && { code: code.trim() }),
+        ...(hasChoice && { group_account: true }),
+      };
+      if ((await http.post('/auth/login', { body })).has_group_account) {
+        hasChoice = true;
+        return announce(s.twoAccounts);
+      }
     } catch (cause) {
       const refusal = cause instanceof ApiError ? cause.code : '';
       if (refusal === 'auth.second_factor') return askForCode();
@@ -70,9 +88,13 @@
     />
     <Password error={form.errors['password']} bind:value={password} />
     {#if needsCode}<CodeField error={form.errors['code']} bind:value={code} />{/if}
-    <Button submit big variant="primary" busy={form.busy}>{form.busy ? s.busy : s.submit}</Button>
+    {#if hasChoice}<p>{s.twoAccounts}</p>{/if}
+    <Button submit big variant="primary" busy={form.busy}>
+      {form.busy ? s.busy : hasChoice ? s.groupAccount : s.submit}
+    </Button>
+    {#if hasChoice}<Button big onclick={() => void load()}>{s.otherAccount}</Button>{/if}
     {#each providers.value?.items ?? [] as { start, name } (start)}
-      <Button big onclick={() => location.assign(start)}>{s.with(name)}</Button>
+      <Button big onclick={() => startSignOn(start, next)}>{s.with(name)}</Button>
     {/each}
   </form>
   <p class="row apart small">

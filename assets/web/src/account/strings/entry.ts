@@ -26,6 +26,9 @@ export const entryText = {
     codeLostAbout:
       'Ask an admin for a password reset link. It signs you in without a code, and you can then ' +
       'turn off two-factor authentication under Account.',
+    twoAccounts: 'You have two accounts with this address. Which one do you need?',
+    groupAccount: 'Practice with my group',
+    otherAccount: 'Interviews and everything else',
     codeWanted: 'Password accepted. Now enter your two-factor authentication code.',
     codeWrong: 'This code is incorrect or has already been used. Wait for the next one.',
     forgot: 'Forgot password?',

@@ -12,6 +12,9 @@ const NAMES: Readonly<Record<string, string>> = {
   'account.invitation': 'Account invitation',
   'password.reset': 'Password reset',
   'password.forgot': 'Password reset',
+  'address.confirmation': 'Address confirmation',
+  'assignment.reminder': 'Assignment reminder',
+  'hand_in.reviewed': 'Coach’s review',
 };
 
 export function emailName(event: string): string {
