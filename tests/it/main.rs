@@ -23,6 +23,7 @@ mod disk_faults;
 mod doctor;
 mod durability;
 mod golden;
+mod groups;
 mod hiring;
 mod http;
 mod imports;

@@ -7,7 +7,7 @@ use std::process::{Command, Stdio};
 use std::time::Instant;
 
 use greenroom::store::backup::{self, directory::BackupDir};
-use greenroom_domain::schema_version::RUBRICS;
+use greenroom_domain::schema_version::{GROUPS, RUBRICS};
 use greenroom_store::schema::NEWEST;
 use rusqlite::Connection;
 use serde_json::{Value, json};
@@ -15,6 +15,7 @@ use serde_json::{Value, json};
 use crate::api::{Api, items, text};
 use crate::deadline::{TIMEOUT, until};
 use crate::fixtures;
+use crate::job_ads::column;
 use crate::node::{Node, run};
 use crate::operations::stored_files;
 
@@ -106,6 +107,8 @@ async fn everything(node: &Node) -> Value {
     ] {
         all.push(admin.get(path).await.ok(200));
     }
+    // Only the names, because a join link has the port of the node.
+    all.push(json!(column(&admin.get("/api/v1/groups").await.ok(200)["items"], "name")));
     let reports = all[1].as_object().unwrap().keys().filter(|path| path.ends_with("/report"));
     assert!(reports.count() >= 1, "the directory is worth the test: {all:?}");
     all.push(calibrations);
@@ -183,6 +186,7 @@ fn bless(version: u32) {
         until("a file beside the database", is_moved).await;
         let position = json!({"title": "Night porter 4712"});
         admin.post("/api/v1/positions", position).await.ok(201);
+        admin.post("/api/v1/groups", json!({"name": "Evening class 4714"})).await.ok(201);
     });
     node.kill();
     let mut args = ["-c", "-Igzip -9", "--owner=0", "--group=0"].map(str::to_owned).to_vec();
@@ -236,6 +240,8 @@ async fn data_of_every_schema_version_is_served_and_upgraded() {
         assert_eq!(kinds, n >= 14, "{n}: what questions ask for came with level 14");
         let rubrics = first.to_string().contains("I skip the rest 4713.");
         assert_eq!(rubrics, n >= RUBRICS, "{n}: rubrics came with schema version {RUBRICS}");
+        let groups = first.to_string().contains("Evening class 4714");
+        assert_eq!(groups, n >= GROUPS, "{n}: groups came with schema version {GROUPS}");
         let (code, status, words) = upgrade(&node, &["status", "--json"]);
         assert_eq!((code, &status["level"]), (0, &json!(NEWEST)), "{n}: {words}");
         assert_eq!(status["waits"], false);

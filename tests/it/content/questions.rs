@@ -2,6 +2,8 @@
 
 use std::io::Read;
 
+use greenroom_domain::schema_version::KEPT_ANSWERS;
+use greenroom_store::schema::NEWEST;
 use serde_json::{Value, json};
 
 use super::feedback::review;
@@ -267,7 +269,9 @@ async fn the_owner_of_earlier_grades_is_told_why_they_may_fall_until_they_answer
     let answer = practice.answer_first(ANSWER).await;
     practice.checked(&answer).await;
     assert!(!is_told().await);
-    api.post("/api/v1/admin/upgrade/undo", json!({"accept_loss": true})).await.ok(200);
+    for _ in KEPT_ANSWERS..=NEWEST {
+        api.post("/api/v1/admin/upgrade/undo", json!({"accept_loss": true})).await.ok(200);
+    }
     api.post("/api/v1/admin/upgrade/finalize", json!({})).await.ok(200);
     assert!(is_told().await);
     practice.retry(&answer, ANSWER).await;

@@ -14,7 +14,7 @@ const FILE: &str = "--b\r\nContent-Disposition: form-data; name=\"file\"; filena
 fn body(path: &str, question: &str) -> serde_json::Value {
     match path.rsplit('/').next().unwrap_or_default() {
         "check" if !path.ends_with("/questions/check") => json!({}),
-        "questions" | "check" | "messages" => json!({"text": "Why?"}),
+        "questions" | "check" | "messages" | "comments" | "{comment}" => json!({"text": "Why?"}),
         "pad" => json!({"text": "x", "base_version": 0}),
         "runs" => crate::rooms::code_pad::run(0, ""),
         "{question_id}" => json!({"text": "N", "base_revision": 0}),

@@ -12,6 +12,7 @@ use super::cv::upload;
 use super::routes::{NOWHERE, Route, routes};
 use crate::api::{Api, Reply, text};
 use crate::fixtures;
+use crate::groups::Class;
 use crate::org::{Org, Person, fresh_email, token_of};
 use crate::socket::Socket;
 
@@ -34,7 +35,7 @@ const KIT_MARKERS: [&str; 11] = [
 const INTERVIEW_MARKERS: [&str; 3] = ["vonkplanned", "vonknote", "vonkprivate"];
 
 /// Markers in another person's data.
-const OTHER_USER_MARKERS: [&str; 9] = [
+const OTHER_USER_MARKERS: [&str; 11] = [
     "vonkperson",
     "vonkcv",
     "vonkjob",
@@ -44,6 +45,8 @@ const OTHER_USER_MARKERS: [&str; 9] = [
     "vonkmeeting",
     "vonkcode",
     "vonkchat",
+    "vonkhanded",
+    "vonkcomment",
 ];
 
 /// Skipped routes, which return no data and would end the caller's session, account or CV.
@@ -59,8 +62,9 @@ struct Hidden {
     kit: String,
     /// An interview that the candidate and the observer are members of.
     live: Value,
-    /// Another person's live interview and practice.
-    elsewhere: [Value; 2],
+    /// Another person's live interview, practice and hand-in.
+    elsewhere: [Value; 3],
+    class: Class,
     planned: String,
     answer: String,
     owner: Person,
@@ -115,8 +119,12 @@ async fn hide(org: &Org) -> Hidden {
     let body = json!({"person_id": other.id, "part": "candidate"});
     owner.api.post(&fixtures::path(&meeting, "/members"), body).await.ok(201);
     let planned = fixtures::question(&live, 1);
-    let elsewhere = [meeting, practice];
-    Hidden { kit: id.to_owned(), live, elsewhere, planned, answer, owner, other }
+    let class = Class::new(org).await;
+    class.join(&other).await.ok(200);
+    let handed_in = class.handed_in(&other, "vonkhanded").await;
+    class.comment(&handed_in, "vonkcomment").await;
+    let elsewhere = [meeting, practice, handed_in];
+    Hidden { kit: id.to_owned(), live, elsewhere, class, planned, answer, owner, other }
 }
 
 impl Hidden {
@@ -128,6 +136,8 @@ impl Hidden {
                 ids.extend(self.elsewhere.iter().map(fixtures::id));
                 ids
             }
+            Some("groups") => vec![fixtures::id(&self.class.group)],
+            Some("assignments") => vec![fixtures::id(&self.class.assignment)],
             Some("kits") => vec![self.kit.clone()],
             _ => vec![self.other.id.clone()],
         }
@@ -138,7 +148,7 @@ impl Hidden {
         match path.rsplit('/').next().unwrap_or_default() {
             "interviews" => json!({"kind": "practice", "kit_id": self.kit}),
             "check" if !path.ends_with("/questions/check") => json!({}),
-            "questions" | "check" => json!({"text": "Why?"}),
+            "questions" | "check" | "comments" => json!({"text": "Why?"}),
             "answers" => json!({"question_id": self.planned, "text": "Because."}),
             "corrections" => json!({"action": "change", "seq": 1, "question_id": self.planned}),
             "skip" => json!({"question_id": self.planned}),
@@ -215,6 +225,7 @@ async fn no_route_leaks_hidden_data() {
         let member = org.person(part).await;
         let body = json!({"person_id": member.id, "part": part});
         hidden.owner.api.post(&fixtures::path(live, "/members"), body).await.ok(201);
+        hidden.class.join(&member).await.ok(200);
         callers.push((part, member.api, false));
     }
     let body = json!({"email": fresh_email("guest"), "part": "candidate"});

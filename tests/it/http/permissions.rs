@@ -132,8 +132,9 @@ async fn interview_subresources_are_visible_to_the_member_roles_in_the_table() {
             // a non-member manager and admin may read.
             let strangers = if kind == "live" { 6.. } else { 1.. };
             assert!(absent[strangers].iter().all(|absent| *absent), "{kind} {route:?} {cells:?}");
-            // A practice has no interviewer.
-            let nothing = kind == "practice" && route.path.ends_with("/interviewer");
+            // A practice has no interviewer, and only a coach gets a hand-in.
+            let nothing = (kind == "practice" && route.path.ends_with("/interviewer"))
+                || route.path.ends_with("/hand-in");
             assert_eq!(absent[0], nothing, "{kind} {route:?}");
             rows.push((format!("{kind} {}", route.path), cells));
         }

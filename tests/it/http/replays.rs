@@ -34,6 +34,11 @@ const UNKEYED: &[(&str, &str)] = &[
     ("/api/v1/admin/models/{kind}/install", "a download that is running is not started again"),
     ("/api/v1/interviews/{id}/transcript/preview", "it writes nothing"),
     ("/api/v1/kits/read", "it writes nothing"),
+    ("/api/v1/groups/{id}/ad-questions", "it writes nothing"),
+    ("/api/v1/groups/join/check", "it only reads"),
+    ("/api/v1/groups/join/account", "repeating it signs in to the same account"),
+    ("/api/v1/me/email/confirmation", "emails to one account are limited"),
+    ("/api/v1/me/email/confirm", "repeating it changes nothing"),
     ("/api/v1/applications", "it writes nothing"),
     ("/api/v1/applications/link", "it writes nothing"),
     ("/api/v1/positions/{id}/cvs/preview", "it writes nothing"),
@@ -145,6 +150,9 @@ async fn transcript_case(org: &Org) -> Case {
 /// The case for a route, with its own people, or `None` if the route has no case yet.
 async fn case(org: &Org, path: &str) -> Option<Case> {
     if let Some(case) = hiring_case(org, path).await {
+        return Some(case);
+    }
+    if let Some(case) = Box::pin(super::replays_of_groups::case(org, path)).await {
         return Some(case);
     }
     if let Some(step @ ("retry" | "follow-up")) = path.rsplit('/').next() {
@@ -473,6 +481,9 @@ async fn answered_case(org: &Org, step: &str) -> Case {
 }
 
 async fn hiring_case(org: &Org, path: &str) -> Option<Case> {
+    if let Some(case) = super::replays_of_joining::case(org, path).await {
+        return Some(case);
+    }
     if let Some(case) = super::replays_of_staffing::case(org, path).await {
         return Some(case);
     }

@@ -27,7 +27,7 @@ fn traces(marks: &Marks, person: &Person) -> Vec<String> {
     traces
 }
 
-async fn gone_from_files(node: &Node, traces: &[String]) {
+pub(super) async fn gone_from_files(node: &Node, traces: &[String]) {
     until("what was erased to be in no file", async || {
         let found = files_with(&node.data_dir(), traces);
         found.is_empty().then_some(())

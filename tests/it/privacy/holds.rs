@@ -11,12 +11,12 @@ use crate::rooms::code_pad::Panel;
 use crate::rooms::code_pad::by_question::draft;
 
 /// Places a hold, and returns its path.
-async fn hold(org: &Org, field: &str, id: Value) -> String {
+pub(super) async fn hold(org: &Org, field: &str, id: Value) -> String {
     let hold = org.admin.api.post("/api/v1/admin/holds", json!({field: id, "reason": "A claim"}));
     format!("/api/v1/admin/holds/{}", text(&hold.await.ok(201)["id"]))
 }
 
-async fn kept(person: &Person) -> Vec<String> {
+pub(super) async fn kept(person: &Person) -> Vec<String> {
     let export = unpacked(&person.api.get("/api/v1/me/export").await);
     let json = export.get("held-versions.json").map_or("[]", String::as_str);
     let rows: Vec<Value> = serde_json::from_str(json).unwrap();

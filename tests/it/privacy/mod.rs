@@ -5,6 +5,7 @@ mod code_and_chat;
 mod consent;
 mod erasure;
 mod export;
+mod hand_ins;
 mod holds;
 mod retention;
 

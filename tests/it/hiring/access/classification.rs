@@ -6,6 +6,7 @@ use serde_json::json;
 
 use super::{count, decide, hold_interview, interview, rate, set_status, upload_cv, with_mail};
 use crate::fixtures;
+use crate::groups::Class;
 use crate::hiring::candidate_page::{comment, enter, page};
 use crate::hiring::leaks::unpacked;
 use crate::hiring::{appoint, at, position};
@@ -34,6 +35,7 @@ async fn an_erased_id_stays_only_where_the_classification_says_so() {
     let opening = position(&org.admin, None, &[&manager]).await;
     let team = json!({"title": "T", "rounds": opening["rounds"], "restricted": true});
     manager.api.put(&at(&opening, ""), team).await.ok(200);
+    let class = Class::new(&org).await;
     for candidate in [&stays, &leaves] {
         let id = enter(&manager, &opening, "", &candidate.email).await;
         upload_cv(&manager.api, &id, "Words").await.ok(200);
@@ -46,8 +48,12 @@ async fn an_erased_id_stays_only_where_the_classification_says_so() {
         set_status(&manager.api, &opening, &id, Some("rejected")).await.ok(200);
         let emails = json!({"emails": [{"person_id": id, "subject": "Sorry", "text": "No."}]});
         manager.api.post(&at(&opening, "/decision-emails"), emails).await.ok(201);
+        class.join(candidate).await.ok(200);
+        let practice = class.handed_in(candidate, fixtures::ANSWER).await;
+        class.comment(&practice, "Sent").await;
+        class.draft(&practice, json!({"text": "Unsent"})).await.ok(201);
     }
-    for erased in [&leaves.id, &manager.id] {
+    for erased in [&leaves.id, &manager.id, &class.coach.id] {
         org.admin.api.delete(&format!("/api/v1/people/{erased}")).await.ok(204);
         let db = Connection::open(org.node.data_dir().join("state.db")).unwrap();
         let columns =

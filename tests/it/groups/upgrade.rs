@@ -1,0 +1,39 @@
+//! Below the schema version of groups, practices work and groups wait for the upgrade.
+
+use greenroom_domain::schema_version;
+use greenroom_store::schema::NEWEST;
+use serde_json::json;
+
+use super::{GROUPS, OWN_ASSIGNMENTS, answer_id, coaching, hand_in, list, with_hand_in};
+use crate::fixtures::{ANSWER, path};
+use crate::org::Org;
+
+#[tokio::test]
+async fn a_downgrade_warns_of_the_loss_and_keeps_the_practices() {
+    let org = Org::start().await;
+    let (class, member, practice) = with_hand_in(&org).await;
+    class.comment(&practice, "Sent").await;
+    let (admin, api, undo) = (&org.admin.api, &member.api, "/api/v1/admin/upgrade/undo");
+    let mut warnings = String::new();
+    for _ in schema_version::GROUPS..=NEWEST {
+        warnings += &admin.post(undo, json!({})).await.text();
+        admin.post(undo, json!({"accept_loss": true})).await.ok(200);
+    }
+    assert!(warnings.contains("hand_in") && warnings.contains("coach_comment"), "{warnings}");
+    for route in [GROUPS, OWN_ASSIGNMENTS, "/api/v1/coaches", "/api/v1/me/coach-comments"] {
+        assert!(list(&org.admin, route).await.is_empty(), "{route}");
+    }
+    admin.post(GROUPS, json!({"name": "Autumn"})).await.refused(409, "conflict.state");
+    hand_in(&member, &practice).await.refused(409, "conflict.state");
+    class.open(&practice).await.refused(404, "not_found");
+    assert_eq!(coaching(&member, &practice).await["comments"], json!([]));
+    assert_eq!(api.get("/api/v1/me").await.ok(200)["has_groups"], false);
+    assert_eq!(api.get(&path(&practice, "/review")).await.ok(200)["answers"][0]["text"], ANSWER);
+    assert_eq!(api.get("/api/v1/me/export").await.status, 200);
+    api.patch("/api/v1/me", json!({"display_name": "Noor"})).await.ok(200);
+    api.delete(&path(&practice, &format!("/answers/{}", answer_id(&practice)))).await.ok(204);
+    api.delete("/api/v1/me").await.ok(200);
+
+    admin.post("/api/v1/admin/upgrade/finalize", json!({})).await.ok(200);
+    admin.post(GROUPS, json!({"name": "Autumn"})).await.ok(201);
+}

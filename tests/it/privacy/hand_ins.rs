@@ -1,0 +1,130 @@
+//! Hand-ins and the comments of coaches in exports, erasure, legal holds and retention.
+
+use serde_json::{Value, json};
+
+use super::erasure::gone_from_files;
+use super::files_with;
+use super::holds::{hold, kept};
+use crate::deadline::until_idle;
+use crate::fixtures::path;
+use crate::groups::{Class, coaching, draft_path, with_hand_in};
+use crate::hiring::leaks::unpacked;
+use crate::job_ads::column;
+use crate::org::{Org, Person};
+
+/// The words of an answer, a sent comment and a draft.
+fn marks(name: &str) -> [String; 3] {
+    ["answer", "comment", "draft"].map(|field| format!("Quxolatl{name}{field}zyn"))
+}
+
+/// A new member, and their hand-in with these marks.
+async fn reviewed(org: &Org, class: &Class, name: &str) -> (Person, Value) {
+    let (member, [answer, comment, draft]) = (class.member(org).await, marks(name));
+    let practice = class.handed_in(&member, &answer).await;
+    class.comment(&practice, &comment).await;
+    class.draft(&practice, json!({"text": draft})).await.ok(201);
+    (member, practice)
+}
+
+#[tokio::test]
+async fn a_member_exports_what_they_were_sent_and_a_coach_what_they_wrote() {
+    let org = Org::start().await;
+    let class = Class::new(&org).await;
+    let (member, _) = reviewed(&org, &class, "Mine").await;
+    let (classmate, _) = reviewed(&org, &class, "Theirs").await;
+    for (person, expected) in [
+        (&member, [true, true, false]),
+        (&class.coach, [false, true, true]),
+        (&classmate, [false; 3]),
+    ] {
+        let files = unpacked(&person.api.get("/api/v1/me/export").await);
+        assert!(files["groups.json"].contains("Spring"));
+        assert_eq!(files["hand-ins.json"].contains(&member.id), expected[0]);
+        let all: String = files.into_values().collect();
+        assert_eq!(marks("Mine").map(|mark| all.contains(&mark)), expected);
+    }
+}
+
+#[tokio::test]
+async fn comments_are_erased_with_their_member_and_outlast_their_coach_without_a_name() {
+    let org = Org::start().await;
+    let class = Class::new(&org).await;
+    let (gone, _) = reviewed(&org, &class, "Gone").await;
+    let (stays, practice) = reviewed(&org, &class, "Stays").await;
+    assert!(!files_with(&org.node.data_dir(), &marks("Gone")[2..]).is_empty());
+    gone.api.delete("/api/v1/me").await.ok(200);
+    assert_eq!(
+        class.roster("").await["counts"],
+        json!({"members": 1, "handed_in": 1, "to_review": 0})
+    );
+    let reusable = class.coach.api.get("/api/v1/me/coach-comments").await.ok(200);
+    assert!(!reusable.to_string().contains("Gone"), "{reusable}");
+
+    class.coach.api.delete("/api/v1/me").await.ok(200);
+    let (seen, [_, comment, draft]) = (coaching(&stays, &practice).await, marks("Stays"));
+    let left = &seen["comments"][0];
+    assert_eq!(
+        json!([left["text"], left["author"], left["author_id"]]),
+        json!([comment, null, null])
+    );
+    let successor = json!({"person_ids": [org.admin.id]});
+    org.admin.api.put(&class.group_path("/coaches"), successor).await.ok(204);
+    let mut traces = marks("Gone").to_vec();
+    traces.push(draft);
+    gone_from_files(&org.node, &traces).await;
+}
+
+#[tokio::test]
+async fn a_hold_on_either_person_or_the_practice_keeps_the_hand_in_and_its_drafts() {
+    let org = Org::start().await;
+    let (class, member, practice) = with_hand_in(&org).await;
+    class.comment(&practice, "Sent").await;
+    let coach = &class.coach;
+    for (field, id) in [
+        ("person_id", json!(member.id)),
+        ("person_id", json!(coach.id)),
+        ("interview_id", practice["id"].clone()),
+    ] {
+        let draft = class.draft(&practice, json!({"text": "Too old"})).await.ok(201);
+        let held = hold(&org, field, id).await;
+        for person in [&member, coach] {
+            person.api.delete("/api/v1/me").await.refused(409, "conflict.state");
+        }
+        member.api.delete(&path(&practice, "")).await.refused(409, "conflict.state");
+        coach.api.delete(&draft_path(&practice, &draft)).await.ok(204);
+        assert_eq!(kept(coach).await, ["Too old"]);
+        assert!(kept(&member).await.is_empty());
+        member.api.delete(&path(&practice, "/hand-in")).await.ok(204);
+        member.api.put(&path(&practice, "/hand-in"), json!({})).await.ok(200);
+        org.admin.api.delete(&held).await.ok(204);
+    }
+    member.api.delete(&path(&practice, "")).await.ok(204);
+}
+
+#[tokio::test]
+async fn hand_ins_and_comments_expire_with_their_practice_unless_someone_is_held() {
+    let mut org = Org::start().await;
+    let (class, held_class) = (Class::new(&org).await, Class::new(&org).await);
+    let (held, _) = reviewed(&org, &class, "Held").await;
+    reviewed(&org, &held_class, "Held").await;
+    let (_, expires) = reviewed(&org, &class, "Expires").await;
+    for person in [&held, &held_class.coach] {
+        hold(&org, "person_id", json!(person.id)).await;
+    }
+    org.node.terminate();
+    let age = "UPDATE interview SET finished_at = finished_at - 20 * 86400000";
+    let state = org.node.data_dir().join("state.db");
+    rusqlite::Connection::open(state).unwrap().execute_batch(age).unwrap();
+    org.node.restart();
+    let [admin, coach, held_coach] =
+        [&org.admin, &class.coach, &held_class.coach].map(|one| one.api.at(org.node.address()));
+    let rules = json!({"rules": [{"kind": "practice", "days": 10}]});
+    admin.put("/api/v1/admin/retention", rules).await.ok(200);
+    let hand_in = path(&expires, "/hand-in");
+    until_idle("retention", async || (coach.get(&hand_in).await.status == 404).then_some(())).await;
+    for api in [&coach, &held_coach] {
+        let left = api.get("/api/v1/me/coach-comments").await.ok(200);
+        let [_, comment, draft] = marks("Held");
+        assert_eq!(column(&left["items"], "text"), [draft, comment]);
+    }
+}
