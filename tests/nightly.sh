@@ -19,7 +19,7 @@
 #   benchmarks           the Rust benchmarks
 #   pages                server time of the hiring pages with 20,000 candidates
 #   attempts             server time of the Questions page with 2,000 attempts
-#   class                40 answers at once, on one node and on three, with the real models
+#   class                a roster of 400; 40 answers at once on one node and three, with real models
 #   etcd                 durable writes beside etcd's
 #
 # A missing tool is a failure. The logs are in target/nightly.
@@ -156,6 +156,7 @@ step_attempts() { python3 tests/bench/questions.py "$binary"; }
 step_class() {
   local folder=target/models/content
   unset GREENROOM_BIN
+  python3 tests/bench/class_roster.py "$binary"
   [ -f "$folder/model.json" ] || "$binary" --data-dir target/models model install content large
   python3 tests/bench/class_checks.py "$binary" "$folder/$(node -p "require('./$folder/model.json').folder")"
 }
