@@ -93,3 +93,12 @@ async fn the_next_attempt_shows_the_comments_and_keeps_the_earlier_round() {
     assert_eq!(column(&earlier["rounds"], "interview_id"), [id(&first), id(&second)]);
     assert_eq!(column(&earlier["comments"], "text"), ["Name the cost"]);
 }
+
+#[tokio::test]
+async fn a_coachs_question_is_not_taken_for_one_from_the_cv() {
+    let org = shared().await;
+    let (mut class, question) = (Class::new(org).await, "Tell me about your work as a volunteer.");
+    class.assignment = class.assign(json!({"title": "A", "questions": [question]})).await.ok(201);
+    let practice = class.handed_in(&class.member(org).await, ANSWER).await;
+    assert_eq!(class.open(&practice).await.ok(200)["review"]["answers"][0]["question"], question);
+}

@@ -128,3 +128,15 @@ async fn hand_ins_and_comments_expire_with_their_practice_unless_someone_is_held
         assert_eq!(column(&left["items"], "text"), [draft, comment]);
     }
 }
+
+#[tokio::test]
+async fn a_held_coachs_only_draft_stays_held_after_they_delete_it() {
+    let org = Org::start().await;
+    let (class, member, practice) = with_hand_in(&org).await;
+    let draft = class.draft(&practice, json!({"text": "Too old"})).await.ok(201);
+    hold(&org, "person_id", json!(class.coach.id)).await;
+    class.coach.api.delete(&draft_path(&practice, &draft)).await.ok(204);
+    member.api.delete(&path(&practice, "")).await.refused(409, "conflict.state");
+    member.api.delete("/api/v1/me").await.refused(409, "conflict.state");
+    assert_eq!(kept(&class.coach).await, ["Too old"]);
+}
