@@ -3,7 +3,9 @@
 mod access;
 mod assignments;
 mod comments;
+mod emails;
 mod hand_ins;
+mod joining;
 mod limits;
 mod membership;
 mod roster;

@@ -16,6 +16,7 @@ use greenroom_http::extract::pagination::{Page, Paging};
 use greenroom_http::router::reply::{Created, NoContent, Reply};
 use greenroom_http::write::{EmptyBody, WriteRequest};
 use greenroom_services::app::SharedApp;
+use greenroom_services::notify::reminders::sync_email_setting;
 use greenroom_store::Fault;
 use greenroom_store::query::{self, Connection, group as groups};
 use serde::{Deserialize, Serialize};
@@ -154,6 +155,7 @@ pub(crate) async fn remind(
     write: WriteRequest<EmptyBody>,
 ) -> Result<Reply<AssignmentResponse>, ApiError> {
     let assignment = path_id("assignment", &id)?;
+    sync_email_setting(&app).await?;
     let done =
         write.run(&app, async || Ok(AssignmentCommand::Remind { assignment }.into())).await?;
     Ok(done.reply(view(&app, write.caller.person()?, assignment).await?))

@@ -13,6 +13,7 @@ use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::NoContent;
 use greenroom_http::write::{EmptyBody, WriteRequest};
 use greenroom_services::app::SharedApp;
+use greenroom_services::notify::reminders::sync_email_setting;
 use greenroom_store::query::{Connection, group as groups};
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -77,6 +78,7 @@ pub(crate) async fn send(
     Path(id): Path<String>,
     write: WriteRequest<EmptyBody>,
 ) -> Result<NoContent, ApiError> {
+    sync_email_setting(&app).await?;
     let send = HandInCommand::Send { interview: path_id("hand-in", &id)? };
     Ok(write.run(&app, async || Ok(send.into())).await?.no_content())
 }
@@ -86,6 +88,7 @@ pub(crate) async fn send_all(
     Path(id): Path<String>,
     write: WriteRequest<EmptyBody>,
 ) -> Result<NoContent, ApiError> {
+    sync_email_setting(&app).await?;
     let send = HandInCommand::SendAll { assignment: path_id("assignment", &id)? };
     Ok(write.run(&app, async || Ok(send.into())).await?.no_content())
 }

@@ -1,4 +1,4 @@
-//! Finds the questions of a new assignment and their key points. The coach's CV plays no part.
+//! Finds the questions of a new assignment, and key points that do not quote the coach's CV.
 
 use axum::Json;
 use axum::extract::{Path, State};
@@ -118,7 +118,8 @@ async fn rubric(
     if is_open_to_members(app, entry).await? {
         let found = QuestionRubric::of(app, library, entry, None).await?;
         let known = Some(found.question).filter(has_points).map(copy_of);
-        if let Some(rubric) = known.or(found.chosen) {
+        let is_from_cv = found.for_job.is_some_and(|it| !it.question.reason.is_in_ad());
+        if let Some(rubric) = known.or(found.chosen).filter(|_| !is_from_cv) {
             return Ok(rubric);
         }
     }

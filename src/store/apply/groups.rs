@@ -89,22 +89,30 @@ fn insert(
     person: &Person,
     role: GroupRole,
 ) -> ApplyResult<()> {
-    let (name, most) = (&person.display_name, role.groups_max());
-    if groups::active(db, person.id, role)?.len() >= most as usize {
-        let detail = match role {
-            GroupRole::Coach => format!("{name} already coaches {most} groups; archive one first"),
-            GroupRole::Member => format!("you are already in {most} groups; leave one first"),
-        };
-        return Err(Refusal::conflict(detail).into());
-    }
+    check_share(db, person, role)?;
     db.prepare_cached("INSERT INTO group_member VALUES (?1, ?2, ?3, ?4, ?5)")?.execute(params![
         group,
         person.id,
         role == GroupRole::Coach,
-        fold(name),
+        fold(&person.display_name),
         at.0
     ])?;
     Ok(())
+}
+
+/// Refuses one more group for a person who has as many as their role allows.
+fn check_share(db: &Connection, person: &Person, role: GroupRole) -> ApplyResult<()> {
+    let (name, most) = (&person.display_name, role.groups_max());
+    if groups::active(db, person.id, role)?.len() < most as usize {
+        return Ok(());
+    }
+    let detail = match role {
+        GroupRole::Coach => format!("{name} already coaches {most} groups; archive one first"),
+        GroupRole::Member => {
+            format!("{name} is already in {most} groups, and must leave one first")
+        }
+    };
+    Err(Refusal::conflict(detail).into())
 }
 
 fn allow(db: &Connection, envelope: &Envelope, person: PersonId, allowed: bool) -> ApplyResult<()> {
@@ -129,6 +137,13 @@ fn update(
     let archived_at = archived.map_or(group.archived_at, |archived| {
         archived.then(|| group.archived_at.unwrap_or(envelope.at))
     });
+    if group.archived_at.is_some() && archived_at.is_none() {
+        for role in [GroupRole::Coach, GroupRole::Member] {
+            groups::people(db, group.id, role)?
+                .iter()
+                .try_for_each(|it| check_share(db, it, role))?;
+        }
+    }
     let domains = serde_json::to_string(domains.as_ref().unwrap_or(&group.domains))?;
     db.execute(
         "UPDATE coaching_group SET name = coalesce(?2, name), seats = coalesce(?3, seats),

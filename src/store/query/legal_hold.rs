@@ -56,7 +56,9 @@ pub(crate) fn newest_on(
         ""
     } else {
         "OR h.person IN (SELECT by FROM coach_comment WHERE interview = ?2
-                         UNION ALL SELECT by FROM comment_draft WHERE interview = ?2)"
+                         UNION ALL SELECT by FROM comment_draft WHERE interview = ?2)
+         OR EXISTS (SELECT 1 FROM held_version
+                    WHERE person = h.person AND interview = ?2 AND field GLOB 'comment-drafts/*')"
     };
     let mut statement = db.prepare_cached(&format!(
         "SELECT max(h.at) AS at FROM hold AS h WHERE h.ended_at IS NULL AND (
@@ -131,7 +133,9 @@ fn participation(
     }
     if schema_version::current(db)? >= GROUPS {
         sql += " UNION ALL SELECT by, interview, 0 FROM coach_comment WHERE by = ?1
-                 UNION ALL SELECT by, interview, 0 FROM comment_draft WHERE by = ?1";
+                 UNION ALL SELECT by, interview, 0 FROM comment_draft WHERE by = ?1
+                 UNION ALL SELECT person, interview, 0 FROM held_version
+                 WHERE person = ?1 AND field GLOB 'comment-drafts/*'";
     }
     let rows = db
         .prepare_cached(&sql)?

@@ -57,7 +57,12 @@ impl SharedView {
         let made = query::share::cv_questions(db, owner, interview)?;
         let made: BTreeSet<_> = made.iter().map(|text| key_of(text)).collect();
         let mut from_cv = BTreeSet::new();
-        for question in &room.questions {
+        // A coach's question is not from the member's CV, however it is worded.
+        let assignment = query::group::assignment::of_practice(db, owner, interview)?;
+        let assignment =
+            assignment.map_or(Ok(None), |id| query::group::assignment::by_id(db, id))?;
+        let assigned = assignment.map(|it| it.questions).unwrap_or_default();
+        for question in room.questions.iter().filter(|it| !assigned.contains(&it.text)) {
             let key = key_of(&question.text);
             if made.contains(&key)
                 || CV_OPENINGS.iter().any(|start| question.text.starts_with(start))
