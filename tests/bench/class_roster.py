@@ -19,7 +19,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
-from questions import ANSWER, wait_until_idle
+from questions import ANSWER
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "chaos"))
 from nodes import LOGIN, Admin, Node, until
@@ -53,7 +53,6 @@ class Group:
         multiply(node.data, size // len(SAMPLE))
         node.start()
         assert self.roster("")["counts"]["members"] == size
-        wait_until_idle(self)
 
     def call(self, method: str, path: str, body: Json | None = None) -> Json:
         return dict(self.coach.ok(self.node, method, path, body) or {})
