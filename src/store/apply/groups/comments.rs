@@ -34,7 +34,7 @@ impl<'a> Review<'a> {
     }
 
     pub(super) fn add(&self, id: CoachCommentId, content: &CommentContent) -> ApplyResult<()> {
-        self.check_room()?;
+        self.check_room(id)?;
         let CommentContent { answer_id, from, to, text, band } = content;
         let (interview, band) = (self.hand_in.interview, band.map(Band::as_str));
         let added = self.db.execute(
@@ -82,11 +82,17 @@ impl<'a> Review<'a> {
         queue(db, at, &QueuedEmail { reference: interview.to_string(), by: Some(coach), ..email })
     }
 
-    fn check_room(&self) -> ApplyResult<()> {
+    fn check_room(&self, id: CoachCommentId) -> ApplyResult<()> {
         let HandIn { interview, assignment, .. } = self.hand_in;
         let drafts = groups::comment::draft_counts(self.db, self.coach, assignment)?;
-        let sent = "SELECT count(*) FROM coach_comment WHERE interview = ?1 AND +by = ?2";
-        let sent: u32 = self.db.query_row(sent, params![interview, self.coach], |it| it.get(0))?;
+        // A deleted draft counts as long as a hold keeps it.
+        let sent = "SELECT count(*) FROM (
+            SELECT id FROM coach_comment WHERE interview = ?1 AND +by = ?2
+            UNION SELECT substr(field, -36) FROM held_version WHERE person = ?2 AND interview = ?1
+            EXCEPT SELECT id FROM comment_draft WHERE interview = ?1 AND by = ?2)
+            WHERE id <> ?3";
+        let sent: u32 =
+            self.db.query_row(sent, params![interview, self.coach, id], |it| it.get(0))?;
         let detail = if sent + drafts.get(&interview).unwrap_or(&0) >= COMMENTS_MAX {
             format!("you can write {COMMENTS_MAX} comments on a hand-in; combine some drafts")
         } else if drafts.values().sum::<u32>() >= DRAFTS_MAX {
