@@ -102,7 +102,7 @@ impl ScriptMember {
         let practice = member.post("/api/v1/me/practices", &new).await?;
         member.post(&path("interviews", &practice, "start"), &json!({})).await?;
         for (question, text) in items(&practice["questions"]).zip(&self.answers) {
-            let answer = json!({"question_id": question["id"], "text": text});
+            let answer = json!({"question_id": question["question_id"], "text": text});
             member.post(&path("interviews", &practice, "answers"), &answer).await?;
         }
         checks::store(node.app(), practice["id"].as_str().unwrap_or_default()).await?;
