@@ -3,7 +3,7 @@
   import { onMount, untrack } from 'svelte';
   import { ApiError, saying } from '../api/client.ts';
   import type { Cards } from '../api/hiring.ts';
-  import { reviewApi, type ReviewedAnswer } from '../practice/api/review.ts';
+  import { reviewApi, type Coaching, type ReviewedAnswer } from '../practice/api/review.ts';
   import { api } from '../api/routes.ts';
   import type { Interview, Reading, Report } from '../api/types.ts';
   import { register } from '../commands.svelte.ts';
@@ -19,10 +19,11 @@
   import DeleteAttempt from '../practice/deletion/DeleteAttempt.svelte';
   import DeletePractice from '../practice/deletion/DeletePractice.svelte';
   import { questionsOrigin } from '../practice/questions/origin.ts';
-  import ShareDialog from '../practice/share/ShareDialog.svelte';
   import { deletionText } from '../practice/strings/deletion.ts';
   import { go } from '../router.svelte.ts';
   import ActionMenu from '../ui/ActionMenu.svelte';
+  import Loaded from '../ui/Loaded.svelte';
+  import { Resource } from '../ui/resource.svelte.ts';
   import { subtitle } from '../practice/review/heading.ts';
   import { ReviewLoader } from '../practice/review/loader.svelte.ts';
   import PracticeReport from '../practice/review/PracticeReport.svelte';
@@ -53,7 +54,10 @@
 
   let name = $derived(interview?.title ?? report?.role ?? (report ? reportText.report.practice : ''));
   const loader = new ReviewLoader();
-  let review = $derived(loader.review);
+  let coaching = $state.raw<Resource<Coaching> | null>(null);
+  let coached = $derived(coaching?.value ?? null);
+  // A member's next step depends on the assignment, so their report waits for it.
+  let review = $derived(session.me?.has_groups && coaching?.settled === false ? null : loader.review);
   let startProblem = $state('');
   let isOwn = $derived(interview === null || interview.owner === session.me?.id);
   let isReviewed = $derived(report !== null && hasReview(report));
@@ -61,6 +65,10 @@
   let title = $derived(name ? reportText.report.titleOf(name) : reportText.report.title);
 
   $effect(() => (isReviewed ? untrack(() => loader.watch(() => reviewApi.own(id))) : undefined));
+  // Also without a group: comments stay after leaving one.
+  $effect(() => {
+    coaching = isReviewed && isOwn ? untrack(() => new Resource(() => reviewApi.coaching(id))) : null;
+  });
   // The server rebuilds the report when the checks end and when an inconsistency is dismissed.
   let revision = $derived(
     review && `${review.pending > 0} ${review.conflicts.filter((one) => one.dismissed).length}`,
@@ -92,7 +100,10 @@
   async function attemptDeleted(): Promise<void> {
     await opened();
     if (missing) leave();
-    else await loader.refresh();
+    else await refresh();
+  }
+  async function refresh(): Promise<void> {
+    await Promise.all([loader.refresh(), coaching?.load()]);
   }
   async function opened(): Promise<void> {
     closed = null;
@@ -158,7 +169,7 @@
           <Print look="item" />
         {/snippet}
       </Menu>
-      {#if review && isOwn}
+      {#if review && isOwn && !coached?.assignment?.open}
         {@const mode = report.mode ?? ''}
         <PractiseNext {review} {mode} onproblem={(text) => (startProblem = text)} />
       {:else if !isReviewed && report.kind === 'practice'}
@@ -176,7 +187,17 @@
   {/if}
   {#if report && review}
     {@const ondelete = (answer: ReviewedAnswer) => (deleting = answer)}
-    <PracticeReport {review} {report} {readings} own={isOwn ? loader : null} {ondelete} />
+    {#if coaching && (session.me?.has_groups || coached?.assignment || coached?.comments.length)}
+      <Loaded resource={coaching}>
+        {#snippet children(value)}
+          <Lazy quiet load={() => import('../groups/member/ReportCoaching.svelte')}>
+            {#snippet children(Top)}<Top {review} coaching={value} onchanged={refresh} />{/snippet}
+          </Lazy>
+        {/snippet}
+      </Loaded>
+    {/if}
+    {@const own = isOwn ? loader : null}
+    <PracticeReport {review} {report} {readings} {own} coaching={coached} {ondelete} />
     {#if review.answers.length > 0}<Feedback interview={id} />{/if}
   {:else if isReviewed}
     {#if !loader.problem}<p class="soft" role="status">{t.loading}</p>{/if}
@@ -221,7 +242,11 @@
   {/if}
 </div>
 
-{#if sharing}<ShareDialog interviewId={id} onclose={() => (sharing = false)} />{/if}
+{#if sharing}
+  <Lazy load={() => import('../practice/share/ShareDialog.svelte')}>
+    {#snippet children(Share)}<Share interviewId={id} onclose={() => (sharing = false)} />{/snippet}
+  </Lazy>
+{/if}
 {#if deleting === 'practice'}
   <DeletePractice interviewId={id} title={name} ondeleted={leave} onclose={() => (deleting = null)} />
 {:else if deleting}

@@ -5,6 +5,7 @@ import type { Id } from '../../api/types.ts';
 
 export type PracticeReview = Schemas['PracticeReview'];
 export type ReviewedAnswer = Schemas['ReviewedAnswer'];
+export type Coaching = Schemas['PracticeCoaching'];
 export type ReviewedPoint = Schemas['ReviewedPoint'];
 export type ReviewedConflict = PracticeReview['conflicts'][number];
 export type KeyPointChoice = Schemas['KeyPointChoice'];
@@ -15,6 +16,7 @@ export type ImprovedAnswer = Schemas['ImprovedAnswer'];
 
 export const reviewApi = {
   own: (id: Id) => http.get('/interviews/{id}/review', { path: { id } }),
+  coaching: (id: Id) => http.get('/interviews/{id}/coaching', { path: { id } }),
   shared: (token: string) => http.get('/shared/{token}/review', { path: { token } }),
   claim: (id: Id, answer: Id, point: number) =>
     http.put('/interviews/{id}/answers/{answer_id}/claims/{point}', {

@@ -6,7 +6,7 @@ import type { Schemas } from '../../lib/api/schemas.ts';
 export type PracticeKit = Schemas['PracticeKit'];
 export type PracticeHistory = Schemas['PracticeHistory'];
 export type PracticeSummary = Schemas['PracticeSummary'];
-export type PracticeStyle = Schemas['NewPractice']['style'];
+export type PracticeStyle = NonNullable<Schemas['NewPractice']['style']>;
 
 export const startApi = {
   kits: () => http.get('/me/practice-kits'),

@@ -4,6 +4,7 @@
   import { toast } from '../../ui/toast.svelte.ts';
   import { deletionApi } from '../api/deletion.ts';
   import { deletionText } from '../strings/deletion.ts';
+  import HandInEffects from './HandInEffects.svelte';
 
   interface Props {
     interviewId: string;
@@ -23,6 +24,7 @@
 </script>
 
 <Confirm title={s.title} text={s.text(question)} action={s.action} danger {run} {onclose}>
+  <HandInEffects {interviewId} of="attempt" />
   <p class="small soft">{s.effects}</p>
   <p class="small soft">{deletionText.final}</p>
 </Confirm>

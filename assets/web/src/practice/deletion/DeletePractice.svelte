@@ -5,6 +5,7 @@
   import { toast } from '../../ui/toast.svelte.ts';
   import { deletionApi } from '../api/deletion.ts';
   import { deletionText } from '../strings/deletion.ts';
+  import HandInEffects from './HandInEffects.svelte';
 
   interface Props {
     interviewId: string;
@@ -24,5 +25,6 @@
 </script>
 
 <Confirm title={s.title} text={s.text(title)} action={s.action} danger {run} {onclose}>
+  <HandInEffects {interviewId} of="practice" />
   <p class="small soft">{deletionText.final}</p>
 </Confirm>

@@ -1,4 +1,4 @@
-<!-- Starts a practice, for every role: today's three, for a job ad, or with a kit. -->
+<!-- Starts a practice, for every role: an assignment, today's three, for a job ad, or with a kit. -->
 <script lang="ts">
   import { api } from '../../api/routes.ts';
   import type { InterviewSummary } from '../../api/types.ts';
@@ -33,14 +33,23 @@
   const style = new StyleChoice();
   const ads = new Resource(jobAds.list);
   const interviews = new Resource(liveInterviews);
+  const assigned = session.me?.has_groups ? new Resource(assignments) : null;
 
   let practices = $derived(history.value?.items ?? []);
   let recentIds = $derived(practices.flatMap((practice) => practice.kit_id ?? []));
   let isReturning = $derived(
     Boolean(preparation.value?.job || preparation.value?.totals.questions),
   );
+  let hasWork = $derived(Boolean(assigned?.value?.work.open.length));
   // Waiting for these keeps the tiles from moving under the pointer.
-  let isReady = $derived([kits, history, interviews, preparation].every(({ settled }) => settled));
+  let isReady = $derived(
+    [kits, history, interviews, preparation, assigned].every((one) => !one || one.settled),
+  );
+
+  async function assignments() {
+    const { default: View, loadWork } = await import('../../groups/member/Assignments.svelte');
+    return { View, work: await loadWork() };
+  }
 
   // Staff find theirs under Today.
   async function liveInterviews(): Promise<InterviewSummary[]> {
@@ -60,6 +69,14 @@
   </div>
   {#if starter.problem}<Notice kind="bad" text={starter.problem} />{/if}
   {#if isReady}
+    {#if assigned}
+      <Loaded resource={assigned}>
+        {#snippet children({ View, work })}<View
+            {work}
+            onchanged={() => assigned.load()}
+          />{/snippet}
+      </Loaded>
+    {/if}
     <Loaded resource={interviews}>
       {#snippet children(all)}
         <LiveInterviews title={s.upcoming} interviews={all.filter((one) => !isOver(one))} />
@@ -70,12 +87,13 @@
         <Regraded preparation={value} />
         {#if isReturning}<TodayCard
             expanded
+            isSecondary={hasWork}
             preparation={value}
             onchanged={() => preparation.load()}
           />{/if}
       {/snippet}
     </Loaded>
-    <JobAdBox {ads} linksToSaved isSecondary={isReturning} />
+    <JobAdBox {ads} linksToSaved isSecondary={isReturning || hasWork} />
     <Loaded resource={kits}>
       {#snippet children({ items })}<KitPicker kits={items} {recentIds} {style} />{/snippet}
     </Loaded>
@@ -93,7 +111,7 @@
           />
         </section>
       {:else}
-        <p class="small soft private">{s.private}</p>
+        <p class="small soft private">{assigned ? s.privateInGroup : s.private}</p>
       {/if}
     </Loaded>
     <LiveInterviews title={s.past} interviews={interviews.value?.filter(isOver) ?? []} />

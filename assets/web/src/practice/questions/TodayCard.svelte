@@ -16,9 +16,11 @@
     preparation: Preparation;
     // Always lists the three, for pages that have no list of questions.
     expanded?: boolean;
+    // For a page that has another main action.
+    isSecondary?: boolean;
     onchanged: () => void;
   }
-  let { preparation, expanded = false, onchanged }: Props = $props();
+  let { preparation, expanded = false, isSecondary = false, onchanged }: Props = $props();
   const uid = $props.id();
   const starter = new Starter();
   let showsThree = $state(false);
@@ -67,7 +69,7 @@
       </p>
     </div>
     {#if left.length > 0}
-      <Button variant="primary" {busy} onclick={() => start(left)}>
+      <Button variant={isSecondary ? 'plain' : 'primary'} {busy} onclick={() => start(left)}>
         {left.length === today.length ? s.start : s.resume(left.length)}
       </Button>
     {:else if today.length > 0}

@@ -89,7 +89,7 @@
       </div>
     {/if}
     {@render actions?.()}
-    {#if band && !answer.pending}
+    {#if band && !answer.pending && !answer.feedback.by_coach}
       <p class="small soft">{code ? s.code.graded : ''} {s.checkedBy[answer.method]}</p>
     {/if}
   </div>

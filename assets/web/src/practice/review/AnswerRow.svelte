@@ -2,9 +2,10 @@
 <script lang="ts">
   import Trash from '@lucide/svelte/icons/trash-2';
   import { tick } from 'svelte';
-  import type { ReviewedAnswer } from '../api/review.ts';
+  import type { Coaching, ReviewedAnswer } from '../api/review.ts';
   import type { Reading } from '../../api/types.ts';
   import Button from '../../ui/Button.svelte';
+  import Lazy from '../../ui/Lazy.svelte';
   import { deletionText } from '../strings/deletion.ts';
   import { reviewText as s } from '../strings/review.ts';
   import AnswerFeedback from './AnswerFeedback.svelte';
@@ -20,13 +21,23 @@
     reading: Reading | null;
     code: WrittenCode | undefined;
     own: ReviewLoader | null;
+    coaching: Coaching | null;
     ondelete: ((answer: ReviewedAnswer) => void) | undefined;
   }
-  let { answer, reading, code, own, ondelete }: Props = $props();
+  let { answer, reading, code, own, coaching, ondelete }: Props = $props();
 
   let summary = $state<HTMLElement>();
-  let open = $state(false);
-  let band = $derived(answer.pending ? null : answer.feedback.band);
+  let ids = $derived([answer.answer_id, answer.follow_up?.answer_id]);
+  let comments = $derived(
+    coaching?.comments.filter(({ answer_id }) => answer_id && ids.includes(answer_id)) ?? [],
+  );
+  let hasComments = $derived(comments.length > 0);
+  let open = $derived(hasComments);
+  // Until the first hand-in, a practice of one answer would not count for the assignment.
+  let awaitsHandIn = $derived(
+    coaching?.assignment?.open && coaching.assignment.rounds.length === 0,
+  );
+  let band = $derived(answer.pending && !answer.feedback.by_coach ? null : answer.feedback.band);
   let claimed = $derived(answer.points.filter(({ status }) => status === 'claimed').length);
   let unsure = $derived(answer.points.filter(({ maybe }) => maybe).length);
   let withoutBand = $derived(claimed > 0 ? s.states.claimed : s.notChecked);
@@ -39,15 +50,33 @@
   }
 </script>
 
+{#snippet feedback()}
+  <AnswerFeedback {answer} {reading} {code} {own} isInReport>
+    {#snippet afterStep()}
+      {#if own?.review && answer.feedback.next.question && !awaitsHandIn}
+        <HarderPractice interview={own.review.interview_id} answer={answer.answer_id} />
+      {/if}
+    {/snippet}
+  </AnswerFeedback>
+  {#if own && ondelete}
+    <p class="delete no-print">
+      <Button variant="quiet" onclick={() => ondelete(answer)}>
+        <Trash />{deletionText.attempt.action}
+      </Button>
+    </p>
+  {/if}
+{/snippet}
+
 <article>
   <details class="on-paper" bind:open>
     <summary bind:this={summary}>
       <span class="question">
         {answer.question}
+        {#if hasComments}<span class="badge info">{s.comments(comments.length)}</span>{/if}
         {#if code?.tests && !code.tests.isOutdated}<TestsBadge tests={code.tests} />{/if}
       </span>
       <span class="pips">
-        {#if (band || claimed > 0) && answer.points.length > 0}
+        {#if (band || claimed > 0) && answer.points.length > 0 && !answer.feedback.by_coach}
           <span class="hidden-text">
             {s.points}: {s.count(answer.confirmed, answer.points.length, claimed, unsure)}
           </span>
@@ -67,19 +96,18 @@
       <Icon name="chevron" />
     </summary>
     <div class="inside">
-      <AnswerFeedback {answer} {reading} {code} {own} isInReport>
-        {#snippet afterStep()}
-          {#if own?.review && answer.feedback.next.question}
-            <HarderPractice interview={own.review.interview_id} answer={answer.answer_id} />
-          {/if}
-        {/snippet}
-      </AnswerFeedback>
-      {#if own && ondelete}
-        <p class="delete no-print">
-          <Button variant="quiet" onclick={() => ondelete(answer)}>
-            <Trash />{deletionText.attempt.action}
-          </Button>
-        </p>
+      {#if hasComments}
+        {@const retryFrom = awaitsHandIn ? undefined : own?.review?.interview_id}
+        <Lazy load={() => import('../../groups/member/CommentedAnswer.svelte')}>
+          {#snippet children(Commented)}<Commented
+              {answer}
+              {comments}
+              {retryFrom}
+              {feedback}
+            />{/snippet}
+        </Lazy>
+      {:else}
+        {@render feedback()}
       {/if}
     </div>
   </details>

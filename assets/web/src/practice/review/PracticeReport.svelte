@@ -1,7 +1,7 @@
 <!-- The report of a practice, for its owner and for anyone with the link. -->
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { PracticeReview, ReviewedAnswer } from '../api/review.ts';
+  import type { Coaching, PracticeReview, ReviewedAnswer } from '../api/review.ts';
   import type { Reading, Report } from '../../api/types.ts';
   import { steps } from '../../parts/steps.ts';
   import Conflicts from '../../report/Conflicts.svelte';
@@ -26,11 +26,20 @@
     readings?: Readonly<Record<string, Reading>>;
     // Only for the owner, who can change the review through it.
     own?: ReviewLoader | null;
+    coaching?: Coaching | null;
     ondelete?: (answer: ReviewedAnswer) => void;
     // In a dialog above the owner's report, which keeps the keyboard shortcuts.
     isPreview?: boolean;
   }
-  let { review, report, readings = {}, own = null, ondelete, isPreview }: Props = $props();
+  let {
+    review,
+    report,
+    readings = {},
+    own = null,
+    coaching = null,
+    ondelete,
+    isPreview,
+  }: Props = $props();
   const uid = $props.id();
 
   let root = $state<HTMLElement>();
@@ -43,6 +52,11 @@
   });
   let unexplained = $derived(review.unanswered.filter((one) => code.of(one.question_id)?.text));
   let unanswered = $derived(review.unanswered.filter((one) => !unexplained.includes(one)));
+  let hasComments = $derived(coaching?.comments.some(({ answer_id }) => answer_id));
+  let overruled = $derived(review.answers.filter(({ feedback }) => feedback.by_coach));
+  let workOn = $derived(
+    review.work_on.filter((item) => overruled.every((one) => one.answer_id !== item.answer_id)),
+  );
   let isGraded = $derived(review.answers.some((one) => one.feedback.band && !one.pending));
 
   onMount(() =>
@@ -59,33 +73,37 @@
   }
 </script>
 
+{#snippet summary()}
+  <div class="summary keep">
+    <Totals {review} {own} />
+    {#if workOn.length > 0 && review.pending === 0}
+      <section class="card stack tight work" aria-labelledby="work-on-{uid}">
+        <h2 class="eyebrow" id="work-on-{uid}">{s.workOn}</h2>
+        <ul>
+          {#each workOn as item, index (index)}
+            <li>
+              <button type="button" onclick={() => show(item.answer_id)}>
+                <Icon name={isWarning(item.kind) ? 'warning' : 'flag'} />
+                <span>
+                  {#if isWarning(item.kind)}<span class="hidden-text">{s.warning}:</span>{/if}
+                  <strong>{item.text}</strong>
+                  <span class="soft">{item.detail}</span>
+                </span>
+              </button>
+            </li>
+          {/each}
+        </ul>
+      </section>
+    {/if}
+  </div>
+{/snippet}
+
 <div class="stack report" bind:this={root} data-practice-report>
   <CodeProblem {code} />
   {#if review.answers.length === 0}
     {#if unexplained.length === 0}<p class="soft">{s.noAnswers}</p>{/if}
-  {:else}
-    <div class="summary keep">
-      <Totals {review} {own} />
-      {#if review.work_on.length > 0 && review.pending === 0}
-        <section class="card stack tight work" aria-labelledby="work-on-{uid}">
-          <h2 class="eyebrow" id="work-on-{uid}">{s.workOn}</h2>
-          <ul>
-            {#each review.work_on as item, index (index)}
-              <li>
-                <button type="button" onclick={() => show(item.answer_id)}>
-                  <Icon name={isWarning(item.kind) ? 'warning' : 'flag'} />
-                  <span>
-                    {#if isWarning(item.kind)}<span class="hidden-text">{s.warning}:</span>{/if}
-                    <strong>{item.text}</strong>
-                    <span class="soft">{item.detail}</span>
-                  </span>
-                </button>
-              </li>
-            {/each}
-          </ul>
-        </section>
-      {/if}
-    </div>
+  {:else if !hasComments}
+    {@render summary()}
   {/if}
 
   <div>
@@ -103,6 +121,7 @@
             reading={readings[answer.answer_id] ?? null}
             code={code.of(answer.question_id)}
             {own}
+            {coaching}
             {ondelete}
           />
         {/each}
@@ -135,6 +154,8 @@
     {/if}
     {#if isGraded}<HowGraded />{/if}
   </div>
+  <!-- A coach's words come before the model's. -->
+  {#if hasComments}{@render summary()}{/if}
   <p class="only-print small">{report.limits}</p>
 </div>
 

@@ -20,7 +20,7 @@
   }
   let { answer, own, onretry, afterStep }: Props = $props();
 
-  let { band, summary, praise, next, deal_breakers, self_assessed } = $derived(answer.feedback);
+  let { band, summary, praise, next, deal_breakers, self_assessed, by_coach } = $derived(answer.feedback);
   let { points, pending } = $derived(answer);
   let warns = $derived(isWarning(next.kind));
   let claimed = $derived(points.filter(({ status }) => status === 'claimed').length);
@@ -58,7 +58,7 @@
         <NotChecked {answer} />
       {/if}
     </div>
-    {#if !pending}
+    {#if !pending && !by_coach}
       {#if deal_breakers}<p class="small soft" data-deal-breakers>{deal_breakers}</p>{/if}
       {#if answer.tests_fail}
         <p class="small soft">{s.code.failing}</p>
@@ -86,7 +86,7 @@
       <!-- Without a value, because some screen readers sound every change of one. -->
       <progress aria-label={s.checking}></progress>
     </div>
-  {:else}
+  {:else if !by_coach}
     {#if praise}
       <div class="part" data-praise>
         <h3 class="eyebrow">{s.praise}</h3>

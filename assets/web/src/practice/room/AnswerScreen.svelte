@@ -7,6 +7,7 @@
   import { practiceText as s } from '../strings/practice.ts';
   import AnswerBox from './AnswerBox.svelte';
   import type { Answering } from './answering.svelte.ts';
+  import CoachComments from './CoachComments.svelte';
   import Dock from './Dock.svelte';
   import type { Flow } from './flow.svelte.ts';
   import LiveFeedback from './LiveFeedback.svelte';
@@ -76,6 +77,7 @@
     {/if}
   </div>
   {#if question && !flow.isMock && !isFollowUp}
+    <CoachComments interview={room.id} question={question.text} />
     <Preparation {answering} question={question.question_id} ontype={useKeyboard} />
   {/if}
   <AnswerBox bind:this={box} {answering} fromMemory={flow.isComplete(question?.text)} />

@@ -12,6 +12,7 @@
   import { t } from '../../strings.ts';
   import { practiceText as s } from '../strings/practice.ts';
   import type { Answering } from './answering.svelte.ts';
+  import CoachComments from './CoachComments.svelte';
   import type { Flow } from './flow.svelte.ts';
   import MicrophonePicker from './MicrophonePicker.svelte';
   import Prompt from './Prompt.svelte';
@@ -63,6 +64,7 @@
     {/if}
     {#if !isPaused}<li><Languages />{s.english}</li>{/if}
   </ul>
+  {#if isMock}<CoachComments interview={room.id} />{/if}
   {#if isMock && answering.voiceOn}<VoicePicker />{/if}
   {#if isMock && answering.speaks}<MicrophonePicker microphones={answering.microphones} />{/if}
   {#if isMock && !isPaused}

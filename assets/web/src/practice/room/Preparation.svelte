@@ -63,7 +63,7 @@
 {#if last || notes}
   <aside aria-label={s.label}>
     <div class="cues">
-      {#if last}
+      {#if last && !last.feedback.by_coach}
         <div>
           <h3 class="eyebrow">{s.advice}</h3>
           <p>{advice(last)}</p>
@@ -111,6 +111,12 @@
     grid-template-columns: repeat(auto-fit, minmax(min(15rem, 100%), 1fr));
     gap: var(--s3) var(--s5);
     padding-block: var(--s3);
+  }
+  .cues:not(:has(div)) {
+    display: none;
+  }
+  .cues:not(:has(div)) + :global(details) {
+    border: 0;
   }
   h3 {
     margin-block-end: var(--s1);

@@ -27,6 +27,7 @@ export const reviewText = {
   findingWords: 'Finding the words behind each point',
   slow: 'This is taking longer than usual. If you continue, the feedback will be in your report.',
   checking: 'Checking your answer…',
+  comments: (count: number): string => `${count} ${count === 1 ? 'comment' : 'comments'}`,
   checkingShort: 'Checking…',
   notChecked: 'Not checked',
   noGrade: 'The content was not checked, so there is no grade.',

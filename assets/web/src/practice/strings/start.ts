@@ -8,6 +8,8 @@ export const startText = {
   title: 'Practise',
   private:
     'Practice is private. No one else can see it, not even admins, unless you share a report.',
+  privateInGroup:
+    'Practice is private, even from coaches and admins, unless you hand it in or share a report.',
   more: 'More ways to practise',
   editKits: 'Edit kits',
   starting: 'Starting…',
