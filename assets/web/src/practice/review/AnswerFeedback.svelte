@@ -31,6 +31,8 @@
     isInReport?: boolean;
     // Starts another attempt, where one can follow at once.
     onretry?: () => void;
+    // Whether the room lets the person go on before the check ends.
+    canGoOn?: boolean;
     heading?: Snippet;
     afterStep?: Snippet;
     actions?: Snippet;
@@ -43,6 +45,7 @@
     own,
     isInReport = false,
     onretry,
+    canGoOn = false,
     heading,
     afterStep,
     actions,
@@ -67,7 +70,7 @@
 
   <!-- Before the answer, so that a phone shows it without scrolling. -->
   <div class="stack verdict">
-    <Verdict {answer} {own} {onretry} {afterStep} />
+    <Verdict {answer} {own} {onretry} {canGoOn} {afterStep} />
     {#if hasPoints}
       <PointList
         {answer}

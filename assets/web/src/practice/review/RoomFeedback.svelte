@@ -91,7 +91,7 @@
 {#snippet actions()}
   <div class="actions">
     {#if problem}<div class="problem"><Notice kind="bad" text={problem} /></div>{/if}
-    {#if answer?.pending && !flow.checking}
+    {#if answer?.pending && !answer.wait && !flow.checking}
       <div class="problem"><Notice text={s.slow} /></div>
     {/if}
     <button
@@ -141,6 +141,7 @@
       code={code.of(problemId)}
       own={loader}
       onretry={() => flow.retry()}
+      canGoOn={!flow.checking}
       {heading}
       {afterStep}
       {actions}

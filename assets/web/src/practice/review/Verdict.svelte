@@ -16,11 +16,14 @@
     answer: ReviewedAnswer;
     own: ReviewLoader | null;
     onretry?: (() => void) | undefined;
+    canGoOn: boolean;
     afterStep: Snippet | undefined;
   }
-  let { answer, own, onretry, afterStep }: Props = $props();
+  let { answer, own, onretry, canGoOn, afterStep }: Props = $props();
 
-  let { band, summary, praise, next, deal_breakers, self_assessed, by_coach } = $derived(answer.feedback);
+  let { band, summary, praise, next, deal_breakers, self_assessed, by_coach } = $derived(
+    answer.feedback,
+  );
   let { points, pending } = $derived(answer);
   let warns = $derived(isWarning(next.kind));
   let claimed = $derived(points.filter(({ status }) => status === 'claimed').length);
@@ -38,7 +41,7 @@
 
 <div class="verdict" class:reserved={pending || hasWaited} class:retry={answer.last_attempt}>
   <div class="part">
-    <!-- The only live region: it speaks when the check ends, and not for each point. -->
+    <!-- It speaks when the check ends, and not for each point. -->
     <div class="row soft" role="status" data-verdict>
       {#if pending}
         {s.checking}
@@ -79,6 +82,7 @@
     <div class="part step waiting">
       {#if answer.wait}
         <p data-wait>{waitText.expected(answer.wait)}</p>
+        {#if canGoOn}<p class="small soft" role="status">{waitText.canGoOn}</p>{/if}
         {#if hasVerdicts}<p class="small soft">{waitText.provisional}</p>{/if}
       {:else}
         <p class="soft">{hasVerdicts ? s.findingWords : s.findingPoints}</p>

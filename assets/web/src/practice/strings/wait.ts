@@ -13,11 +13,14 @@ export const waitText = {
   expected({ ahead, verdicts_s, feedback_s }: Wait): string {
     const place =
       ahead === 0
-        ? 'Next in line.'
-        : `${ahead} ${ahead === 1 ? 'answer is' : 'answers are'} ahead.`;
-    if (feedback_s !== null) return `${place} Full feedback in ${about(feedback_s)}.`;
-    return verdicts_s === null ? place : `${place} Key points in ${about(verdicts_s)}.`;
+        ? 'Yours is next.'
+        : `${ahead} ${ahead === 1 ? 'answer is' : 'answers are'} ahead of yours.`;
+    const full = feedback_s === null ? '' : about(feedback_s);
+    const first = verdicts_s ? about(verdicts_s) : full;
+    const points = first === full ? '' : ` Key points in ${first}.`;
+    return place + points + (full && ` Full feedback in ${full}.`);
   },
   provisional: 'The key points below are a first result. The check for mistakes can change them.',
+  canGoOn: 'You can continue now. The feedback will be in your report.',
   canLeave: 'You can leave this page. The feedback will be here when you return.',
 };
