@@ -2,7 +2,8 @@
 <script lang="ts">
   import { whole } from '../formats.ts';
   import { type Level, levelOf, scaleOf, share, target } from '../report/scales.ts';
-  import { signalAbout, signalName, t } from '../strings.ts';
+  import { signalAbout, signalText } from '../shared/strings/signals.ts';
+  import { signalName, t } from '../strings.ts';
 
   interface Props {
     signal: string;
@@ -14,7 +15,7 @@
   let scale = $derived(scaleOf(signal));
   let level = $derived<Level | 'none'>(value === null ? 'none' : levelOf(signal, Math.round(value)));
   let unit = $derived(signal === 'filler_rate' ? t.per100 : t.ofMax(scale.max));
-  let text = $derived(value === null ? t.levels.none : t.meterText(whole(value), t.levels[level]));
+  let text = $derived(value === null ? signalText.levels.none : signalText.meterText(whole(value), signalText.levels[level]));
   let band = $derived(target(signal));
 </script>
 
@@ -34,11 +35,11 @@
     <span class="name">{signalName(signal)}</span>
     <span class="value number">
       {#if value === null}
-        <span class="soft">{t.levels.none}</span>
+        <span class="soft">{signalText.levels.none}</span>
       {:else}
         <strong>{whole(value)}</strong>
         {#if signal === 'filler_rate'}<span class="soft unit">{unit}</span>{/if}
-        <span class="word">{t.levels[level]}</span>
+        <span class="word">{signalText.levels[level]}</span>
       {/if}
     </span>
     <svg class="track" width="100%" height="8" aria-hidden="true">

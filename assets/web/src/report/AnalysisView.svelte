@@ -3,7 +3,8 @@
   import { type Analysis, type Reading, SIGNALS } from '../api/types.ts';
   import { whole as rounded } from '../formats.ts';
   import { reportText } from '../shared/strings/report.ts';
-  import { ruleName, signalName, t } from '../strings.ts';
+  import { ruleName, signalText } from '../shared/strings/signals.ts';
+  import { signalName, t } from '../strings.ts';
   import AnswerText from './AnswerText.svelte';
   import Careful from './Careful.svelte';
   import Conflicts from './Conflicts.svelte';
@@ -84,7 +85,7 @@
               <li>
                 “{slice(text, mark.from, mark.to)}”
                 <span class="soft">
-                  · {ruleName(mark.rule)}{#if countsAgainst(mark.rule)}, {t.counts.against}{/if}
+                  · {ruleName(mark.rule)}{#if countsAgainst(mark.rule)}, {signalText.counts.against}{/if}
                 </span>
               </li>
             {/each}

@@ -2,7 +2,8 @@
      stronger. -->
 <script lang="ts">
   import type { Evidence, Sentence } from '../api/types.ts';
-  import { plain, ruleName, t } from '../strings.ts';
+  import { ruleName, signalText } from '../shared/strings/signals.ts';
+  import { plain, t } from '../strings.ts';
   import { countsAgainst } from './scales.ts';
   import { cut } from './spans.ts';
   import StarTag from './StarTag.svelte';
@@ -26,7 +27,7 @@
     return true;
   }
   function why(code: string): string {
-    return t.weak[code.split('.').at(-1) ?? code] ?? plain(code);
+    return signalText.weak[code.split('.').at(-1) ?? code] ?? plain(code);
   }
 </script>
 

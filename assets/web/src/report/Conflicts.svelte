@@ -2,7 +2,8 @@
 <script lang="ts">
   import type { Conflict, Quote } from '../api/types.ts';
   import { reportText } from '../shared/strings/report.ts';
-  import { plain, ruleName } from '../strings.ts';
+  import { ruleName } from '../shared/strings/signals.ts';
+  import { plain } from '../strings.ts';
 
   interface Props {
     conflicts: readonly Conflict[];

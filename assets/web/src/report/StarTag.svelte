@@ -1,10 +1,10 @@
 <!-- The part a sentence plays: letter, word and shape, so that colour alone says nothing. -->
 <script lang="ts">
   import type { Star } from '../api/types.ts';
-  import { t } from '../strings.ts';
+  import { signalText } from '../shared/strings/signals.ts';
 
   let { star, short = false }: { star: Star; short?: boolean } = $props();
-  let tag = $derived(t.stars[star] ?? t.stars.other);
+  let tag = $derived(signalText.stars[star] ?? signalText.stars.other);
 </script>
 
 <span class="tag {star}" data-star={star}>

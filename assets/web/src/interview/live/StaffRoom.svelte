@@ -16,7 +16,6 @@
   import Button from '../../ui/Button.svelte';
   import Briefing from './Briefing.svelte';
   import Confirmations from './Confirmations.svelte';
-  import GuestLink from './GuestLink.svelte';
   import Guide from './Guide.svelte';
   import { Interviewer } from './interviewer.svelte.ts';
   import LiveTranscript from './LiveTranscript.svelte';
@@ -151,7 +150,12 @@
 
 {#if interviewer}<Confirmations {meeting} {interviewer} />{/if}
 {#if linkOf}
-  <GuestLink interview={room.id} candidate={linkOf} onclose={() => (linkOf = null)} />
+  {@const candidate = linkOf}
+  <Lazy quiet load={() => import('./GuestLink.svelte')}>
+    {#snippet children(GuestLink)}
+      <GuestLink interview={room.id} {candidate} onclose={() => (linkOf = null)} />
+    {/snippet}
+  </Lazy>
 {/if}
 {#if meeting.choosingLanguage}
   <Modal open title={s.transcription} onclose={() => (meeting.choosingLanguage = false)}>
