@@ -46,7 +46,7 @@
 <Modal open wide title={s.title(assignment.title)} {onclose}>
   <Loaded resource={preview}>
     {#snippet children(loaded)}
-      {@const { unanswered } = loaded.without_cv.review}
+      {@const { unanswered, pending } = loaded.without_cv.review}
       {@const readers = s.included(memberText.coaches(assignment.coaches))}
       {#if unanswered.length > 0 || isOverdue(assignment)}
         <Notice kind="warn">
@@ -63,6 +63,7 @@
       {/if}
       {#if assignment.rounds.length > 0}<p>{s.round(assignment.rounds.length + 1)}</p>{/if}
       <ShareContents preview={loaded} {readers} withCv={false} withName fixed />
+      {#if pending > 0}<p class="small soft">{s.pending}</p>{/if}
       <p class="small soft">{s.later}</p>
       <div class="stack tight pinned">
         {#if problem}<Notice kind="bad" text={problem} />{/if}

@@ -58,6 +58,7 @@ export const memberText = {
     late: (when: string): string => `This was due ${when}, so it will be marked as late.`,
     round: (number: number): string =>
       `This will be round ${number}. Your earlier hand-ins and their comments stay.`,
+    pending: 'Some feedback is not ready yet. They will see it when it is, so you need not wait.',
     later: 'Anyone who coaches this group later sees it too. You can take it back at any time.',
     refused:
       'This could not be handed in: the group is archived, or you have reached the limit of ' +

@@ -27,12 +27,14 @@
   let problem = $state('');
   let { pending } = $derived(answer);
   let warns = $derived(isWarning(answer.feedback.next.kind));
+  let isByModel = $derived(['model', 'llm'].includes(answer.method));
+  let { band, by_coach } = $derived(answer.feedback);
   // A warning withholds all credit, so an open point may well have been heard.
-  let isChecked = $derived(answer.feedback.band !== null && !warns);
+  let isChecked = $derived((by_coach ? isByModel : band !== null) && !warns);
   let canDecide = $derived(own !== null && !pending && !warns);
   let marks = $derived(pending ? [] : [...highlights(answer, false), ...highlights(answer, true)]);
   // While only the reply to a follow-up is checked, the answer's own verdicts stand.
-  let hasVerdicts = $derived(!pending || ['model', 'llm'].includes(answer.method));
+  let hasVerdicts = $derived(!pending || isByModel);
 
   function likeliestWords({ maybe, in_follow_up }: ReviewedPoint): string {
     const text = in_follow_up ? answer.follow_up?.text : answer.text;

@@ -57,7 +57,9 @@
   let workOn = $derived(
     review.work_on.filter((item) => overruled.every((one) => one.answer_id !== item.answer_id)),
   );
-  let isGraded = $derived(review.answers.some((one) => one.feedback.band && !one.pending));
+  let isGraded = $derived(
+    review.answers.some((one) => one.feedback.band && !one.feedback.by_coach && !one.pending),
+  );
 
   onMount(() =>
     isPreview
@@ -155,7 +157,7 @@
     {#if isGraded}<HowGraded />{/if}
   </div>
   <!-- A coach's words come before the model's. -->
-  {#if hasComments}{@render summary()}{/if}
+  {#if hasComments && overruled.length < review.answers.length}{@render summary()}{/if}
   <p class="only-print small">{report.limits}</p>
 </div>
 

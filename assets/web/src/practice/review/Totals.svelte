@@ -37,8 +37,9 @@
   {#if review.pending > 0}
     <p class="soft" role="status">{s.checkingShort}</p>
     <progress aria-label={s.checkingShort}></progress>
-    {#if longestWait}
-      <p class="small soft" data-wait>{waitText.expected(longestWait)} {waitText.canLeave}</p>
+    {#if own && longestWait}
+      <p class="small" data-wait>{waitText.expected(longestWait)}</p>
+      <p class="small soft">{waitText.canLeave}</p>
     {/if}
   {:else}
     {#if totals}
@@ -84,6 +85,9 @@
     font-weight: 650;
     letter-spacing: -0.03em;
     line-height: 1.1;
+  }
+  [data-wait] {
+    white-space: pre-line;
   }
   .better {
     display: flex;

@@ -148,6 +148,9 @@
     align-items: center;
     text-align: center;
   }
+  [data-wait] {
+    white-space: pre-line;
+  }
   .warns {
     border-color: var(--bad);
     background: var(--bad-soft);

@@ -10,6 +10,7 @@ function about(seconds: number): string {
 }
 
 export const waitText = {
+  // One line for each sentence.
   expected({ ahead, verdicts_s, feedback_s }: Wait): string {
     const place =
       ahead === 0
@@ -17,8 +18,8 @@ export const waitText = {
         : `${ahead} ${ahead === 1 ? 'answer is' : 'answers are'} ahead of yours.`;
     const full = feedback_s === null ? '' : about(feedback_s);
     const first = verdicts_s ? about(verdicts_s) : full;
-    const points = first === full ? '' : ` Key points in ${first}.`;
-    return place + points + (full && ` Full feedback in ${full}.`);
+    const points = first === full ? '' : `\nKey points in ${first}.`;
+    return place + points + (full && `\nFull feedback in ${full}.`);
   },
   provisional: 'The key points below are a first result. The check for mistakes can change them.',
   canGoOn: 'You can continue now. The feedback will be in your report.',
