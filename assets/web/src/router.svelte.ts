@@ -1,7 +1,7 @@
 // Addresses to pages, with the History API. The server answers the same page for all of them.
 
 export type Route =
-  | { page: 'home' | 'missing' | (typeof PAGES)[number] }
+  | { page: 'home' | 'missing' | 'join' | (typeof PAGES)[number] }
   | { page: (typeof OF_ONE)[keyof typeof OF_ONE]; id: string };
 
 // Pages about one thing, by the first part of their address.
@@ -17,6 +17,8 @@ const OF_ONE = {
   answers: 'answers',
   scorecards: 'scorecard',
   debriefs: 'debrief',
+  groups: 'group',
+  assignments: 'assignment',
 } as const;
 
 const PAGES = [
@@ -52,6 +54,7 @@ const PAGES = [
   'agenda',
   'availability',
   'insights',
+  'groups',
 ] as const;
 
 redirect();
@@ -82,6 +85,7 @@ export function routeOf(pathname: string): Route {
   const [first, second] = parts;
   if (first === undefined) return { page: 'home' };
   if (parts.length === 2 && second !== undefined) {
+    if (first === 'groups' && second === 'join') return { page: 'join' };
     const page = Object.hasOwn(OF_ONE, first) ? OF_ONE[first as keyof typeof OF_ONE] : null;
     return page ? { page, id: second } : { page: 'missing' };
   }

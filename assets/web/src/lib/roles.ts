@@ -11,5 +11,5 @@ export function decides(role: Role | undefined): boolean {
 
 // Whether the navigation offers the hiring pages. Their addresses work either way.
 export function showsHiring(me: Me | null): boolean {
-  return hires(me?.role) && me?.purpose !== 'practice';
+  return hires(me?.role) && me?.purpose !== 'practice' && me?.purpose !== 'coaching';
 }

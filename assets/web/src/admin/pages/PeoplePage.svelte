@@ -4,6 +4,8 @@
   import { untrack } from 'svelte';
   import { api } from '../../shared/api/admin.ts';
   import type { Person } from '../../api/types.ts';
+  import { showsHiring } from '../../lib/roles.ts';
+  import { Coaches } from '../people/coaches.ts';
   import GettingStarted from '../operation/GettingStarted.svelte';
   import PageHead from '../../parts/PageHead.svelte';
   import ServerNotices from '../../parts/ServerNotices.svelte';
@@ -24,7 +26,8 @@
   const GROUPS = ['staff', 'candidates', 'everyone'] as const;
   const FILTERS = { staff: { staff: true }, candidates: { staff: false }, everyone: {} };
   const options = GROUPS.map((value) => ({ value, label: s.groups[value] }));
-  const isForPractice = session.me?.purpose === 'practice';
+  const isForPractice = !showsHiring(session.me);
+  const coaches = new Coaches();
   let welcome = $derived(queryParam('welcome') !== null);
 
   // They follow the address, because the command palette links here while the page is open.
@@ -91,7 +94,7 @@
     </div>
     <Loaded resource={people}>
       {#if rows.length > 0}
-        <PeopleTable {rows} {onchange} onopen={(opened) => (dialog = opened)} />
+        <PeopleTable {rows} {coaches} {onchange} onopen={(opened) => (dialog = opened)} />
         <ShowMore list={people} />
       {:else}
         <p class="soft">{search ? s.noMatch : s.noCandidates}</p>
@@ -100,4 +103,4 @@
   {/if}
 </div>
 
-<PeopleDialogs bind:dialog {onchange} {onerase} />
+<PeopleDialogs bind:dialog {coaches} {onchange} {onerase} />

@@ -20,7 +20,12 @@
   import Segmented from '../../ui/Segmented.svelte';
   import TextField from '../../ui/TextField.svelte';
 
-  const FIRST_PAGE = { practice: '/practise', hiring: '/?welcome', both: '/people?welcome' };
+  const FIRST_PAGE = {
+    practice: '/practise',
+    coaching: '/groups',
+    hiring: '/?welcome',
+    both: '/people?welcome',
+  };
   const status = new Resource(api.setupNeeded);
   const form = new Form();
   const linkToken = hashToken();

@@ -43,7 +43,7 @@
   title={s.title(target.display_name)}
   about={s.about}
   lists={[s.goes, s.stays]}
-  email={target.email}
+  email={target.sign_in_email ?? target.email}
   action={s.named(target.display_name)}
   {run}
   {onclose}

@@ -23,7 +23,10 @@
 
 {#if person.emailed}
   <Modal open title={text.emailed} {onclose}>
-    <p>{s.emailedTo(person.email, expires)} {replaced ? s.linkMoved : ''}</p>
+    <p>
+      {s.emailedTo(person.sign_in_email ?? person.email, expires)}
+      {replaced ? s.linkMoved : ''}
+    </p>
     <Disclosure title={s.showLink}><CopyField {...link} second /></Disclosure>
     {#snippet acts()}<Button variant="primary" onclick={onclose}>{s.done}</Button>{/snippet}
   </Modal>

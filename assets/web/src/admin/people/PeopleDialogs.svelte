@@ -29,13 +29,15 @@
   import LinkDialog from './LinkDialog.svelte';
   import LinksDialog from './LinksDialog.svelte';
   import PersonDialog from './PersonDialog.svelte';
+  import type { Coaches } from './coaches.ts';
 
   interface Props {
+    coaches: Coaches;
     dialog: Dialog | null;
     onchange: (person: Person) => void;
     onerase: (person: Person) => void;
   }
-  let { dialog = $bindable(), onchange, onerase }: Props = $props();
+  let { dialog = $bindable(), coaches, onchange, onerase }: Props = $props();
   const s = admin.people;
   let addedFromList: Person[] = [];
 
@@ -83,9 +85,9 @@
 </script>
 
 {#if dialog?.kind === 'add'}
-  <PersonDialog defaultRole={dialog.role} ondone={created} {onlist} {onclose} />
+  <PersonDialog {coaches} defaultRole={dialog.role} ondone={created} {onlist} {onclose} />
 {:else if dialog?.kind === 'edit'}
-  <PersonDialog person={dialog.person} ondone={edited} {onclose} />
+  <PersonDialog {coaches} person={dialog.person} ondone={edited} {onclose} />
 {:else if dialog?.kind === 'add-list'}
   <Modal open title={s.addManyTitle} {onclose}>
     <AddPeople text={dialog.text} defaultRole={dialog.role} {onadded} {onclose} />

@@ -15,13 +15,16 @@
   import Table from '../../ui/Table.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
   import type { Dialog } from './PeopleDialogs.svelte';
+  import { peopleText } from '../strings/people.ts';
+  import type { Coaches } from './coaches.ts';
 
   interface Props {
+    coaches: Coaches;
     rows: readonly Person[];
     onchange: (person: Person) => void;
     onopen: (dialog: Dialog) => void;
   }
-  let { rows, onchange, onopen }: Props = $props();
+  let { rows, coaches, onchange, onopen }: Props = $props();
   const s = admin.people;
   const report = (error: unknown): void => toast.fail(saying(error));
 
@@ -33,6 +36,7 @@
   async function setDisabled({ id, display_name }: Person, disabled: boolean): Promise<void> {
     const set = async (to: boolean): Promise<void> => onchange(await api.setDisabled(id, to));
     await set(disabled);
+    if (!disabled) await coaches.load();
     toast.show((disabled ? s.disabled : s.enabled)(display_name), () => set(!disabled));
   }
   async function disable(person: Person): Promise<void> {
@@ -72,7 +76,9 @@
         <Avatar name={person.display_name} />
         <span class="who">
           <bdi>{person.display_name}</bdi>
-          <span class="soft">{person.email}</span>
+          <span class="soft">{person.sign_in_email ?? person.email}</span>
+          {#if person.sign_in_email}<Badge>{peopleText.selfRegistered}</Badge>{/if}
+          {#if coaches.has(person)}<Badge tone="good">{peopleText.coach}</Badge>{/if}
           {#if person.id === session.me?.id}
             <Badge>{s.you}</Badge>
           {:else if person.state === 'disabled'}

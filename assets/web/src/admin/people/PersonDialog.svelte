@@ -5,14 +5,19 @@
   import { type Person, type Role, ROLES } from '../../api/types.ts';
   import { address, Form, needed } from '../../parts/form.svelte.ts';
   import Notice from '../../parts/Notice.svelte';
+  import { hires } from '../../lib/roles.ts';
   import { t } from '../../strings.ts';
   import { admin } from '../../ui/strings/admin.ts';
   import Button from '../../ui/Button.svelte';
+  import Checkbox from '../../ui/Checkbox.svelte';
   import FormDialog from '../../ui/FormDialog.svelte';
   import Select from '../../ui/Select.svelte';
   import TextField from '../../ui/TextField.svelte';
+  import { peopleText } from '../strings/people.ts';
+  import type { Coaches } from './coaches.ts';
 
   interface Props {
+    coaches: Coaches;
     person?: Person;
     defaultRole?: Role;
     ondone: (person: Person, hasNewAddress: boolean) => void;
@@ -20,7 +25,7 @@
     onlist?: (role: Role, text: string) => void;
     onclose: () => void;
   }
-  let { person, defaultRole = 'candidate', ondone, onlist, onclose }: Props = $props();
+  let { coaches, person, defaultRole = 'candidate', ondone, onlist, onclose }: Props = $props();
   const s = admin.people;
   const before = untrack(() => person);
   const form = new Form();
@@ -31,16 +36,35 @@
   let name = $state(before?.display_name ?? '');
   let email = $state(before?.email ?? '');
   let role = $state(before?.role ?? untrack(() => defaultRole));
+  let wasCoach = $derived(!!before && coaches.has(before));
+  let isCoach = $derived(wasCoach);
+  let offersCoaching = $derived(
+    coaches.value !== null &&
+      role !== 'admin' &&
+      role !== 'service' &&
+      before?.state !== 'disabled',
+  );
+  let hasChosenRole = !!before;
+  // Kept, so that trying again after a failure does not add them twice.
+  let added: Person | undefined;
+
+  function chooseCoaching(isOn: boolean): void {
+    if (!hasChosenRole) role = isOn ? 'candidate' : defaultRole;
+  }
 
   async function run(): Promise<void> {
     const entered = { email: email.trim().toLowerCase(), display_name: name.trim(), role };
-    if (!before) return ondone(await api.addPerson(entered), false);
+    const target = before ?? (added ??= await api.addPerson(entered));
+    const changesCoaching = offersCoaching && isCoach !== wasCoach;
+    if (changesCoaching) await coaches.set(target.id, isCoach);
+    if (!before) return ondone(target, false);
     // Only changed fields are sent, which keeps another admin's changes to the others.
     const changes = Object.entries(entered).filter(
       ([field, value]) => before[field as keyof typeof entered] !== value,
     );
-    if (changes.length === 0) return onclose();
+    if (changes.length === 0) return changesCoaching ? ondone(before, false) : onclose();
     const saved = await api.changePerson(before.id, Object.fromEntries(changes));
+    if (before.role === 'admin') void coaches.load();
     ondone(saved, saved.email !== before.email);
   }
 </script>
@@ -66,6 +90,7 @@
     type="email"
     autocomplete="off"
     label={s.email}
+    about={before?.sign_in_email ? peopleText.typedAbout(before.sign_in_email) : ''}
     error={form.errors['email']}
     bind:value={email}
   />
@@ -76,7 +101,23 @@
     {options}
     error={form.errors['role']}
     bind:value={role}
+    onchange={() => (hasChosenRole = true)}
   />
+  {#if offersCoaching}
+    <Checkbox
+      label={peopleText.mayCoach}
+      about={peopleText.mayCoachAbout}
+      bind:checked={isCoach}
+      onchange={chooseCoaching}
+    />
+    {#if isCoach && hires(role)}
+      <Notice text={peopleText.alsoHires} />
+    {:else if wasCoach && !isCoach}
+      <Notice kind="warn" text={peopleText.losesGroups} />
+    {/if}
+  {:else if coaches.problem}
+    <Notice kind="warn" text={peopleText.coachesUnknown} />
+  {/if}
   {#snippet secondary()}
     {#if onlist}
       {@const text = [name, email].filter((part) => part.trim()).join(', ')}

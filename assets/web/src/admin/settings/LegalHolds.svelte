@@ -46,7 +46,8 @@
   async function place(): Promise<void> {
     const q = email.trim().toLowerCase();
     const { items } = await allPages((cursor) => api.people(cursor, { q }));
-    const person = items.find((one) => one.email === q);
+    const person =
+      items.find((one) => one.email === q) ?? items.find((one) => one.sign_in_email === q);
     if (!person) throw new Error(s.nobody(q));
     await api.hold({ person_id: person.id, reason: reason.trim() });
     adding = false;

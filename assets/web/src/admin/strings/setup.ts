@@ -41,13 +41,15 @@ export const purposeText = {
   label: 'This server is for',
   options: [
     { value: 'practice', label: 'Practice' },
+    { value: 'coaching', label: 'Coaching' },
     { value: 'hiring', label: 'Hiring' },
-    { value: 'both', label: 'Both' },
+    { value: 'both', label: 'All three' },
   ] satisfies { value: Purpose; label: string }[],
   about: {
     practice: 'Practise for your own interviews. The hiring pages are hidden.',
+    coaching: 'Set practice for a class, and comment on it. The hiring pages are hidden.',
     hiring: 'Interview candidates. Everyone can still practise.',
-    both: 'Interview candidates, and practise for interviews.',
+    both: 'Interview candidates, coach groups, and practise for interviews.',
   } satisfies Record<Purpose, string>,
   save: 'Save purpose',
   saved: 'Purpose saved. Others see the change when they reload.',

@@ -92,6 +92,12 @@ const PROGRESS: Place = {
   icon: TrendingUp,
   pages: ['progress'],
 };
+const GROUPS: Place = {
+  href: '/groups',
+  label: s.groups,
+  icon: Users,
+  pages: ['groups', 'group', 'assignment'],
+};
 const ADMINISTRATION: Place = {
   href: '/people',
   label: s.administration,
@@ -132,17 +138,18 @@ export function placesOf(me: Me): Places {
   const recruiting = decides(role) ? [POSITIONS, CANDIDATES] : [];
   const hiring = [TODAY, AGENDA, ...recruiting, KITS, insights(role), AVAILABILITY];
   const support = role === 'admin' ? [ADMINISTRATION, help] : [help];
+  const groups = me.has_groups || (me.may_coach && me.purpose !== 'hiring') ? [GROUPS] : [];
   // On a server for hiring, staff rarely practise, so one link at the bottom is enough.
   if (hires(role) && me.purpose === 'hiring') {
     const practise: Place = {
       ...PRACTISE,
       pages: [...PRACTISE.pages, ...QUESTIONS.pages, 'progress'],
     };
-    return { hiring, practice: [], support: [practise, ...support] };
+    return { hiring, practice: [], support: [practise, ...groups, ...support] };
   }
   return {
     hiring: showsHiring(me) ? hiring : [],
-    practice: [PRACTISE, QUESTIONS, PROGRESS],
+    practice: [PRACTISE, QUESTIONS, PROGRESS, ...groups],
     support,
   };
 }

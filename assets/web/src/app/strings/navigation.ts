@@ -5,6 +5,7 @@ export const navigation = {
   practice: 'Practice',
   practise: 'Practise',
   questions: 'Questions',
+  groups: 'Groups',
   candidates: 'Candidates',
   agenda: 'Agenda',
   availability: 'Availability',

@@ -1,0 +1,253 @@
+// A coach's week: a group, an assignment, its roster, and reviews by person and by question.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { Browser } from './browser.mjs';
+import { request } from './call.mjs';
+import { Server } from './server.mjs';
+
+const password = 'a quiet river at dawn';
+const TYPED = ['Tell me about a project that went wrong.', 'Why this job?', 'What drives you?'];
+const AD = 'Warehouse supervisor\n\nRequirements\n- Attention to detail\n- Teamwork';
+// The emoji takes two UTF-16 units, and one code point.
+const ANSWER = 'We pitched a 🥐 to a bakery. We sorted it out between us. The owner chose our idea.';
+const LONG = 'I counted the stock again and traced each delivery myself. '.repeat(40);
+
+let server;
+let browser;
+let page;
+let group;
+let assignment;
+const members = {};
+
+const call = (...args) => request(server.url, ...args);
+const read = (path) => page.evaluate(async (to) => (await fetch(`/api/v1${to}`)).json(), path);
+const button = (name, on = page) => on.getByRole('button', { name, exact: true });
+const heading = (name) => page.getByRole('heading', { name, exact: true });
+const dialog = () => page.getByRole('dialog');
+const box = () => page.getByRole('textbox', { name: 'Your comment' });
+const says = (text) => page.getByText(text).first().waitFor();
+const comments = async (name) => (await read(members[name].handIn)).comments;
+
+async function press(...keys) {
+  for (const key of keys) await page.keyboard.press(key);
+}
+
+async function choose(thing, action) {
+  await button(`More for this ${thing}`).click();
+  await button(action).click();
+}
+
+async function handIn(name, texts) {
+  const post = (path, body = {}) => call('POST', path, body, members[name].token);
+  const { id } = await post('/me/practices', { assignment_id: assignment.id });
+  const { questions } = await post(`/interviews/${id}/start`);
+  for (const [n, text] of texts.entries()) {
+    await post(`/interviews/${id}/answers`, { question_id: questions[n].question_id, text });
+  }
+  await post(`/interviews/${id}/finish`);
+  members[name].handIn = `/interviews/${id}/hand-in`;
+  await call('PUT', members[name].handIn, {}, members[name].token);
+}
+
+before(async () => {
+  server = new Server();
+  await server.start();
+  browser = await Browser.open(server.url);
+  page = await browser.person({ timezoneId: 'Asia/Tokyo' });
+});
+
+after(async () => {
+  await browser?.close();
+  await server?.remove();
+});
+
+test('setup for coaching leads to the first group and its join link', async () => {
+  await page.goto(`${server.url}/setup${new URL(server.setupLink()).hash}`);
+  await page.getByRole('radio', { name: 'Coaching' }).check();
+  await page.getByLabel('Your name').fill('Ruth Owen');
+  await page.getByLabel('Organisation').fill('Wharfedale Careers');
+  await page.getByLabel('Email').fill('ruth@example.org');
+  await page.getByLabel('Password', { exact: true }).fill(password);
+  for (const offer of await page.getByRole('checkbox').all()) await offer.uncheck();
+  await button('Create account').click();
+  await button('New group').click();
+  assert.equal(await page.getByRole('link', { name: 'Positions' }).count(), 0);
+  await page.getByLabel('Name').fill('Final year, business');
+  await button('Create group').click();
+  await button('Join link').click();
+  await says('Phones cannot open this code');
+  await browser.look(page, 'group-link');
+  const link = page.getByRole('textbox', { name: 'Join link' });
+  const old = await link.inputValue();
+  await button('Turn off link').click();
+  await says('stop working');
+  await button('Turn off link').click();
+  await button('Create a new link').click();
+  assert.notEqual(await link.inputValue(), old);
+  await button('Close').click();
+  [group] = (await read('/groups')).items;
+  const token = group.join_url.split('#')[1];
+  for (const name of ['Amara', 'Ben', 'Chloe', 'Dev']) {
+    const account = { token, display_name: name, email: `${name}@example.org`, password };
+    members[name] = { token: (await call('POST', '/groups/join/account', account)).access_token };
+  }
+});
+
+test('an assignment survives a reload, and is due at the end of the coach’s day', async () => {
+  await button('New assignment').click();
+  await page.getByLabel('Title').fill('First interview');
+  await page.getByLabel('Questions', { exact: true }).fill(TYPED.join('\n'));
+  await page.reload();
+  await button('New assignment').click();
+  await page.getByText('Find questions for a job ad').click();
+  await page.getByLabel('Job ad').fill(AD);
+  await button('Find questions').click();
+  await page.getByRole('checkbox').first().check();
+  await page.getByLabel('Due date').fill('2099-01-08');
+  await browser.look(page, 'group-new-assignment');
+  await button('Set assignment').click();
+  await says('4 questions');
+  [assignment] = (await read(`/groups/${group.id}/assignments`)).items;
+  assert.deepEqual(assignment.questions.slice(0, 3), TYPED);
+  assert.equal(Date.parse(assignment.due_at), Date.parse('2099-01-08T23:59:59+09:00'));
+});
+
+test('the roster follows the class, and a reminder says that it is not emailed', async () => {
+  await handIn('Amara', [ANSWER, ANSWER, ANSWER, ANSWER]);
+  await handIn('Ben', [ANSWER, LONG]);
+  await handIn('Chloe', [ANSWER]);
+  await page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
+  await button('Remind 1').click();
+  await says('No email is sent');
+  await button('Remind them').click();
+  await says('You can remind again');
+  await browser.look(page, 'group-roster');
+});
+
+test('four answers get a comment each in at most ten actions', async () => {
+  await page.evaluate(() => {
+    window.actions = 0;
+    const count = ({ key }) => (window.actions += ['Control', 'Shift'].includes(key) ? 0 : 1);
+    for (const type of ['pointerdown', 'keydown']) window.addEventListener(type, count, true);
+  });
+  const texts = ['Add one figure', 'Shorter set-up', 'Good ending', 'Say what you did'];
+  await button('Amara').click();
+  for (const [n, text] of texts.entries()) {
+    await heading(assignment.questions[n]).waitFor();
+    await page.keyboard.insertText(text);
+    await press(n < 3 ? 'Control+Enter' : 'Control+Shift+Enter');
+  }
+  await heading('Ben').waitFor();
+  assert.equal(await page.evaluate(() => window.actions), 5);
+  const { review, comments: sent } = await read(members.Amara.handIn);
+  assert.deepEqual(
+    sent.map((one) => [one.answer_id, one.text, one.sent_at !== null]),
+    review.answers.map((one, n) => [one.answer_id, texts[n], true]),
+  );
+});
+
+test('words are chosen by keyboard or mouse, and typed text survives a reload', async () => {
+  await press('Escape', 'w', 'ArrowDown', 'Enter', 'ArrowDown', 'Enter');
+  await page.keyboard.insertText('What did you do that week?');
+  await page.reload();
+  await button('Save draft').click();
+  await says('1 comment saved, not sent yet');
+  assert.equal((await comments('Ben'))[0].quote, 'We sorted it out between us.');
+  await browser.look(page, 'group-review');
+  await button('Edit').click();
+  await page.locator('mark').first().dblclick({ position: { x: 45, y: 8 } });
+  await box().fill('How?');
+  await button('Save draft').click();
+  await page.locator('[data-comment]').getByText('How?').waitFor();
+  assert.deepEqual((await comments('Ben')).map(({ quote }) => quote), ['sorted']);
+  await button('Delete').click();
+  await says('No comments yet');
+});
+
+test('a coach overrules the model with a reused comment, and closing saves it', async () => {
+  await button('Next answer').click();
+  await button('Overrule').click();
+  await page.getByLabel('Your grade').selectOption('Strong');
+  await button('Send and open next').or(button('Mark reviewed and open next')).click();
+  await says('A grade needs a comment');
+  await button('All…').click();
+  await button('Good ending', dialog()).click();
+  const { y, height } = await button('Send and open next').boundingBox();
+  assert.ok(y + height <= page.viewportSize().height, '400 words leave the controls in view');
+  await button('Close review').click();
+  await says('1 draft');
+  const [{ text, band, sent_at }] = await comments('Ben');
+  assert.deepEqual([text, band, sent_at], ['Good ending', 'strong', null]);
+});
+
+test('by question, a hand-in that is taken back holds up no other', async () => {
+  await page.getByRole('tab', { name: 'By question' }).click();
+  await page.getByLabel('Question', { exact: true }).selectOption({ index: 0 });
+  await button('Ben').click();
+  await box().fill('Name the product');
+  await press('Control+Enter');
+  await heading('Chloe').waitFor();
+  await box().fill('Too late');
+  await call('DELETE', members.Chloe.handIn, undefined, members.Chloe.token);
+  await page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
+  assert.equal(await page.getByLabel('Your unsaved comment').inputValue(), 'Too late');
+  await button('Send all drafts').click();
+  await button('Send all drafts', dialog()).click();
+  await says('Your comments were sent.');
+  assert.equal((await comments('Ben')).filter((one) => one.sent_at).length, 2);
+});
+
+test('an archived group still shows earlier rounds, and takes no comments', async () => {
+  await handIn('Amara', [ANSWER]);
+  await page.getByRole('link', { name: group.name }).click();
+  await choose('group', 'Archive group');
+  await button('Restore group').waitFor();
+  await page.getByRole('link', { name: 'First interview' }).click();
+  await button('Amara').click();
+  await button('Next answer').click();
+  await says('Not answered in this round.');
+  await page.getByLabel('Round').selectOption({ index: 0 });
+  await says('Shorter set-up');
+  assert.equal(await box().count(), 0);
+  await page.getByRole('link', { name: group.name }).click();
+  await button('Restore group').click();
+  await button('New assignment').waitFor();
+});
+
+test('one member is removed, and another leaves', async () => {
+  await page.getByRole('tab', { name: 'Members' }).click();
+  await button('Remove Chloe').click();
+  await button('Remove', dialog()).click();
+  await says('Chloe was removed.');
+  await browser.look(page, 'group-members');
+  const dev = await browser.person();
+  await dev.goto(`${server.url}/groups`);
+  await dev.getByLabel('Email').fill('dev@example.org');
+  await dev.getByLabel('Password', { exact: true }).fill(password);
+  await button('Sign in', dev).click();
+  await dev.getByText('Coached by Ruth Owen').waitFor();
+  await button('Leave group', dev).click();
+  await button('Leave group', dev.getByRole('dialog')).click();
+  await dev.getByText('You are not in a group').waitFor();
+  assert.equal((await read(`/groups/${group.id}`)).members, 2);
+  await dev.close();
+});
+
+test('an admin adds a coach without hiring rights, and hands the group over', async () => {
+  await page.getByRole('link', { name: 'Administration' }).click();
+  await button('Add person').click();
+  await page.getByLabel('Name', { exact: true }).fill('Sam Berg');
+  await page.getByLabel('Email', { exact: true }).fill('sam@example.org');
+  await page.getByLabel('May coach groups').check();
+  await button('Add person', dialog()).click();
+  await page.getByText('Coach', { exact: true }).waitFor();
+  assert.equal((await read('/people?q=sam')).items[0].role, 'candidate');
+  await page.goto(`${server.url}/groups/${group.id}`);
+  await choose('group', 'Add a coach or hand over');
+  await page.getByLabel('Sam Berg').check();
+  await page.getByLabel('Ruth Owen (you)').uncheck();
+  await button('Hand over').click();
+  await page.getByRole('link', { name: group.name }).click();
+  await says('Only its coaches see its members');
+  assert.deepEqual(browser.trouble, []);
+});
