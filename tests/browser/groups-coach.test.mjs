@@ -168,7 +168,7 @@ test('a coach overrules the model with a reused comment, and closing saves it', 
   await button('Next answer').click();
   await button('Overrule').click();
   await page.getByLabel('Your grade').selectOption('Strong');
-  await button('Send and open next').or(button('Mark reviewed and open next')).click();
+  await button('Mark reviewed and open next').click();
   await says('A grade needs a comment');
   await button('All…').click();
   await button('Good ending', dialog()).click();
@@ -182,7 +182,6 @@ test('a coach overrules the model with a reused comment, and closing saves it', 
 
 test('by question, a hand-in that is taken back holds up no other', async () => {
   await page.getByRole('tab', { name: 'By question' }).click();
-  await page.getByLabel('Question', { exact: true }).selectOption({ index: 0 });
   await button('Ben').click();
   await box().fill('Name the product');
   await press('Control+Enter');

@@ -2,7 +2,7 @@
 <script lang="ts">
   import Bell from '@lucide/svelte/icons/bell';
   import Users from '@lucide/svelte/icons/users';
-  import { untrack } from 'svelte';
+  import { tick, untrack } from 'svelte';
   import { onChange } from '../../practice/questions/onChange.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import Confirm from '../../ui/Confirm.svelte';
@@ -65,7 +65,10 @@
   async function remind(): Promise<void> {
     const { sends_email } = await groupsApi.remind(id);
     await reload();
+    onclose();
     toast.show(s.reminded(sends_email));
+    await tick();
+    document.querySelector('h1')?.focus({ preventScroll: true });
   }
   async function sendAll(): Promise<void> {
     await unsaved.saveForSending();

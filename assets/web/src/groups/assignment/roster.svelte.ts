@@ -46,7 +46,7 @@ export class Roster {
     this.view = view;
     this.pages = 1;
     setQueryParam('view', view);
-    this.goTo(this.filter.question ?? this.step);
+    this.goTo(this.opened ? (this.filter.question ?? this.step) : 0);
   }
 
   goTo(step: number): void {

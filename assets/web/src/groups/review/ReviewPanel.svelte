@@ -194,6 +194,7 @@
         />
       {/if}
       <ReviewStep bind:this={shown} {handIn} {steps} {at} {unsaved} {readonly} />
+{#if !roster.byQuestion && at < last}<div class="stack onward"><Button onclick={() => move(1)}>{at + 1 < last ? s.nextAnswer : s.whole}<ChevronDown /></Button></div>{/if}
       {#if problem}<Notice kind="bad" text={problem} />{/if}
     {:else}
       <Notice kind="warn" text={s.gone} />
@@ -280,6 +281,8 @@
     }
   }
   @media screen and (min-width: 70rem) {
+/* The header's arrows stay in view. */
+.onward { display: none; }
     section {
       position: fixed;
       inset-block: 0;

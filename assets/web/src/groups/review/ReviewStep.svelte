@@ -64,6 +64,12 @@
       reading?.scrollTo(0, 0);
     },
   );
+  // Below a long answer, a new comment would be out of sight.
+  let seen = { at: -1, count: 0 };
+  $effect(() => {
+    if (seen.at === at && comments.length > seen.count) reading?.scrollTo(0, reading.scrollHeight);
+    seen = { at, count: comments.length };
+  });
   onMount(() => {
     if (unsaved.isTyping) focus();
     return register([
