@@ -27,7 +27,7 @@
         {#each answer.points as point, index (index)}
           <li>
             <Badge tone={point.status === 'confirmed' ? 'good' : 'neutral'}>
-              {STATES[point.status] ?? s.notConfirmed}
+              {STATES[point.status] ?? (band ? s.notConfirmed : s.notChecked)}
             </Badge>
             {point.text}
           </li>
@@ -38,6 +38,9 @@
 </div>
 
 <style>
+  .small :global(details) {
+    border: 0;
+  }
   div :global(details > summary) {
     font-size: inherit;
     font-weight: 400;

@@ -139,13 +139,18 @@
   function onkeydown(event: KeyboardEvent): void {
     if (event.defaultPrevented || event.isComposing || event.repeat) return;
     if (document.querySelector('dialog[open]')) return;
+    const text = document.getElementById('review-text');
     if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) {
       event.preventDefault();
       if (event.shiftKey) void send();
       else move(1);
+    } else if (event.key.startsWith('Page') && event.target instanceof HTMLTextAreaElement) {
+      // A long answer can be read without leaving the comment box.
+      event.preventDefault();
+      text?.scrollBy(0, (event.key === 'PageUp' ? -0.8 : 0.8) * text.clientHeight);
     } else if (event.key === 'Escape') {
       const isInField = (event.target as Element).matches('textarea, select');
-      if (isInField) (document.getElementById('review-text') ?? panel)?.focus();
+      if (isInField) (text ?? panel)?.focus();
       else close();
     }
   }
@@ -194,7 +199,11 @@
         />
       {/if}
       <ReviewStep bind:this={shown} {handIn} {steps} {at} {unsaved} {readonly} />
-{#if !roster.byQuestion && at < last}<div class="stack onward"><Button onclick={() => move(1)}>{at + 1 < last ? s.nextAnswer : s.whole}<ChevronDown /></Button></div>{/if}
+      {#if !roster.byQuestion && at < last}<div class="stack onward">
+          <Button onclick={() => move(1)}>
+            {at + 1 < last ? s.nextAnswer : s.whole}<ChevronDown />
+          </Button>
+        </div>{/if}
       {#if problem}<Notice kind="bad" text={problem} />{/if}
     {:else}
       <Notice kind="warn" text={s.gone} />
@@ -281,8 +290,10 @@
     }
   }
   @media screen and (min-width: 70rem) {
-/* The header's arrows stay in view. */
-.onward { display: none; }
+    /* The header's arrows stay in view. */
+    .onward {
+      display: none;
+    }
     section {
       position: fixed;
       inset-block: 0;

@@ -234,6 +234,10 @@
       padding: var(--s1) var(--s2);
       overflow-y: auto;
       overscroll-behavior: contain;
+      /* A shadow shows that more follows. At the end, the first layer covers it. */
+      background:
+        linear-gradient(var(--paper), var(--paper)) bottom / 100% 1rem no-repeat local,
+        linear-gradient(transparent, var(--edge-soft)) bottom / 100% 0.75rem no-repeat;
     }
   }
 </style>

@@ -83,6 +83,9 @@
     gap: var(--s2);
     background: var(--paper);
   }
+  .how p {
+    flex: 1;
+  }
   .words {
     display: flex;
     flex-wrap: wrap;

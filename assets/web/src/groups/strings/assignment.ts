@@ -1,11 +1,14 @@
 // Screen text for setting an assignment, and for its roster.
-import { dateTime, whole } from '../../formats.ts';
+import { date, dateTime, whole } from '../../formats.ts';
 import type { Assignment } from '../api.ts';
 import { counted } from './group.ts';
 
 const DUE = new Intl.DateTimeFormat(undefined, { weekday: 'long', day: 'numeric', month: 'long' });
-const due = ({ due_at }: Assignment): string =>
-  due_at ? `due ${DUE.format(new Date(due_at))}` : 'no due date';
+const dueDay = (time: string): string =>
+  new Date(time).getFullYear() === new Date().getFullYear()
+    ? DUE.format(new Date(time))
+    : date(time);
+const due = ({ due_at }: Assignment): string => (due_at ? `due ${dueDay(due_at)}` : 'no due date');
 const progress = ({ counts }: Assignment): string =>
   `${whole(counts.handed_in)} of ${whole(counts.members)} handed in`;
 

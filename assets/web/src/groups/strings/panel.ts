@@ -30,6 +30,7 @@ export const panelText = {
   made: 'Made',
   claimed: 'Self-assessed',
   notConfirmed: 'Not confirmed',
+  notChecked: 'Not checked',
   overrule: 'Overrule',
   grade: 'Your grade',
   gradeAbout: 'With your comment, it replaces the model’s grade and advice.',
