@@ -65,7 +65,9 @@ export async function signOut(): Promise<void> {
 }
 
 // Pages that people without an account may see.
-const OPEN = ['/signin', '/setup', '/invite', '/reset-password', '/shared', '/book', '/groups/join'];
+const OPEN = [
+  '/signin', '/setup', '/invite', '/reset-password', '/shared', '/book', '/groups/join',
+];
 
 export function isOpen(path: string): boolean {
   return OPEN.includes(path) || /^\/(apply\/|careers\/?$)/.test(path);

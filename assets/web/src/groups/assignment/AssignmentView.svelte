@@ -1,4 +1,4 @@
-<!-- An assignment's roster, with the review beside it. In a narrow window the review replaces it. -->
+<!-- An assignment's roster, with the review beside it, or in a narrow window instead of it. -->
 <script lang="ts">
   import Bell from '@lucide/svelte/icons/bell';
   import Users from '@lucide/svelte/icons/users';

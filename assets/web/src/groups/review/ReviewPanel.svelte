@@ -236,7 +236,11 @@
             <Button variant="primary" onclick={() => move(1)}>{s.nextPerson}</Button>
           {:else}
             <Button variant="primary" {busy} onclick={send}>
-              {#if handIn && hasComments}{s.send}{:else if handIn && !handIn.reviewed_at}{s.markReviewed}{:else}{s.openNext}{/if}
+              {#if handIn && hasComments}
+                {s.send}
+              {:else}
+                {handIn && !handIn.reviewed_at ? s.markReviewed : s.openNext}
+              {/if}
             </Button>
           {/if}
         </div>

@@ -1,4 +1,4 @@
-<!-- One answer of a hand-in, or the whole of it, with its comments and the box for the next one. -->
+<!-- One answer of a hand-in, or the whole of it, with its comments and the comment box. -->
 <script lang="ts">
   import Pencil from '@lucide/svelte/icons/pencil';
   import Trash from '@lucide/svelte/icons/trash';
