@@ -1,7 +1,7 @@
 // Placing a coach's comments between the sentences of an answer.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { passages } from '../src/groups/member/passages.ts';
+import { passages } from '../src/practice/groups/member/passages.ts';
 
 test('a comment follows its sentence, counted in code points', () => {
   const whole = { from: null, to: null };

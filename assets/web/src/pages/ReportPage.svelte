@@ -190,7 +190,7 @@
     {#if coaching && (session.me?.has_groups || coached?.assignment || coached?.comments.length)}
       <Loaded resource={coaching}>
         {#snippet children(value)}
-          <Lazy quiet load={() => import('../groups/member/ReportCoaching.svelte')}>
+          <Lazy quiet load={() => import('../practice/groups/member/ReportCoaching.svelte')}>
             {#snippet children(Top)}<Top {review} coaching={value} onchanged={refresh} />{/snippet}
           </Lazy>
         {/snippet}

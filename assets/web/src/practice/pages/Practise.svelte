@@ -47,7 +47,7 @@
   );
 
   async function assignments() {
-    const { default: View, loadWork } = await import('../../groups/member/Assignments.svelte');
+    const { default: View, loadWork } = await import('../groups/member/Assignments.svelte');
     return { View, work: await loadWork() };
   }
 

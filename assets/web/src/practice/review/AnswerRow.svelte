@@ -98,7 +98,7 @@
     <div class="inside">
       {#if hasComments}
         {@const retryFrom = awaitsHandIn ? undefined : own?.review?.interview_id}
-        <Lazy load={() => import('../../groups/member/CommentedAnswer.svelte')}>
+        <Lazy load={() => import('../groups/member/CommentedAnswer.svelte')}>
           {#snippet children(Commented)}<Commented
               {answer}
               {comments}

@@ -7,7 +7,7 @@
 </script>
 
 {#if session.me?.has_groups}
-  <Lazy quiet load={() => import('../../groups/member/EarlierComments.svelte')}>
+  <Lazy quiet load={() => import('../groups/member/EarlierComments.svelte')}>
     {#snippet children(Comments)}<Comments {interview} {question} />{/snippet}
   </Lazy>
 {/if}

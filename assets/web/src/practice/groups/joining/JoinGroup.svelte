@@ -1,0 +1,135 @@
+<!-- Joins a group: with a new account, after signing in, or with one button. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { ApiError } from '../../../api/client.ts';
+  import { api } from '../../../api/routes.ts';
+  import Door from '../../../parts/Door.svelte';
+  import { address, Form, needed, newPassword } from '../../../parts/form.svelte.ts';
+  import FormTrouble from '../../../parts/FormTrouble.svelte';
+  import Password from '../../../parts/Password.svelte';
+  import { enter, session } from '../../../session.svelte.ts';
+  import Button from '../../../ui/Button.svelte';
+  import Loaded from '../../../ui/Loaded.svelte';
+  import { Resource } from '../../../ui/resource.svelte.ts';
+  import TextField from '../../../ui/TextField.svelte';
+  import { toast } from '../../../ui/toast.svelte.ts';
+  import { joiningApi } from './api.ts';
+  import { Link } from './link.ts';
+  import { joinText as s } from './strings.ts';
+
+  const link = new Link();
+  const form = new Form();
+  const group = new Resource(() => joiningApi.check(link.token).catch(explain));
+  const providers = new Resource(api.providers);
+  let hasEnded = $state(false);
+  let element = $state<HTMLFormElement>();
+  let name = $state('');
+  let email = $state('');
+  let password = $state('');
+  // A guest's session opens only one interview.
+  let me = $derived(session.me?.interview ? null : session.me);
+  let status = $derived(hasEnded ? ('ended' as const) : (group.value?.state ?? 'open'));
+  let checks = $derived(
+    me
+      ? {}
+      : { display_name: needed(name), email: address(email), password: newPassword(password) },
+  );
+
+  function explain(cause: unknown): never {
+    if (!(cause instanceof ApiError)) throw cause;
+    hasEnded ||= cause.status === 404;
+    throw cause.code === 'auth.second_factor' ? new Error(s.needsCode, { cause }) : cause;
+  }
+  async function join(): Promise<void> {
+    const { token } = link;
+    try {
+      if (me) await joiningApi.join(token);
+      else await joiningApi.createAccount({ token, display_name: name, email, password });
+    } catch (cause) {
+      // The last seat may have gone meanwhile.
+      if (cause instanceof ApiError && cause.status === 409) await group.load();
+      explain(cause);
+    }
+    await enter();
+    const joined = s.joined(group.value?.name ?? '');
+    link.finish();
+    toast.show(session.me?.should_confirm_email ? `${joined} ${s.checkInbox}` : joined);
+  }
+
+  // They chose to join before they signed in.
+  $effect(() => {
+    const shown = element;
+    untrack(() => {
+      if (link.isResumed && me) shown?.requestSubmit();
+    });
+  });
+</script>
+
+{#if status !== 'open'}
+  <Door {...s.closed[status]}><Button big href="/">{s.open}</Button></Door>
+{:else}
+  <Door
+    title={group.value ? s.title(group.value.name) : s.loading}
+    about={group.value?.organisation ?? ''}
+  >
+    <Loaded resource={group}>
+      {#snippet children({ domains })}
+        {@const about = domains.length > 0 ? s.domains(domains) : ''}
+        <form
+          bind:this={element}
+          class="stack"
+          novalidate
+          onsubmit={(event) => form.submit(event, checks, join)}
+        >
+          {#if form.problem}<FormTrouble {form} />{/if}
+          {#if me}
+            <p>{s.as(me.display_name, me.email)} {form.problem ? about : ''}</p>
+          {:else}
+            <TextField
+              name="display_name"
+              autocomplete="name"
+              label={s.name}
+              error={form.errors['display_name']}
+              bind:value={name}
+            />
+            <TextField
+              name="email"
+              type="email"
+              autocomplete="email"
+              label={s.email}
+              {about}
+              error={form.errors['email']}
+              bind:value={email}
+            />
+            <Password fresh error={form.errors['password']} bind:value={password} />
+          {/if}
+          <p class="small soft">{s.privacy}</p>
+          <Button submit big variant="primary" busy={form.busy}>
+            {form.busy ? s.busy : s.join}
+          </Button>
+          {#if me}
+            <Button big onclick={() => void link.switchAccount()}>{s.otherAccount}</Button>
+          {:else}
+            {#each providers.value?.items ?? [] as provider (provider.start)}
+              <Button big onclick={() => link.signOn(provider.start)}>
+                {s.with(provider.name)}
+              </Button>
+            {/each}
+          {/if}
+        </form>
+        {#if !session.me}
+          <p class="small">
+            {s.haveAccount}
+            <a href={link.signInHref} onclick={() => link.keep()}>{s.signIn}</a>
+          </p>
+        {/if}
+      {/snippet}
+    </Loaded>
+  </Door>
+{/if}
+
+<style>
+  p {
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,74 @@
+<!-- A member's assignments, at the top of the Practise page. -->
+<script lang="ts" module>
+  import { memberApi, type OwnAssignment } from './api.ts';
+  import { isFinished, toDo } from './steps.ts';
+
+  export interface Work {
+    open: OwnAssignment[];
+    finished: OwnAssignment[];
+    // The names of the groups that have no assignment yet.
+    joined: string[];
+  }
+
+  export async function loadWork(): Promise<Work> {
+    const [{ items }, groups] = await Promise.all([memberApi.assignments(), memberApi.groups()]);
+    const joined = groups.items
+      .filter(({ role, archived_at }) => role === 'member' && !archived_at)
+      .filter(({ id }) => items.every(({ group_id }) => group_id !== id))
+      .map(({ name }) => name);
+    return { open: toDo(items), finished: items.filter(isFinished).reverse(), joined };
+  }
+</script>
+
+<script lang="ts">
+  import Disclosure from '../../../ui/Disclosure.svelte';
+  import AssignmentRow from './AssignmentRow.svelte';
+  import { memberText as s } from './strings.ts';
+
+  let { work, onchanged }: { work: Work; onchanged: () => Promise<void> } = $props();
+  // They fit on a phone's first screen.
+  const SHOWN = 3;
+
+  let heading = $state<HTMLElement>();
+  let { open, finished, joined } = $derived(work);
+
+  // The row with the focus folds away.
+  async function handedIn(): Promise<void> {
+    await onchanged();
+    heading?.focus();
+  }
+</script>
+
+{#snippet list(some: OwnAssignment[])}
+  <ul>
+    {#each some as assignment (assignment.id)}
+      <AssignmentRow {assignment} isPrimary={assignment === open[0]} onhandedin={handedIn} />
+    {/each}
+  </ul>
+{/snippet}
+
+{#if open.length + finished.length + joined.length > 0}
+  <section class="card" aria-labelledby="assignments">
+    <h2 id="assignments" tabindex="-1" bind:this={heading}>{s.assignments}</h2>
+    {#if joined.length > 0}<p class="soft">{s.joined(joined)}</p>{/if}
+    {#if open.length > 0}{@render list(open.slice(0, SHOWN))}{/if}
+    {#if open.length > SHOWN}
+      <Disclosure title={s.more(open.length - SHOWN)}>{@render list(open.slice(SHOWN))}</Disclosure>
+    {/if}
+    {#if finished.length > 0}
+      <Disclosure title={s.finished(finished.length)}>{@render list(finished)}</Disclosure>
+    {/if}
+  </section>
+{/if}
+
+<style>
+  section {
+    padding-block-end: var(--s1);
+    overflow-wrap: anywhere;
+  }
+  h2,
+  p {
+    margin-block-end: var(--s3);
+    outline: none;
+  }
+</style>

@@ -1,0 +1,38 @@
+<!-- The top of an assigned practice's report: its hand-in, and the comments on the whole. -->
+<script lang="ts">
+  import type { Coaching, PracticeReview } from '../../api/review.ts';
+  import { memberApi } from './api.ts';
+  import CommentCard from './CommentCard.svelte';
+  import HandInStatus from './HandInStatus.svelte';
+  import { memberText as s } from './strings.ts';
+
+  interface Props {
+    review: PracticeReview;
+    coaching: Coaching;
+    onchanged: () => Promise<void>;
+  }
+  let { review, coaching, onchanged }: Props = $props();
+
+  let interview = $derived(review.interview_id);
+  let { assignment } = $derived(coaching);
+  let onWhole = $derived(coaching.comments.filter(({ answer_id }) => answer_id === null));
+
+  // After a failure the review stays marked as new, and the next visit tries again.
+  $effect(() => {
+    if (coaching.unread) memberApi.markRead(interview).catch(() => undefined);
+  });
+</script>
+
+<!-- A review may have arrived while the tab was hidden. -->
+<svelte:document onvisibilitychange={() => document.hidden || onchanged()} />
+
+{#if assignment}
+  {@const hasAnswers = review.answers.length > 0}
+  <HandInStatus {interview} {assignment} {coaching} {hasAnswers} {onchanged} />
+{/if}
+{#if onWhole.length > 0}
+  <section class="stack tight" aria-labelledby="on-whole">
+    <h2 class="eyebrow" id="on-whole">{s.onWhole}</h2>
+    {#each onWhole as comment (comment.id)}<CommentCard {comment} />{/each}
+  </section>
+{/if}

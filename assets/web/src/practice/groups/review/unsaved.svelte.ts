@@ -1,0 +1,87 @@
+// The comments that a coach is typing in one assignment: one for each answer, and one for each
+// whole hand-in. Each stays on this device until the server has it as a draft.
+import { ApiError } from '../../../api/client.ts';
+import { ownDrafts } from '../../../lib/draft.svelte.ts';
+import type { Slot } from '../../../lib/storage.ts';
+import { unlessMissing } from '../../api/questions.ts';
+import { type Comment, groupsApi } from '../api.ts';
+import { panelText as s } from '../strings/panel.ts';
+
+export type Target = Pick<Comment, 'answer_id' | 'from' | 'to'>;
+// With `id`, it replaces that draft.
+export type Unsaved = Target & Pick<Comment, 'text' | 'band'> & { id?: string };
+
+export function contentOf({ answer_id, from, to, text, band }: Unsaved): Unsaved {
+  return { answer_id, from, to, text, band };
+}
+
+export function keyOf(interview: string, answer: string | null): string {
+  return `${interview}/${answer ?? ''}`;
+}
+
+export class UnsavedComments {
+  // Counts changes to the server's drafts.
+  revision = $state(0);
+  // Whether the next hand-in opens in the comment box. A phone's keyboard would cover the answer.
+  isTyping = !matchMedia('(pointer: coarse)').matches;
+  private all = $state.raw<Record<string, Unsaved>>({});
+  private readonly slot: Slot<Record<string, Unsaved>>;
+  private queue: Promise<unknown> = Promise.resolve();
+
+  constructor(assignment: string) {
+    this.slot = ownDrafts('review').slot(assignment);
+    this.read();
+  }
+
+  read(): void {
+    this.all = this.slot.read() ?? {};
+  }
+
+  get(key: string): Unsaved | undefined {
+    return this.all[key];
+  }
+
+  set(key: string, comment: Unsaved | null): void {
+    const entries = Object.entries(this.all).filter(([other]) => other !== key);
+    if (comment) entries.push([key, comment]);
+    this.all = Object.fromEntries(entries);
+    this.slot.write(entries.length > 0 ? this.all : null);
+  }
+
+  keysOf(interview: string): string[] {
+    return Object.keys(this.all).filter((key) => key.startsWith(interview));
+  }
+
+  // Saves run one after the other, so that no comment is added twice.
+  save(key: string): Promise<void> {
+    const saving = this.queue.then(() => this.upload(key));
+    this.queue = saving.catch(() => undefined);
+    return saving;
+  }
+
+  // Saves all of one hand-in, or of the assignment. One that was taken back holds up no other.
+  async saveForSending(interview = ''): Promise<void> {
+    for (const key of this.keysOf(interview)) {
+      const comment = this.get(key);
+      if (interview && comment?.band && !comment.text.trim()) throw new Error(s.needsReason);
+      await this.save(key).catch((error: unknown) => {
+        if (!(error instanceof ApiError && error.status === 404)) throw error;
+      });
+    }
+  }
+
+  private async upload(key: string): Promise<void> {
+    const comment = this.get(key);
+    if (!comment?.text.trim()) return;
+    const [interview = ''] = key.split('/');
+    const body = contentOf(comment);
+    // Another tab may have sent or deleted the draft.
+    const edited =
+      comment.id && (await unlessMissing(groupsApi.editDraft(interview, comment.id, body)));
+    const { id } = edited || (await groupsApi.addDraft(interview, body));
+    // What was typed during the request continues the same draft.
+    const now = this.get(key);
+    this.set(key, now && now !== comment ? { ...now, id } : null);
+    this.revision += 1;
+  }
+}
