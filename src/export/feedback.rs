@@ -32,7 +32,13 @@ fn lines(answer: &ReviewedAnswer) -> Vec<(&'static str, String)> {
         points: answer.points.len(),
     });
     let why = feedback.summary.map(|summary| format!("{summary}. ")).unwrap_or_default();
-    let band = feedback.band.map(|band| format!("{} {BAND_SCOPE}. {why}{count}", band.title()));
+    let band = feedback.band.map(|band| {
+        if feedback.by_coach {
+            format!("{}, graded by a coach.", band.title())
+        } else {
+            format!("{} {BAND_SCOPE}. {why}{count}", band.title())
+        }
+    });
     let mut lines = Vec::from_iter(band.map(|text| ("Result", text)));
     let dismissed = feedback.dismissed.iter().map(|it| format!("Dismissed {}.", it.title));
     lines.extend(dismissed.map(|text| ("Self-assessed", text)));
@@ -53,7 +59,11 @@ fn lines(answer: &ReviewedAnswer) -> Vec<(&'static str, String)> {
 
 /// The key points, grouped by what was found.
 fn point_lines(answer: &ReviewedAnswer) -> Vec<(&'static str, String)> {
-    let open = if answer.feedback.band.is_some() { "Not confirmed" } else { "Key points" };
+    let open = if answer.feedback.band.is_some() && !answer.feedback.by_coach {
+        "Not confirmed"
+    } else {
+        "Key points"
+    };
     let group = |point: &ReviewedPoint| match point.status {
         ReviewedPointStatus::Confirmed => "Confirmed",
         ReviewedPointStatus::Claimed => "Own claim",

@@ -280,9 +280,10 @@ impl From<AnswerToReview> for ReviewedAnswer {
 }
 
 impl ReviewedAnswer {
-    /// Whether its key points count: it was checked, or the person has ticked one themselves.
+    /// Whether its key points count: it was checked, or the person has ticked one themselves,
+    /// and no coach has overruled that.
     pub fn is_judged(&self) -> bool {
-        self.feedback.band.is_some() || self.claimed() > 0
+        !self.feedback.by_coach && (self.feedback.band.is_some() || self.claimed() > 0)
     }
 
     /// How many of its key points are the person's own claim.

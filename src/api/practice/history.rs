@@ -130,7 +130,11 @@ fn to_retry<'a>(reviews: impl Iterator<Item = &'a PracticeReview>) -> Vec<Questi
         for answer in review.answers.iter().filter(|answer| seen.insert(answer.question.clone())) {
             // An unchecked answer is known to be weak only once the person has compared it.
             let is_judged = answer.feedback.band.is_some() || answer.confirmed > 0;
-            let is_open = answer.confirmed < answer.points.len() || answer.tests_fail;
+            let is_open = if answer.feedback.by_coach {
+                answer.feedback.band < Some(Band::Strong)
+            } else {
+                answer.confirmed < answer.points.len() || answer.tests_fail
+            };
             if is_judged && !answer.pending && is_open {
                 found.push(QuestionToRetry {
                     interview_id: review.interview_id,

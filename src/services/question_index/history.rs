@@ -165,7 +165,8 @@ impl Attempt {
             question: answer.question_id,
             answer: answer.id,
             at: answer.at,
-            grade: review.is_judged().then(|| AttemptGrade::of(review)),
+            grade: (review.is_judged() || review.feedback.by_coach)
+                .then(|| AttemptGrade::of(review)),
             words: words.join(" ").into(),
         }
     }
