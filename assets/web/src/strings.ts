@@ -86,7 +86,6 @@ export const t = {
     noCookiesInClear:
       'Your password is correct, but your browser will not store the session because this page ' +
       'was loaded over HTTP. Use this server’s https:// address.',
-    resetByHand: 'If you started Greenroom manually or in a container, omit sudo -u greenroom.',
   },
 
   password: {

@@ -2,7 +2,6 @@
 import { http } from '../../lib/api/http.ts';
 import type { Schemas } from '../../lib/api/schemas.ts';
 
-export type Offsite = Schemas['OffsiteResponse'];
 export type OffsiteSettings = Schemas['StoredOffsiteSettings'];
 export type DestinationKind = Schemas['DestinationKind'];
 export type RecoveryKey = Schemas['RecoveryKeyResponse'];

@@ -7,7 +7,6 @@ export type ServiceKind = Schemas['ServiceKind'];
 export type TestResult = Schemas['ServiceTestResponse'];
 export type CalendarHosts = Schemas['CalendarHostsResponse'];
 export type Delivery = Schemas['DeliveryResponse'];
-export type DeliveryPage = Schemas['DeliveryListResponse'];
 
 const PAGE_ITEMS = 25;
 

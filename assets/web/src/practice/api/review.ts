@@ -11,7 +11,6 @@ export type ReviewedConflict = PracticeReview['conflicts'][number];
 export type KeyPointChoice = Schemas['KeyPointChoice'];
 export type PointDecision = 'claim' | 'unclaim' | 'deny' | 'undeny';
 export type Band = NonNullable<ReviewedAnswer['feedback']['band']>;
-export type StepKind = ReviewedAnswer['feedback']['next']['kind'];
 export type ImprovedAnswer = Schemas['ImprovedAnswer'];
 
 export const reviewApi = {

@@ -22,7 +22,6 @@ export const ownCvText = {
   conflict: 'Your CV was changed in another tab or on another device.',
   keepMine: 'Keep this text',
   useOther: 'Load the other version',
-  fixFirst: 'Your CV is not saved yet. Open it to fix this, then start again.',
   remove: 'Remove CV',
   removed: 'Your CV was removed. Undo restores its text.',
   facts: 'Compare your CV with your answers',
