@@ -75,7 +75,7 @@ test('setup for coaching leads to the first group and its join link', async () =
   await page.getByLabel('Name').fill('Final year, business');
   await button('Create group').click();
   await button('Join link').click();
-  await says('Phones cannot open this code');
+  await says('This link only works on this computer');
   await browser.look(page, 'group-link');
   const link = page.getByRole('textbox', { name: 'Join link' });
   const old = await link.inputValue();

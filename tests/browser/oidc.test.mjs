@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import Provider from 'oidc-provider';
 import { Browser } from './browser.mjs';
+import { request } from './call.mjs';
 import { Server } from './server.mjs';
 
 const SECRET = 'a secret with a & and a %';
@@ -147,6 +148,27 @@ test('a group that nobody mapped makes a candidate', async () => {
   assert.equal((await me(page)).role, 'candidate');
   await page.context().close();
 });
+
+for (const [name, buttons] of [
+  ['noor', [['button', 'Continue with Acme ID']]],
+  ['sam', [['link', 'Sign in'], ['button', 'Sign in with Acme ID']]],
+]) {
+  test(`a join link survives single sign-on through "${buttons[0][1]}"`, async () => {
+    const login = { email: ADMIN.email, password: ADMIN.password };
+    const { access_token } = await request(server.url, 'POST', '/auth/login', login);
+    const group = await request(server.url, 'POST', '/groups', { name: 'Nursing' }, access_token);
+    const page = await browser.person();
+    await page.goto(group.join_url);
+    for (const [role, label] of buttons) await page.getByRole(role, { name: label }).click();
+    await page.getByPlaceholder('Enter any login').fill(name);
+    await page.getByPlaceholder('and password').fill('any');
+    await page.getByRole('button', { name: 'Sign-in' }).click();
+    await page.getByRole('button', { name: 'Continue' }).click();
+    await page.getByText('You have joined “Nursing”').waitFor();
+    assert.equal((await me(page)).email, `${name}@id.example.org`);
+    await page.context().close();
+  });
+}
 
 test('whoever turns back at the provider is told so and stays outside', async () => {
   const page = await browser.person();

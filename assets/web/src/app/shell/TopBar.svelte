@@ -28,7 +28,7 @@
         {/snippet}
         <Themes />
       </Menu>
-      {#if router.route.page !== 'signin' && router.route.page !== 'setup'}
+      {#if !['signin', 'setup', 'join'].includes(router.route.page)}
         <a class="button" href="/signin">{t.nav.signIn}</a>
       {/if}
     {/if}

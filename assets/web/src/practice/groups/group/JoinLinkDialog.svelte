@@ -50,7 +50,9 @@
       <div class="poster stack tight" bind:this={poster}>
         <h3>{s.scan(group.name)}</h3>
         <QrCode label={s.qr} text={url.href} />
-        {#if reachOf(url) === 'here'}<p class="small local">{s.notOnPhones}</p>{/if}
+        {#if fullscreenElement && reachOf(url) === 'here'}
+          <p class="small local">{s.notOnPhones}</p>
+        {/if}
         <p class="soft">{s.taken(group.members ?? 0, group.seats)} · {s.onlyFor(group.domains)}</p>
         {#if document.fullscreenEnabled}
           <Button onclick={project}>
