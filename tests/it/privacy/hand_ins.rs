@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 use super::erasure::gone_from_files;
 use super::files_with;
 use super::holds::{hold, kept};
+use crate::api::text;
 use crate::deadline::until_idle;
 use crate::fixtures::path;
 use crate::groups::{Class, coaching, draft_path, with_hand_in};
@@ -139,4 +140,28 @@ async fn a_held_coachs_only_draft_stays_held_after_they_delete_it() {
     member.api.delete(&path(&practice, "")).await.refused(409, "conflict.state");
     member.api.delete("/api/v1/me").await.refused(409, "conflict.state");
     assert_eq!(kept(&class.coach).await, ["Too old"]);
+}
+
+#[tokio::test]
+async fn an_invitation_is_exported_and_its_removal_waits_for_a_hold() {
+    let org = Org::start().await;
+    let Class { coach, group, .. } = Class::new(&org).await;
+    let list = format!("/api/v1/groups/{}/invitations", text(&group["id"]));
+    for is_held in [false, true] {
+        let person = org.person("candidate").await;
+        let is_exported = async || {
+            let files = unpacked(&person.api.get("/api/v1/me/export").await);
+            files.values().any(|file| file.contains("Bo Quxolatl"))
+        };
+        let line = format!("Bo Quxolatl <{}>", person.email);
+        coach.api.post(&list, json!({"text": line})).await.ok(200);
+        assert!(is_exported().await);
+        if is_held {
+            hold(&org, "person_id", json!(person.id)).await;
+        }
+        let id = text(&coach.api.get(&list).await.ok(200)["items"][0]["id"]);
+        coach.api.delete(&format!("{list}/{id}")).await.ok(204);
+        assert_eq!(coach.api.get(&list).await.ok(200)["items"], json!([]));
+        assert_eq!(is_exported().await, is_held);
+    }
 }
