@@ -81,3 +81,16 @@ step('the sample practice has feedback, an unsure point and a spoken answer', as
   await page.getByRole('button', { name: /^Yes/ }).first().waitFor();
   await see(browser, page, 'demo-answer');
 });
+
+step('the class has hand-ins with feedback, and a member with comments', async () => {
+  const coach = await enter('Coach', '/groups');
+  await coach.getByRole('link', { name: 'Final year, business' }).click();
+  await coach.getByRole('link', { name: 'First interview' }).click();
+  await button(coach, 'Amara Diallo').click();
+  await coach.getByText(/They saw: .*4 of 4 key points/).waitFor();
+  await see(browser, coach, 'demo-review');
+  const member = await enter('Student', '/');
+  await member.getByRole('link', { name: 'Read comments' }).click();
+  await member.getByText('Add one figure. How much was it?').waitFor();
+  await see(browser, member, 'demo-comments');
+});

@@ -16,6 +16,8 @@
   } as const;
   // Enough for the two lines that a row shows.
   const EXCERPT_CHARS = 300;
+  const excerpt = (text: string): string =>
+    text.length > EXCERPT_CHARS ? `${text.slice(0, EXCERPT_CHARS).replace(/\s+\S*$/, '')}…` : text;
   let busy = $state(false);
 
   function hasNamesake(name: string, index: number): boolean {
@@ -64,7 +66,7 @@
             {:else}<bdi>{row.display_name}</bdi>{/if}
             {#if hasNamesake(row.display_name, index)}<p class="small soft">{row.email}</p>{/if}
             {#if roster.byQuestion}<p class="soft">
-                {row.answer?.text.slice(0, EXCERPT_CHARS) ?? s.unanswered}
+                {row.answer ? excerpt(row.answer.text) : s.unanswered}
               </p>{/if}
           </th>
           <td>
