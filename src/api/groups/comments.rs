@@ -55,7 +55,7 @@ pub(crate) async fn add(
     Path(id): Path<String>,
     write: WriteRequest<CommentDraft>,
 ) -> Result<Created<CoachComment>, ApiError> {
-    let (coach, interview) = (write.caller.person()?, path_id("hand-in", &id)?);
+    let (coach, interview) = (write.caller.person()?, path_id("interview", &id)?);
     let content = checked(&write.body, &hand_ins::open(&app, coach, interview).await?.1)?;
     let add = HandInCommand::AddDraft { interview, comment: CoachCommentId(fresh()), content };
     let done = write.run(&app, async || Ok(add.into())).await?;
@@ -68,9 +68,9 @@ pub(crate) async fn edit(
     Path((id, comment)): Path<(String, String)>,
     write: WriteRequest<CommentDraft>,
 ) -> Result<Reply<CoachComment>, ApiError> {
-    let (interview, comment) = (path_id("hand-in", &id)?, path_id("draft", &comment)?);
-    let coach = write.caller.person()?;
+    let (coach, interview) = (write.caller.person()?, path_id("interview", &id)?);
     let content = checked(&write.body, &hand_ins::open(&app, coach, interview).await?.1)?;
+    let comment = path_id("draft", &comment)?;
     let edit = HandInCommand::EditDraft { interview, comment, content };
     let done = write.run(&app, async || Ok(edit.into())).await?;
     Ok(done.reply(stored(&app, coach.id, interview, comment).await?))
@@ -81,7 +81,9 @@ pub(crate) async fn remove(
     Path((id, comment)): Path<(String, String)>,
     write: WriteRequest<EmptyBody>,
 ) -> Result<NoContent, ApiError> {
-    let (interview, comment) = (path_id("hand-in", &id)?, path_id("draft", &comment)?);
+    let interview = path_id("interview", &id)?;
+    hand_ins::open(&app, write.caller.person()?, interview).await?;
+    let comment = path_id("draft", &comment)?;
     let delete = HandInCommand::DeleteDraft { interview, comment };
     Ok(write.run(&app, async || Ok(delete.into())).await?.no_content())
 }

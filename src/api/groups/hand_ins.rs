@@ -57,7 +57,7 @@ pub(crate) async fn show(
     Path(id): Path<String>,
 ) -> Result<Json<HandInResponse>, ApiError> {
     let coach = caller.person()?;
-    let (hand_in, review) = open(&app, coach, path_id("hand-in", &id)?).await?;
+    let (hand_in, review) = open(&app, coach, path_id("interview", &id)?).await?;
     let (HandIn { interview, assignment, person, .. }, coach) = (hand_in, coach.id);
     let read = move |db: &Connection| {
         let rounds = groups::hand_in::progress(db, assignment, person)?.rounds;
@@ -79,7 +79,7 @@ pub(crate) async fn send(
     write: WriteRequest<EmptyBody>,
 ) -> Result<NoContent, ApiError> {
     sync_email_setting(&app).await?;
-    let send = HandInCommand::Send { interview: path_id("hand-in", &id)? };
+    let send = HandInCommand::Send { interview: path_id("interview", &id)? };
     Ok(write.run(&app, async || Ok(send.into())).await?.no_content())
 }
 

@@ -26,7 +26,7 @@ pub(in crate::apply) fn apply(
     let review = |interview: &InterviewId| Review::open(db, at, &by, *interview);
     let own = |interview: &InterviewId| -> ApplyResult<InterviewId> {
         let found = groups::assignment::of_practice(db, by.id, *interview)?;
-        Ok(found.map(|_| *interview).ok_or_else(|| Refusal::not_found("hand-in"))?)
+        Ok(found.map(|_| *interview).ok_or_else(|| Refusal::not_found("interview"))?)
     };
     match step {
         HandInCommand::Submit { interview } => submit(db, at, &by, *interview)?,

@@ -18,13 +18,13 @@ pub fn of_practice(db: &Connection, interview: InterviewId) -> Result<Option<Han
     Ok(rows(db, "SELECT * FROM hand_in WHERE interview = ?1", [interview], read)?.pop())
 }
 
-/// A hand-in that this person may review. Every refusal is the same.
+/// A hand-in that this person may review. Every refusal is that of an unknown interview.
 pub fn to_review(
     db: &Connection,
     coach: &Person,
     interview: InterviewId,
 ) -> Result<Result<(Group, Assignment, HandIn), Refusal>, Fault> {
-    let absent = Refusal::not_found("hand-in");
+    let absent = Refusal::not_found("interview");
     let Some(it) = of_practice(db, interview)? else { return Ok(Err(absent)) };
     let found = assignment::permitted(db, coach, it.assignment, GroupPermission::Review(it))?;
     Ok(found.map(|(group, assignment)| (group, assignment, it)).map_err(|_| absent))
