@@ -1,7 +1,7 @@
 //! A coach's list of the people who should join. They get the group's link, and join by themselves.
 
 use axum::Json;
-use axum::extract::{Path, State};
+use axum::extract::{Path, Query, State};
 use greenroom_cluster::fresh;
 use greenroom_domain::group::Group;
 use greenroom_domain::joining::{INVITATIONS_MAX, Invitee, JoiningCommand};
@@ -15,6 +15,7 @@ use greenroom_formats::documents::uploads::list::{CandidateList, ListFile, Liste
 use greenroom_formats::tables::people::ListOptions;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
+use greenroom_http::extract::pagination::{Page, Paging};
 use greenroom_http::router::reply::{NoContent, Reply};
 use greenroom_http::write::{EmptyBody, WriteRequest};
 use greenroom_services::app::SharedApp;
@@ -53,10 +54,13 @@ pub(crate) struct SkippedInvitee {
     problem: String,
 }
 
-/// All invited people who have not joined: at most 1,000.
+/// A page of the invited people who have not joined.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct GroupInvitees {
-    people: Vec<GroupInvitee>,
+    items: Vec<GroupInvitee>,
+    /// The cursor of the next page.
+    #[schema(required)]
+    next: Option<String>,
     /// Whether new invitations are emailed.
     sends_mail: bool,
 }
@@ -76,6 +80,7 @@ pub(crate) async fn list(
     State(app): State<SharedApp>,
     caller: Caller,
     Path(id): Path<String>,
+    Query(paging): Query<Paging>,
 ) -> Result<Json<GroupInvitees>, ApiError> {
     let group = group_for(&app, caller.person()?, path_id("group", &id)?, Coach).await?.id;
     let all = app.replica.read(move |db| group_invitation::of_group(db, group)).await?;
@@ -85,8 +90,8 @@ pub(crate) async fn list(
         email: to.email,
         email_state: state,
     };
-    let people = all.into_iter().map(view).collect();
-    Ok(Json(GroupInvitees { people, sends_mail: app.post.sends_mail() }))
+    let Page { items, next } = paging.paginate(all.into_iter().map(view).collect())?;
+    Ok(Json(GroupInvitees { items, next, sends_mail: app.post.sends_mail() }))
 }
 
 pub(crate) async fn add(

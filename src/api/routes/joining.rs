@@ -2,6 +2,7 @@
 
 use greenroom_domain::permission::Permission::{Person, Public};
 use greenroom_domain::rate_policy::RateClass;
+use greenroom_http::router::query::PAGED;
 use greenroom_http::router::{Route, delete, get, post};
 
 use crate::joining::{account, confirmation, invitations};
@@ -27,7 +28,8 @@ pub(super) fn table() -> Vec<Route> {
             .unkeyed("repeating it changes nothing")
             .in_person(),
         get("/api/v1/groups/{id}/invitations", Person, invitations::list)
-            .summary("List the invited people who have not joined"),
+            .summary("List the invited people who have not joined")
+            .query(PAGED),
         post("/api/v1/groups/{id}/invitations", Person, invitations::add)
             .summary("Invite a list of people to a group")
             .rate_class(RateClass::Upload)

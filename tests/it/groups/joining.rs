@@ -47,7 +47,7 @@ impl<'a> Class<'a> {
 
     pub(super) async fn invited(&self) -> Vec<Value> {
         let list = self.org.admin.api.get(&self.invitations()).await.ok(200);
-        list["people"].as_array().unwrap().clone()
+        items(&list)
     }
 }
 

@@ -17,7 +17,7 @@
   let { groupId }: { groupId: string } = $props();
   const uid = $props.id();
   const list = new Resource(() => joiningApi.invitations(groupId));
-  let people = $derived(list.value?.people ?? []);
+  let people = $derived(list.value?.items ?? []);
 
   $effect(() => {
     if (additions.count > 0) void list.load();
