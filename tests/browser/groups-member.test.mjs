@@ -101,7 +101,7 @@ test('a long wait for the check is shown, and does not hold the member up', asyn
   });
   await button('Start').first().click();
   practice = await answer();
-  await see('23 answers are ahead of yours. Key points in about 40 seconds.');
+  await see('Other answers are being checked too. Key points in about 40 seconds.');
   await see('You can continue now');
   await look('wait');
   await button('Continue').click();

@@ -10,7 +10,7 @@ function about(seconds: number): string {
 }
 
 export const waitText = {
-  // One line for each sentence.
+  // One line for each sentence. The place stays the same for minutes, so a time replaces it.
   expected({ ahead, verdicts_s, feedback_s }: Wait): string {
     const place =
       ahead === 0
@@ -19,7 +19,8 @@ export const waitText = {
     const full = feedback_s === null ? '' : about(feedback_s);
     const first = verdicts_s ? about(verdicts_s) : full;
     const points = first === full ? '' : `\nKey points in ${first}.`;
-    return place + points + (full && `\nFull feedback in ${full}.`);
+    const times = points + (full && `\nFull feedback in ${full}.`);
+    return times ? `Other answers are being checked too.${times}` : place;
   },
   provisional: 'The key points below are a first result. The check for mistakes can change them.',
   canGoOn: 'You can continue now. The feedback will be in your report.',
