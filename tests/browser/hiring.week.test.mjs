@@ -114,8 +114,13 @@ step('a spreadsheet is imported, and a candidate is found with their details', a
   }
   await pipeline.openTab(page, 'CV');
   const cv = { name: 'cv.txt', mimeType: 'text/plain', buffer: Buffer.from(CV) };
+  // The end of an upload must not close a menu by taking the focus.
+  const menu = button(panel, 'More actions');
+  await menu.click();
   await page.locator('input[type="file"]').setInputFiles(cv);
-  await page.getByText('cv.txt').first().waitFor();
+  await panel.getByText('Uploaded by staff').waitFor();
+  assert.equal(await menu.getAttribute('aria-expanded'), 'true');
+  await menu.click();
 });
 
 step('stale details keep what was typed, and say what a colleague changed', async () => {

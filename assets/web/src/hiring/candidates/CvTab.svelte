@@ -50,10 +50,11 @@
     deleting = false;
     await confirm(s.removed);
   }
-  // The control that had the focus is gone.
+  // The control that had the focus is gone, unless the user has moved on during the upload.
   async function confirm(text: string): Promise<void> {
     toast.show(text);
     await tick();
+    if (document.activeElement !== document.body) return;
     root?.querySelector<HTMLElement>('a, input')?.focus();
   }
 </script>
