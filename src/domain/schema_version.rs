@@ -102,6 +102,9 @@ pub const KEPT_ANSWERS: u32 = 28;
 /// The schema version that adds groups, with their assignments, hand-ins and comments.
 pub const GROUPS: u32 = 29;
 
+/// The schema version that adds screening, round formats, days off and notes in emails.
+pub const SCREENING: u32 = 30;
+
 /// A kit without the fields that a state of this schema version does not store.
 pub fn storable(mut kit: Kit, version: u32) -> Kit {
     for question in &mut kit.questions {

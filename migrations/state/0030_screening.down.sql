@@ -1,0 +1,4 @@
+DROP TABLE email_note;
+DROP TABLE day_off;
+ALTER TABLE appointment DROP COLUMN format;
+ALTER TABLE position DROP COLUMN round_formats;
