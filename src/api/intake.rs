@@ -10,4 +10,3 @@ mod link_email;
 pub(crate) mod openings;
 pub(crate) mod page;
 mod prose;
-mod snippet;

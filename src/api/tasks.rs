@@ -2,6 +2,7 @@
 
 pub(crate) mod alerts;
 pub(crate) mod interviews;
+mod screening;
 mod waiting;
 
 use axum::Json;
@@ -12,8 +13,8 @@ use greenroom_http::error::ApiError;
 use greenroom_http::extract::pagination::Paging;
 use greenroom_services::app::SharedApp;
 use greenroom_services::app::system_tasks::SystemTask;
-use greenroom_store::query::Connection;
 use greenroom_store::query::tasks::positions;
+use greenroom_store::query::{Connection, closing};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -38,6 +39,12 @@ pub(crate) struct TodayResponse {
     /// Closed positions that still have active candidates. Absent if there is none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     closings: Vec<waiting::ClosingTask>,
+    /// Positions whose rejected candidates have not all been told. Absent if there is none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    not_told: Vec<screening::NotToldTask>,
+    /// Comments that ask the caller, oldest first. Absent if there is none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    mentions: Vec<screening::MentionTask>,
     /// The caller's next interviews, soonest first.
     upcoming: Vec<interviews::TodayInterview>,
     /// Whether a larger `limit` may return more.
@@ -78,14 +85,30 @@ pub(crate) async fn today(
         let mut waiting = waiting::list(db, viewer.id, &own, now, limit + 1)?;
         let mut upcoming = interviews::upcoming(db, viewer.id, now, limit + 1)?;
         let (tasks, more_tasks) = interviews::tasks(db, &viewer, &own, now, limit)?;
-        let mut closings = waiting::closings(db, viewer.id, now)?;
+        let closed = closing::unfinished(db, viewer.id, now)?;
+        let mut not_told = screening::not_told(db, viewer.id, &own, &closed)?;
+        let mut mentions = screening::mentions(db, viewer.id, limit + 1)?;
+        let mut closings = waiting::closings(closed);
         let longest = alerts.len().max(waiting.len()).max(upcoming.len()).max(closings.len());
-        let more = more_tasks || longest > limit;
+        let more = more_tasks || longest.max(not_told.len()).max(mentions.len()) > limit;
+        not_told.truncate(limit);
+        mentions.truncate(limit);
         closings.truncate(limit);
         alerts.truncate(limit);
         waiting.truncate(limit);
         upcoming.truncate(limit);
-        Ok(TodayResponse { alerts, tasks, waiting, closings, upcoming, more, certificate, system })
+        Ok(TodayResponse {
+            alerts,
+            tasks,
+            waiting,
+            closings,
+            not_told,
+            mentions,
+            upcoming,
+            more,
+            certificate,
+            system,
+        })
     };
     Ok(Json(app.replica.read(read).await?))
 }

@@ -119,6 +119,7 @@ subjects! {
     Application(ApplicationCommand),
     Profile(ProfileCommand),
     Pipeline(PipelineCommand),
+    Screening(crate::screening::ScreeningCommand),
     Round(RoundCommand),
     Staffing(crate::staffing::StaffingCommand),
     Availability(crate::availability::AvailabilityCommand),

@@ -1,13 +1,15 @@
 //! Application pages and the applications that they receive.
 
+mod question;
+
+pub use question::{AnswerFilter, ApplicationAnswer, ApplicationQuestion, ApplicationQuestionKind};
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use crate::command_policy::Policy;
 use crate::file::NewFile;
 use crate::id::{FileId, PersonId, PositionId};
 use crate::refusal::{Refusal, RefusalCode};
-use crate::schema_version::{BOOKING, PLAN_CHANGES};
+use crate::schema_version::{BOOKING, PLAN_CHANGES, SCREENING};
 use crate::text_validation::Email;
 use crate::time::Time;
 
@@ -16,6 +18,12 @@ pub const QUESTIONS_MAX: usize = 5;
 
 /// One question: two or three sentences.
 pub const QUESTION_CHARS_MAX: usize = 300;
+
+/// The options of one question. A longer list is hard to read on a phone.
+pub const OPTIONS_MAX: usize = 20;
+
+/// One option. All of a question's together fit into an answer.
+pub const OPTION_CHARS_MAX: usize = 100;
 
 /// One answer: a short cover letter. Five fit beside the largest CV in one request.
 pub const ANSWER_CHARS_MAX: usize = 3_000;
@@ -76,27 +84,6 @@ pub struct Logo {
     pub media_type: String,
     /// Its bytes in base64.
     pub content: String,
-}
-
-/// A question on an application page.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct ApplicationQuestion {
-    /// The question.
-    pub text: String,
-    /// Whether it must be answered.
-    #[serde(default)]
-    pub required: bool,
-}
-
-/// An applicant's answer.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct ApplicationAnswer {
-    /// The question as it was asked.
-    pub question: String,
-    /// The answer.
-    pub answer: String,
 }
 
 /// A candidate with a CV whose parts are stored.
@@ -161,6 +148,9 @@ pub enum IntakeCommand {
         answers: Vec<ApplicationAnswer>,
         /// When their link was issued.
         link_issued_at: Time,
+        /// Whether they agreed to be considered for other positions.
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        other_positions: bool,
     },
     /// Adds a new candidate from a CV that the author uploaded.
     ImportCv {
@@ -191,6 +181,10 @@ pub enum IntakeCommand {
 impl IntakeCommand {
     pub(crate) fn policy(&self) -> Policy {
         match self {
+            Self::SetPage { page, .. } if page.questions.iter().any(|one| !one.kind.is_text()) => {
+                Policy::since(SCREENING)
+            }
+            Self::Apply { other_positions: true, .. } => Policy::since(SCREENING),
             Self::SetPage { .. }
             | Self::BeginUpload { .. }
             | Self::StorePart { .. }

@@ -59,6 +59,7 @@ pub mod position;
 pub mod questions;
 pub mod quote;
 pub mod scorecard;
+pub mod screening;
 
 pub mod application;
 pub mod availability;

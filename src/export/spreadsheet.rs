@@ -75,7 +75,12 @@ impl Sheet {
 
     /// The table as a workbook, with a frozen header row and column filters.
     pub fn xlsx(&self) -> io::Result<Vec<u8>> {
-        let sheet = self.worksheet();
+        self.xlsx_with_numbers(&[])
+    }
+
+    /// The same, with numeric cells for the texts in these columns that are numbers.
+    pub fn xlsx_with_numbers(&self, columns: &[usize]) -> io::Result<Vec<u8>> {
+        let sheet = self.worksheet(columns);
         let mut zip = ZipWriter::new(Cursor::new(Vec::new()));
         for (name, xml) in PARTS.into_iter().chain([("xl/worksheets/sheet1.xml", sheet.as_str())]) {
             zip.start_file(name, SimpleFileOptions::default())?;
@@ -85,7 +90,7 @@ impl Sheet {
         Ok(zip.finish()?.into_inner())
     }
 
-    fn worksheet(&self) -> String {
+    fn worksheet(&self, numbers: &[usize]) -> String {
         let mut xml = String::from(
             "<worksheet xmlns=\"http://schemas.openxmlformats.org/spreadsheetml/2006/main\">\
              <sheetViews><sheetView workbookViewId=\"0\"><pane xSplit=\"1\" ySplit=\"1\" \
@@ -102,7 +107,9 @@ impl Sheet {
         let header: Vec<SheetCell> = self.header.iter().cloned().map(SheetCell::Text).collect();
         for (row, cells) in (1..).zip([&header].into_iter().chain(&self.rows)) {
             xml += &format!("<row r=\"{row}\">");
-            xml.extend(cells.iter().enumerate().map(|(column, one)| cell(column, row, one)));
+            for (column, value) in cells.iter().enumerate() {
+                xml += &cell(column, row, value, row > 1 && numbers.contains(&column));
+            }
             xml += "</row>";
         }
         let last = column_name(self.header.len().saturating_sub(1));
@@ -112,10 +119,13 @@ impl Sheet {
 }
 
 /// The styles are indexes into `cellXfs` of `styles.xml`: 1 is the header, 2 a time, 3 text.
-fn cell(column: usize, row: usize, value: &SheetCell) -> String {
+fn cell(column: usize, row: usize, value: &SheetCell, is_numeric: bool) -> String {
     let at = format!("{}{row}", column_name(column));
     match value {
         SheetCell::Text(text) if text.is_empty() => String::new(),
+        SheetCell::Text(text) if is_numeric && text.parse().is_ok_and(f64::is_finite) => {
+            format!("<c r=\"{at}\"><v>{text}</v></c>")
+        }
         SheetCell::Text(text) => format!(
             "<c r=\"{at}\" s=\"{}\" t=\"inlineStr\"><is><t xml:space=\"preserve\">{}</t></is></c>",
             if row == 1 { 1 } else { 3 },

@@ -3,10 +3,14 @@
 mod access;
 pub(crate) mod closing;
 pub(crate) mod export;
+mod filter;
 pub(crate) mod moves;
 pub(crate) mod pipeline;
 pub(crate) mod plan;
 mod responses;
+pub(crate) mod row;
+pub(crate) mod screening;
+mod snippet;
 pub(crate) mod status;
 mod view;
 

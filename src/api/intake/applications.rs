@@ -19,6 +19,7 @@ use greenroom_domain::intake::{
     LINK_MS, SOURCE_CHARS_MAX, used_link,
 };
 use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::schema_version::SCREENING;
 use greenroom_domain::text_validation::{self, Email, in_one_line};
 use greenroom_http::connection::client_ip;
 use greenroom_http::error::{ApiError, Problem};
@@ -153,6 +154,7 @@ async fn prepare(
 ) -> Result<IntakeCommand, ApiError> {
     let opening = openings::find(app, link.position).await?;
     let answers = checked_answers(&opening.page.questions, &write.body.answers)?;
+    let phone = text_validation::optional_name("phone", Some(&write.body.phone))?;
     count(app, ApplicationLimit::Uploads(mailbox(&link.email)))?;
     let cv = &write.body.file;
     let (file, mut text) = cv_upload::parse_from(cv_upload::Sender::Candidate, cv).await?;
@@ -168,12 +170,14 @@ async fn prepare(
         new_id: PersonId(fresh()),
         email: link.email,
         name: link.name,
-        phone: None,
+        phone,
         source: if link.source.is_empty() { DEFAULT_SOURCE.to_owned() } else { link.source },
         file,
         text,
     });
-    Ok(IntakeCommand::Apply { candidate, answers, link_issued_at: link.issued_at })
+    // During an upgrade the agreement cannot be stored, and staff have to ask for it again.
+    let other_positions = write.body.other_positions && app.has_schema(SCREENING).await?;
+    Ok(IntakeCommand::Apply { candidate, answers, link_issued_at: link.issued_at, other_positions })
 }
 
 /// The answers in the order of the questions. Each names its question, so that a page which was
@@ -192,6 +196,9 @@ fn checked_answers(
         let text = index.map(|index| given.remove(index).answer).unwrap_or_default();
         let answer = limited("answers", &text, ANSWER_CHARS_MAX)?;
         if !answer.is_empty() {
+            let refusal =
+                |takes| Refusal::field("answers", format!("“{}” takes {takes}", question.text));
+            let answer = question.accept(&answer).map_err(refusal)?;
             answers.push(ApplicationAnswer { question: question.text.clone(), answer });
         } else if question.required {
             let detail = format!("“{}” must be answered", question.text);

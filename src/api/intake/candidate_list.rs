@@ -1,31 +1,28 @@
-//! Lists the candidates of all positions that the caller manages, and searches their CVs.
+//! Lists the candidates of all positions that the caller manages, and searches them.
 
 use std::time::{Duration, Instant};
 
 use axum::Json;
 use axum::extract::{Query, State};
-use greenroom_domain::application::ProfileScope;
 use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::intake::IntakeCommand;
-use greenroom_domain::pipeline::PipelineStage;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::{BOOKING, too_low};
 use greenroom_domain::search::QUERY_CHARS_MAX;
-use greenroom_domain::time::Time;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_http::extract::pagination::{Page, Paging};
 use greenroom_services::app::SharedApp;
 use greenroom_store::Fault;
-use greenroom_store::query::intake::search::{CandidateSearch, Hit, Tier, is_complete};
+use greenroom_store::query::intake::search::{CandidateSearch, Hit, is_complete};
 use greenroom_store::query::intake::terms;
 use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::page::limited;
-use super::snippet::{self, SnippetPart};
+use crate::hiring::positions::row::{self, PipelineCandidate};
 
 /// How long a request works on an incomplete index. The web app waits twice as long.
 const INDEXING_TIMEOUT: Duration = Duration::from_secs(10);
@@ -36,21 +33,20 @@ pub(crate) struct CandidateListQuery {
     #[serde(default)]
     q: String,
     position_id: Option<PositionId>,
+    #[serde(default)]
+    kept: bool,
 }
 
 /// One candidate of one position.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct CandidateListItem {
-    person_id: PersonId,
-    display_name: String,
-    email: String,
+    #[serde(flatten)]
+    candidate: PipelineCandidate,
     position_id: PositionId,
     position_title: String,
-    /// As the caller may see it.
-    stage: PipelineStage,
-    added_at: Time,
-    /// The passage of the CV that matches. Empty if the name or email address does.
-    snippet: Vec<SnippetPart>,
+    /// The title of `round`.
+    #[schema(required)]
+    round_title: Option<String>,
 }
 
 pub(crate) async fn list(
@@ -72,7 +68,8 @@ pub(crate) async fn list(
     complete_index(&app).await?;
     let read = move |db: &Connection| {
         let hidden = query::position_access::hidden_positions(db, viewer)?;
-        let search = CandidateSearch { words: words.clone(), position: filter.position_id, hidden };
+        let (position, kept_for) = (filter.position_id, filter.kept.then_some(viewer));
+        let search = CandidateSearch { words: words.clone(), position, hidden, kept_for };
         let hits = search.page(db, after, limit + 1)?;
         let next = (hits.len() > limit).then(|| hits[limit - 1].to_string());
         let mut items = Vec::new();
@@ -85,7 +82,7 @@ pub(crate) async fn list(
 }
 
 /// Indexes what an upgrade or a large import has left, so that no result is silently missing.
-async fn complete_index(app: &SharedApp) -> Result<(), ApiError> {
+pub(crate) async fn complete_index(app: &SharedApp) -> Result<(), ApiError> {
     let version = app.replica.read(query::schema_version::current).await?;
     if version < BOOKING {
         return Err(Refusal::conflict(too_low(BOOKING, version)).into());
@@ -109,31 +106,18 @@ async fn complete_index(app: &SharedApp) -> Result<(), ApiError> {
 fn item(
     db: &Connection,
     viewer: PersonId,
-    Hit { tier, added_at, person, position }: Hit,
+    Hit { person, position, .. }: Hit,
     words: &[String],
 ) -> Result<Option<CandidateListItem>, Fault> {
-    let Some(application) = query::pipeline::application(db, position, person)? else {
+    let rounds = query::position::rounds(db, position)?;
+    let Some(candidate) = row::candidate(db, (position, &rounds), viewer, person, words)? else {
         return Ok(None);
     };
-    let mut snippet = Vec::new();
-    let scope = Some(ProfileScope::Position(position));
-    if tier > Tier::Name
-        && let Some(cv) = query::candidate_profile::cv_in(db, person, scope)?
-    {
-        // A CV starts with the name, which says nothing about why it was found.
-        let name = terms::words(&format!("{} {}", application.display_name, application.email));
-        let mut words = words.to_vec();
-        words.retain(|word| !name.iter().any(|part| part.starts_with(word.as_str())));
-        snippet = snippet::of(&cv.text, &words, tier == Tier::CvPrefix);
-    }
+    let round = rounds.into_iter().find(|round| Some(&round.id) == candidate.round.as_ref());
     Ok(Some(CandidateListItem {
-        stage: application.placement_for(viewer, &query::position::rounds(db, position)?).stage,
-        person_id: person,
-        display_name: application.display_name,
-        email: application.email,
+        candidate,
         position_id: position,
         position_title: query::intake::title(db, position)?.unwrap_or_default(),
-        added_at,
-        snippet,
+        round_title: round.map(|round| round.title),
     }))
 }

@@ -8,7 +8,7 @@ use greenroom_domain::command::{Command, PipelineCommand};
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::intake::{
     ApplicationAnswer, ApplicationPage, ApplicationQuestion, IntakeCommand, NOTICE_CHARS_MAX,
-    QUESTION_CHARS_MAX, QUESTIONS_MAX,
+    OPTION_CHARS_MAX, OPTIONS_MAX, QUESTION_CHARS_MAX, QUESTIONS_MAX,
 };
 use greenroom_domain::limit;
 use greenroom_domain::refusal::{FieldError, Refusal};
@@ -133,7 +133,7 @@ pub(crate) async fn forms(
             return Ok(Vec::new());
         }
         let account_name = query::person::by_id(db, person)?.map(|account| account.display_name);
-        let response = |StoredForm { at, name, answers }: StoredForm| {
+        let response = |StoredForm { at, name, answers, .. }: StoredForm| {
             let other_name = Some(name).filter(|name| Some(name) != account_name.as_ref());
             ApplicationFormResponse { at, other_name, answers }
         };
@@ -167,9 +167,27 @@ fn changed(
         if page.questions.iter().any(|earlier| earlier.text == text) {
             return Err(wrong(&field, "is a duplicate"));
         }
-        page.questions.push(ApplicationQuestion { text, required: question.required });
+        let options = options(&format!("questions[{n}].options"), question)?;
+        page.questions.push(ApplicationQuestion { text, options, ..*question });
     }
     Ok(page)
+}
+
+fn options(field: &str, question: &ApplicationQuestion) -> Result<Vec<String>, FieldError> {
+    match (question.kind.has_options(), question.options.len()) {
+        (true, 2..=OPTIONS_MAX) | (false, 0) => {}
+        (true, _) => return Err(wrong(field, format!("must be 2 to {OPTIONS_MAX} options"))),
+        (false, _) => return Err(wrong(field, "only a choice has options; remove them")),
+    }
+    let mut options = Vec::new();
+    for option in &question.options {
+        let option = limited(field, &in_one_line(option), OPTION_CHARS_MAX)?;
+        if option.is_empty() || options.contains(&option) {
+            return Err(wrong(field, "must all differ, and none may be empty"));
+        }
+        options.push(option);
+    }
+    Ok(options)
 }
 
 /// Trims a text and limits it in characters, as a form does.

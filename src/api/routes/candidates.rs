@@ -96,7 +96,8 @@ fn intake() -> Vec<Route> {
             .unkeyed("it writes nothing"),
         get("/api/v1/candidates", ManageHiring, candidate_list::list)
             .summary("List or search candidates")
-            .query(&[SEARCH, id("position_id", "Only this position"), CURSOR, LIMIT]),
+            .query(&[SEARCH, id("position_id", "Only this position"), CURSOR, LIMIT])
+            .query(&[flag("kept", "`true` for only the candidates who are kept in mind")]),
         get("/api/v1/openings", Public, openings::list)
             .summary("List positions that take applications")
             .query(PAGED),

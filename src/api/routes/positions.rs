@@ -7,7 +7,7 @@ use greenroom_http::router::query::{CURSOR, LIMIT, Parameter, STALE, count, cust
 use greenroom_http::router::{Route, get, post, put};
 use serde_json::{Value, json};
 
-use crate::hiring::positions::{closing, export, moves, pipeline, status};
+use crate::hiring::positions::{closing, export, moves, pipeline, screening, status};
 use crate::hiring::{agreement, decision_emails, fairness, funnel, position_answers, positions};
 use crate::mail::templates;
 use crate::staffing::owner;
@@ -18,7 +18,10 @@ const FILTER: &[Parameter] = &[
     text("group", "Defaults to both").one_of(&["active", "archived"]),
     custom("stage", "Only candidates in this stage", stage_schema),
     text("round", "Only candidates in the round with this id"),
-    text("q", "Words in the name or email address; case and accents are ignored"),
+    text("q", "Words in the name, email address, CV or answers; case and accents are ignored"),
+    text("answers", "A JSON array of objects with `question`, and `any_of`, `min` or `max`"),
+    flag("not_told", "`true` for only the rejected candidates who have not been told"),
+    flag("kept", "`true` for only the candidates who are kept in mind"),
     text("people", "Only these candidates: ids, separated by commas"),
     text("sort", "Defaults to `stage`").one_of(&[
         "stage",
@@ -34,7 +37,7 @@ const LATEST: Parameter = count("latest", "Only this many of the newest intervie
 const POSITION: Parameter = text("position_id", "Only candidates of this position");
 
 pub(super) fn table() -> Vec<Route> {
-    [planning(), stages(), statistics()].into_iter().flatten().collect()
+    [planning(), stages(), review(), statistics()].into_iter().flatten().collect()
 }
 
 fn planning() -> Vec<Route> {
@@ -106,6 +109,24 @@ fn stages() -> Vec<Route> {
         put("/api/v1/email-templates/{name}", ManageHiring, templates::save)
             .summary("Edit a template")
             .in_person(),
+    ]
+}
+
+fn review() -> Vec<Route> {
+    vec![
+        get("/api/v1/positions/{id}/pipeline/ids", ManageHiring, pipeline::ids)
+            .summary("List the ids of all candidates that match a filter")
+            .query(FILTER),
+        get("/api/v1/positions/{id}/candidates/{person}", ManageHiring, pipeline::show)
+            .summary("Get one row of a position's pipeline"),
+        put("/api/v1/positions/{id}/pipeline/marks", ManageHiring, screening::mark)
+            .summary("Mark candidates as told, or keep them in mind")
+            .in_person(),
+        post("/api/v1/positions/{id}/pipeline/copy", ManageHiring, screening::copy)
+            .summary("Add candidates to another position, with their CVs")
+            .in_person(),
+        get("/api/v1/positions/{id}/colleagues", ManageHiring, screening::colleagues)
+            .summary("List the colleagues whom a comment can ask"),
     ]
 }
 

@@ -4,6 +4,7 @@ use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::pipeline::PipelineStage;
 use greenroom_domain::time::Time;
 use greenroom_store::Fault;
+use greenroom_store::query::closing::UnfinishedClosing;
 use greenroom_store::query::pipeline_index::PipelineView;
 use greenroom_store::query::tasks::positions::{self, OwnPosition};
 use greenroom_store::query::{self, Connection};
@@ -55,18 +56,14 @@ pub(crate) struct ClosingTask {
     closed_at: Time,
 }
 
-pub(super) fn closings(
-    db: &Connection,
-    viewer: PersonId,
-    now: Time,
-) -> Result<Vec<ClosingTask>, Fault> {
-    let found = query::closing::unfinished(db, viewer, now)?.into_iter().map(|one| ClosingTask {
+pub(super) fn closings(closed: Vec<UnfinishedClosing>) -> Vec<ClosingTask> {
+    let found = closed.into_iter().filter(|one| one.candidates > 0).map(|one| ClosingTask {
         position_id: one.position,
         title: one.title,
         count: one.candidates,
         closed_at: one.closed_at,
     });
-    Ok(found.collect())
+    found.collect()
 }
 
 pub(super) fn list(

@@ -71,7 +71,11 @@ impl<T: RequestBody> RequestBody for JsonOrFile<T> {
 impl RequestBody for ApplicationForm {
     const FORM: Option<Form> = Some(Form {
         required: &["file", "token"],
-        optional: &[("answers", "A JSON array of objects with `question` and `answer`")],
+        optional: &[
+            ("answers", "A JSON array of objects with `question` and `answer`"),
+            ("phone", "The applicant's phone number"),
+            ("other_positions", "`true` if they may be considered for other positions"),
+        ],
         ..Form::CV
     });
 }

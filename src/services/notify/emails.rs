@@ -5,6 +5,7 @@
 mod accounts;
 mod direct;
 mod groups;
+mod screening;
 
 pub use accounts::is_link_valid;
 pub use direct::{before_erasure, send_now, send_once};
@@ -129,6 +130,7 @@ fn other(
         "account" | "password" => accounts::render(db, app, &logged, &context)?,
         "application" => Ok(receipt(db, app, &context)?),
         "booking" => super::booking_link::render(db, app, &context)?,
+        "screening" => screening::render(db, app, &context)?,
         "task" => crate::tasks::email::render(db, app, &context)?,
         _ => {
             let why = "this version of Greenroom does not know this kind of email";

@@ -60,6 +60,7 @@ fn single(db: &Connection, rooms: &mut RoomCache, envelope: &Envelope) -> ApplyR
         Command::Round(step) => rounds::apply(db, envelope, step),
         Command::Schedule(step) => schedule::apply(db, rooms, envelope, step),
         Command::Scoring(step) => scoring(db, envelope, step),
+        Command::Screening(step) => screening::apply(db, envelope, step),
         Command::Session(step) => session(db, envelope, step),
         Command::ShareLink(step) => shares::apply(db, envelope, step),
         Command::Staffing(step) => staffing::apply(db, rooms, envelope, step),

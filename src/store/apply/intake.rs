@@ -2,6 +2,7 @@
 
 mod candidates;
 mod careers_page;
+mod notification;
 mod uploads;
 mod used_links;
 
@@ -34,9 +35,15 @@ pub(super) fn apply(
         IntakeCommand::StorePart { file, number, content } => {
             uploads::store_part(db, *file, *number, content)?;
         }
-        IntakeCommand::Apply { candidate, answers, link_issued_at } => {
+        IntakeCommand::Apply { candidate, answers, link_issued_at, other_positions } => {
             used_links::spend(db, envelope.at, candidate, *link_issued_at)?;
-            candidates::apply(db, envelope, candidate, answers, *link_issued_at)?;
+            candidates::apply(
+                db,
+                envelope,
+                candidate,
+                (answers, *other_positions),
+                *link_issued_at,
+            )?;
             uploads::end(db, candidate.file.id)?;
         }
         IntakeCommand::ImportCv { candidate } => {

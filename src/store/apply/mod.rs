@@ -69,6 +69,7 @@ mod saved_questions;
 mod schedule;
 mod schema_version;
 mod scorecards;
+mod screening;
 mod search_index;
 mod shares;
 mod spoken_language;

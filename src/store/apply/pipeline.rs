@@ -9,6 +9,7 @@ use greenroom_domain::pipeline::CandidateStatus;
 use greenroom_domain::position::PinnedKit;
 use rusqlite::{Connection, params};
 
+use super::screening::told;
 use super::{ApplyResult, RoomCache, application_state, hiring};
 
 pub(super) fn apply(
@@ -38,6 +39,12 @@ pub(super) fn set_status(
     status: Option<CandidateStatus>,
     reason: &str,
 ) -> ApplyResult<()> {
+    // A candidate who is rejected once more, as with another reason, need not be told again.
+    if let Some(author) = envelope.by.filter(|_| status == Some(CandidateStatus::Rejected))
+        && told::state(db, application, author)? == Some(true)
+    {
+        told::assume(db, application, envelope.at)?;
+    }
     let change = ApplicationChange::SetStatus(status, reason);
     application_state::change(db, envelope, application, change)
 }

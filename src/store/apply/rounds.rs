@@ -13,6 +13,7 @@ use greenroom_domain::schema_version::DELETIONS;
 use rusqlite::Connection;
 
 use super::schedule::decision_emails;
+use super::screening::told;
 use super::{ApplyResult, application_history, application_state, round_progress};
 use crate::{audit, query};
 
@@ -87,8 +88,9 @@ fn conclude(
     let mut due = Vec::new();
     for &person in people {
         let Some(found) = query::pipeline::application(db, position.id, person)? else { continue };
-        let stage = found.placement_for(author, &position.rounds).stage;
-        let application = (position.id, person);
+        let placement = found.placement_for(author, &position.rounds);
+        let (stage, application) = (placement.stage, (position.id, person));
+        let email = emails.iter().find(|email| email.person == person).cloned();
         let obstacle = query::closing::obstacle(db, application, stage, author)?;
         // Older nodes do not know this obstacle, and all nodes must decide alike.
         let is_known = query::schema_version::current(db)? >= DELETIONS;
@@ -96,7 +98,12 @@ fn conclude(
         if !stage.is_archived() && obstacle.is_none() {
             let end = ApplicationChange::SetStatus(Some(CandidateStatus::Rejected), CLOSED_REASON);
             application_state::change(db, envelope, application, end)?;
-            due.extend(emails.iter().find(|email| email.person == person).cloned());
+            due.extend(email);
+        } else if found.is_not_told(author, &placement) {
+            match email {
+                Some(email) => due.push(email),
+                None => told::mark(db, (author, envelope.at), application, true)?,
+            }
         }
     }
     decision_emails::queue(db, envelope, position.id, &due)

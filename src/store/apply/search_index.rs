@@ -11,7 +11,7 @@ use super::ApplyResult;
 use crate::Fault;
 use crate::query::intake::terms::{self, BLOCK_ENTRIES, Field, SEGMENT_ENTRIES, TERMS_PER_COMMAND};
 use crate::query::intake::{self, search};
-use crate::query::schema_version;
+use crate::query::{schema_version, screening};
 
 /// The text that counts as one term of a command's work, so that the longest CV uses all of it.
 const BYTES_PER_TERM: usize = CV_BYTES_MAX / TERMS_PER_COMMAND;
@@ -134,7 +134,7 @@ fn field_terms(field: Field, text: &str) -> BTreeSet<String> {
 
 /// An entry's terms, and the size of its CV.
 fn terms_of(db: &Connection, entry: i64) -> Result<(BTreeSet<String>, usize), Fault> {
-    let (position, name, cv): (String, String, String) = db
+    let (position, name, mut cv): (String, String, String) = db
         .prepare_cached(
             "SELECT e.position, coalesce(p.display_name || ' ' || p.email, ''), coalesce(c.text, '')
              FROM search_entry AS e LEFT JOIN person AS p ON p.id = e.person
@@ -142,10 +142,23 @@ fn terms_of(db: &Connection, entry: i64) -> Result<(BTreeSet<String>, usize), Fa
              WHERE e.id = ?1",
         )?
         .query_row([entry], |row| Ok((row.get(0)?, row.get(1)?, row.get(2)?)))?;
+    if screening::known(db)? {
+        cv += &answers_of(db, entry)?;
+    }
     let cv_bytes = cv.len();
     let mut all = BTreeSet::from([Field::Position.term(&position)]);
     for (field, text) in [(Field::Name, name), (Field::Cv, cv)] {
         all.extend(field_terms(field, &text));
     }
     Ok((all, cv_bytes))
+}
+
+/// The answers on an entry's newest form, each on a new line.
+fn answers_of(db: &Connection, entry: i64) -> Result<String, Fault> {
+    let mut statement = db.prepare_cached(
+        "SELECT coalesce(group_concat(char(10) || (value ->> 'answer'), ''), '') FROM json_each((
+             SELECT body FROM search_entry CROSS JOIN application_form USING (person, position)
+             WHERE search_entry.id = ?1 ORDER BY number DESC LIMIT 1))",
+    )?;
+    Ok(statement.query_row([entry], |row| row.get(0))?)
 }

@@ -18,7 +18,7 @@ use super::{Fault, person, position_access::owner, room, schema_version, scoreca
 /// reply, and only the position's page shows them.
 const TASK_MS: i64 = 183 * 24 * 60 * 60 * 1_000;
 
-/// A closed position that has active candidates.
+/// A closed position whose candidates have yet to hear the outcome.
 #[derive(Clone, Debug)]
 pub struct UnfinishedClosing {
     /// The position.
@@ -29,6 +29,8 @@ pub struct UnfinishedClosing {
     pub closed_at: Time,
     /// How many are active, as far as the viewer may know.
     pub candidates: usize,
+    /// How many are rejected and not told.
+    pub not_told: usize,
 }
 
 /// Those that a person is in charge of, oldest first.
@@ -53,9 +55,11 @@ pub fn unfinished(
         let position: Position = serde_json::from_str(&row.get::<_, String>("body")?)?;
         let active = PipelineView::of(db, &position, viewer)?.within(Some(PipelineGroup::Active));
         let candidates = active.count(&PipelineFilter::default())?;
-        if candidates > 0 {
+        let not_told = active.not_told_count()?;
+        if candidates + not_told > 0 {
             let (title, closed_at) = (position.title, time(row, "closed_at")?);
-            found.push(UnfinishedClosing { position: position.id, title, closed_at, candidates });
+            let position = position.id;
+            found.push(UnfinishedClosing { position, title, closed_at, candidates, not_told });
         }
     }
     Ok(found)

@@ -6,7 +6,9 @@ pub mod terms;
 pub mod used_links;
 
 use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::intake::{ApplicationAnswer, ApplicationPage, FORMS_MAX, JobListing};
+use greenroom_domain::intake::{
+    AnswerFilter, ApplicationAnswer, ApplicationPage, FORMS_MAX, JobListing,
+};
 use greenroom_domain::schema_version::BOOKING;
 use greenroom_domain::text_validation::Email;
 use greenroom_domain::time::{Day, Time};
@@ -62,6 +64,8 @@ pub struct StoredForm {
     pub name: String,
     /// Their answers.
     pub answers: Vec<ApplicationAnswer>,
+    /// Whether they agreed to be considered for other positions.
+    pub other_positions: bool,
 }
 
 /// What an application from a confirmed email address would do.
@@ -166,13 +170,49 @@ pub fn forms(
     }
     let form = |row: &Row<'_>| -> Result<StoredForm, Fault> {
         let answers = serde_json::from_str(&row.get::<_, String>("body")?)?;
-        Ok(StoredForm { at: time(row, "at")?, name: row.get("name")?, answers })
+        let other_positions = super::screening::known(db)?
+            && row.get::<_, Option<bool>>("allows_other_positions")? == Some(true);
+        Ok(StoredForm { at: time(row, "at")?, name: row.get("name")?, answers, other_positions })
     };
     db.prepare_cached(
         "SELECT * FROM application_form WHERE person = ?1 AND position = ?2 ORDER BY number DESC",
     )?
     .query_and_then(params![person, position], form)?
     .collect()
+}
+
+/// The form that counts.
+pub fn newest_form(
+    db: &Connection,
+    position: PositionId,
+    person: PersonId,
+) -> Result<Option<StoredForm>, Fault> {
+    Ok(forms(db, position, person)?.into_iter().next())
+}
+
+/// The candidates of a position whose newest form meets all these conditions.
+pub fn with_answers(
+    db: &Connection,
+    position: PositionId,
+    filters: &[AnswerFilter],
+) -> Result<Vec<PersonId>, Fault> {
+    let mut found = Vec::new();
+    if !known(db)? {
+        return Ok(found);
+    }
+    let mut statement = db.prepare_cached(
+        "SELECT person, coalesce((SELECT body FROM application_form
+             WHERE person = a.person AND position = ?1 ORDER BY number DESC LIMIT 1), '[]')
+         FROM applicant AS a WHERE position = ?1",
+    )?;
+    let mut rows = statement.query([position])?;
+    while let Some(row) = rows.next()? {
+        let answers: Vec<ApplicationAnswer> = serde_json::from_str(&row.get::<_, String>(1)?)?;
+        if filters.iter().all(|filter| filter.matches(&answers)) {
+            found.push(row.get(0)?);
+        }
+    }
+    Ok(found)
 }
 
 /// What an application would do. A form uses up all earlier links, so that a late retry cannot

@@ -43,7 +43,10 @@ pub fn hides_entry(db: &Connection, entry: &AuditEntry, viewer: PersonId) -> Res
         ("candidate.email", _) => {
             hides_email(db, ("person = ?1 AND at = ?2", subject, entry.at), viewer)
         }
-        ("candidate.status" | "candidate.remove" | "booking.send", [person, _, position]) => {
+        (
+            "candidate.status" | "candidate.remove" | "candidate.copy" | "booking.send",
+            [person, _, position],
+        ) => {
             let (Ok(person), Ok(position)) = (person.parse(), position.parse()) else {
                 return Ok(false);
             };

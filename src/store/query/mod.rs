@@ -71,6 +71,7 @@ pub mod room;
 pub mod saved_question;
 pub mod schema_version;
 pub mod scorecard;
+pub mod screening;
 pub mod search;
 pub mod share;
 pub mod speech;

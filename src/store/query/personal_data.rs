@@ -24,7 +24,7 @@ const SECRETS: [&str; 6] =
 const OF_KITS: [&str; 4] = ["kit_id", "competency", "focus", "asks"];
 
 /// Columns that hold JSON.
-const DOCUMENTS: [&str; 13] = [
+const DOCUMENTS: [&str; 14] = [
     "parts",
     "detail",
     "unchecked",
@@ -38,6 +38,7 @@ const DOCUMENTS: [&str; 13] = [
     "links",
     "other",
     "other_positions",
+    "mentions",
 ];
 
 const COMMENTS: &str = "candidate-comments";

@@ -10,8 +10,9 @@ use greenroom_domain::pipeline::{CandidateStatus, InterviewFacts, PipelineStage,
 use greenroom_domain::position::Round;
 use greenroom_domain::room::Room;
 use greenroom_domain::rounds::RoundProgress;
-use greenroom_domain::schema_version::{BOOKING, PLAN_CHANGES};
+use greenroom_domain::schema_version::{BOOKING, PLAN_CHANGES, SCREENING};
 use greenroom_domain::scorecard::HiringDecision;
+use greenroom_domain::screening::Notices;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 use uuid::Uuid;
@@ -19,6 +20,7 @@ use uuid::Uuid;
 use super::applicant_status::{self, StoredStatus};
 use super::position::RoundInterview;
 use super::scorecard::StoredDecision;
+use super::screening::told;
 use super::{Fault, position, room, schema_version, scorecard, time};
 
 /// Stands for any manager who has no part in a candidate's interviews. No account has this id.
@@ -45,6 +47,8 @@ pub struct Application {
     /// The round of their newest open booking link, and when it was sent.
     booking_link: Option<(String, Time)>,
     progress: RoundProgress,
+    /// Present if there is a decision, and the schema version tracks who was told.
+    notices: Option<Notices>,
 }
 
 /// One interview of an application.
@@ -206,6 +210,16 @@ impl Application {
         step.map_or(self.added_at, |at| at.max(self.added_at))
     }
 
+    /// Whether the placement is a rejection that the candidate has yet to hear of.
+    pub fn is_not_told(&self, viewer: PersonId, placement: &Placement) -> bool {
+        let decided_at =
+            || Some(self.interviews.get(placement.interview?)?.decision_for(viewer)?.at);
+        let status = self.status_for(viewer).filter(|stored| stored.status.has_left());
+        let rejected_at = status.map(|stored| stored.at).or_else(decided_at);
+        placement.stage == PipelineStage::Rejected
+            && self.notices.zip(rejected_at).is_some_and(|(notices, at)| !notices.cover(at))
+    }
+
     /// Whether an interview is scheduled or was held since the candidate last applied.
     pub(crate) fn has_interview(&self) -> bool {
         (0..self.interviews.len()).any(|n| self.effective_state(n) != InterviewState::Cancelled)
@@ -277,6 +291,7 @@ pub fn application(
         applied_at: None,
         booking_link: None,
         progress: RoundProgress::default(),
+        notices: None,
     };
     let version = schema_version::current(db)?;
     let key = [person.to_string(), position.to_string()];
@@ -291,6 +306,11 @@ pub fn application(
             .query_row(key, |row| row.get(0))?;
         let stored = stored.map(|json| serde_json::from_str(&json)).transpose()?;
         application.progress = RoundProgress::of_application(stored, application.applied_at);
+    }
+    let is_decided = application.interviews.iter().any(|item| !item.decisions.is_empty());
+    if version >= SCREENING && (is_rejected || is_decided) {
+        let status = application.status.as_ref();
+        application.notices = Some(told::notices(db, (position, person), status)?);
     }
     Ok(Some(application))
 }

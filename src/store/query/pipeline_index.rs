@@ -2,29 +2,24 @@
 //!
 //! Before that table's schema version, the same rows are computed for each request.
 
+mod rows;
+
 use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::pipeline::{PipelineStage, Placement};
-use greenroom_domain::position::{Position, Round};
+use greenroom_domain::pipeline::PipelineStage;
+use greenroom_domain::position::Position;
 use greenroom_domain::schema_version::{BOOKING, RECRUITING};
 use greenroom_domain::search::fold;
-use rusqlite::types::Value as Cell;
+use rusqlite::types::{FromSql, Value as Cell};
 use rusqlite::{Connection, params_from_iter};
 use serde::Deserialize;
-use serde_json::{Value, json};
+use serde_json::json;
 
-pub(crate) use super::pipeline::UNINVOLVED;
-use super::pipeline::{self, Application};
+pub(crate) use self::rows::{entries, entries_of_json};
+use super::pipeline;
 use super::position::{self, RoundInterview};
 use super::{Fault, schema_version};
 
-/// The columns of `pipeline_entry` after `position`, in the order of [`entries`].
-const COLUMNS: &str =
-    "name_key, person, viewer, hidden_from, stage, round, added_at, interview_at, search_text";
-
-/// The columns that follow them since [`BOOKING`].
-const LATER_COLUMNS: &str = "waiting_since, archived, stage_order";
-
-/// The table with substitutes for [`LATER_COLUMNS`].
+/// The table with substitutes for the columns that [`BOOKING`] added.
 const OLDER_TABLE: &str = "(SELECT *, added_at AS waiting_since, stage IN (8, 9) AS archived,
     stage AS stage_order FROM pipeline_entry)";
 
@@ -77,7 +72,7 @@ pub struct PipelineTally {
 pub struct PipelineFilter {
     /// Only this stage.
     pub stage: Option<PipelineStage>,
-    /// Only this round.
+    /// Only this round. New candidates are in none, unless `stage` asks for them.
     pub round: Option<String>,
     /// Words that must all occur in the name or the email address.
     pub words: Vec<String>,
@@ -97,10 +92,12 @@ pub struct PipelineView<'a> {
     prefix: String,
     /// The parameters `?1` to `?3`.
     common: [Cell; 3],
-    /// Whether the schema version has [`LATER_COLUMNS`] and stored counts.
+    /// Whether the schema version has those columns and stored counts.
     is_counted: bool,
     /// Limits every filter to archived or to active candidates.
     archived: Option<bool>,
+    /// Those who match a filter's words whatever their name.
+    found: Vec<PersonId>,
 }
 
 impl<'a> PipelineView<'a> {
@@ -120,13 +117,41 @@ impl<'a> PipelineView<'a> {
         }
         let common = [position.id.to_string(), serde_json::to_string(&rows)?, viewer.to_string()];
         let common = common.map(Cell::Text);
-        Ok(PipelineView { db, prefix, common, is_counted: version >= BOOKING, archived: None })
+        let is_counted = version >= BOOKING;
+        Ok(PipelineView { db, prefix, common, is_counted, archived: None, found: Vec::new() })
     }
 
     /// The same view, in which filters match only one group.
     pub fn within(&self, group: Option<PipelineGroup>) -> Self {
         let archived = group.map(|group| group == PipelineGroup::Archived);
         PipelineView { archived, ..self.clone() }
+    }
+
+    /// The same view, in which a filter's words also match these results of the search index.
+    pub fn with_found(self, found: Vec<PersonId>) -> Self {
+        PipelineView { found, ..self }
+    }
+
+    /// The rejected candidates who have not been told.
+    pub fn not_told(&self) -> Result<Vec<PersonId>, Fault> {
+        self.select_not_told("person")
+    }
+
+    /// Their number.
+    pub fn not_told_count(&self) -> Result<usize, Fault> {
+        Ok(self.select_not_told::<u32>("count(*)")?.pop().unwrap_or(0) as usize)
+    }
+
+    fn select_not_told<T: FromSql>(&self, column: &str) -> Result<Vec<T>, Fault> {
+        if !super::screening::known(self.db)? {
+            return Ok(Vec::new());
+        }
+        let mut statement = self.db.prepare_cached(&format!(
+            "SELECT {column} FROM pipeline_entry INDEXED BY pipeline_entry_not_told
+             WHERE position = ?1 AND not_told AND {VISIBLE}"
+        ))?;
+        let rows = statement.query_map(params_from_iter(&self.common), |row| row.get(0))?;
+        Ok(rows.collect::<Result<_, _>>()?)
     }
 
     /// The number of candidates in each of [`PipelineStage::ALL`].
@@ -212,7 +237,8 @@ impl<'a> PipelineView<'a> {
     }
 
     fn has_stage(&self, filter: &PipelineFilter, stage: PipelineStage) -> bool {
-        filter.stage.is_none_or(|only| only == stage)
+        let is_in_round = filter.round.is_none() || stage != PipelineStage::New;
+        filter.stage.map_or(is_in_round, |only| only == stage)
             && self.archived.is_none_or(|archived| archived == stage.is_archived())
     }
 
@@ -259,12 +285,22 @@ impl<'a> PipelineView<'a> {
         };
         if let Some(round) = &filter.round {
             and("round = ?", Cell::Text(round.clone()));
+            if filter.stage.is_none() {
+                and("+stage <> ?", Cell::Integer(PipelineStage::New as i64));
+            }
         }
         if let Some(people) = &filter.people {
             and("person IN (SELECT value FROM json_each(?))", json!(people).to_string().into());
         }
-        for word in &filter.words {
-            and("instr(search_text, ?) > 0", Cell::Text(fold(word)));
+        if !filter.words.is_empty() {
+            let mut in_name = Vec::new();
+            for word in &filter.words {
+                values.push(Cell::Text(fold(word)));
+                in_name.push(format!("instr(search_text, ?{}) > 0", values.len()));
+            }
+            values.push(json!(self.found).to_string().into());
+            let found = format!("+person IN (SELECT value FROM json_each(?{}))", values.len());
+            sql += &format!(" AND ({} OR {found})", in_name.join(" AND "));
         }
         (format!("{sql} AND {VISIBLE}"), values)
     }
@@ -297,52 +333,4 @@ pub(crate) fn stale(db: &Connection) -> Result<Vec<PersonId>, Fault> {
 pub fn has_backlog(db: &Connection) -> Result<bool, Fault> {
     Ok(super::schema_version::current(db)? >= greenroom_domain::schema_version::DELETIONS
         && db.prepare_cached("SELECT 1 FROM pipeline_backlog")?.exists([])?)
-}
-
-/// The table's columns at a schema version, and the query that turns position `?1` and the JSON
-/// array `?2` of [`entries`] into its rows.
-pub(crate) fn entries_of_json(version: u32) -> (String, String) {
-    let columns =
-        if version < BOOKING { COLUMNS.to_owned() } else { format!("{COLUMNS}, {LATER_COLUMNS}") };
-    let values: Vec<_> =
-        (0..columns.split(',').count()).map(|n| format!("value ->> {n}")).collect();
-    (format!("position, {columns}"), format!("SELECT ?1, {} FROM json_each(?2)", values.join(", ")))
-}
-
-/// One candidate's rows, each as an array of [`COLUMNS`] and [`LATER_COLUMNS`].
-pub(crate) fn entries(application: &Application, rounds: &[Round], version: u32) -> Vec<Value> {
-    let name = fold(&application.display_name);
-    let search_text = format!("{name} {}", fold(&application.email));
-    let row = |viewer: String, hidden_from: Option<String>, (at, since): &(Placement, i64)| {
-        json!([
-            name,
-            application.person,
-            viewer,
-            hidden_from,
-            at.stage as i64,
-            at.round,
-            application.added_at.0,
-            application.interview_at(at).map(|time| time.0),
-            search_text,
-            since,
-            u8::from(at.stage.is_archived()),
-            at.stage.order()
-        ])
-    };
-    let seen_by = |viewer| {
-        let at = application.placement_for(viewer, rounds);
-        let since = if version < BOOKING { 0 } else { application.waiting_since(viewer, &at).0 };
-        (at, since)
-    };
-    let general = seen_by(UNINVOLVED);
-    let (mut rows, mut others) = (Vec::new(), Vec::new());
-    for viewer in application.involved() {
-        let own = seen_by(viewer);
-        if own != general {
-            rows.push(row(viewer.to_string(), None, &own));
-            others.push(viewer.to_string());
-        }
-    }
-    rows.push(row(String::new(), (!others.is_empty()).then(|| others.join(" ")), &general));
-    rows
 }

@@ -1,6 +1,6 @@
 //! Counts what lowering the schema version would delete.
 
-use greenroom_domain::schema_version::{BOOKING, CODE_PAD, PLAN_CHANGES, RUBRICS};
+use greenroom_domain::schema_version::{BOOKING, CODE_PAD, PLAN_CHANGES, RUBRICS, SCREENING};
 use rusqlite::Connection;
 
 use super::{DowngradeLoss, Fault, STATE, columns, current_version, opened, raise_state};
@@ -16,6 +16,7 @@ const VALUES: &[(u32, &str, &str, &str)] = &[
     (BOOKING, "applicant_status", "hired", "status = 'hired'"),
     (BOOKING, "applicant_status", "offer_declined", "status = 'offer_declined'"),
     (PLAN_CHANGES, "alert", "declined", "kind = 'declined' AND NOT done"),
+    (SCREENING, "application_page", "question_kinds", r#"instr(body, '"kind":')"#),
 ];
 
 const HAS_RUBRICS: &str = r#"instr(body, '"follow_ups":') OR instr(body, '"example":')

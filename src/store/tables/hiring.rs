@@ -18,7 +18,7 @@ pub(super) const POSITIONS: &[Table] = &[
 ];
 
 pub(super) const CANDIDATES: &[Table] = &[
-    record("applicant", &[PERSON]).retention(PositionRule).export(Query(
+    record("applicant", &[PERSON]).erasure(&[IdStays]).retention(PositionRule).export(Query(
         "applications",
         "SELECT p.id AS position_id, p.body ->> 'title' AS position, a.at, p.closed_at
          FROM applicant AS a JOIN position AS p ON p.id = a.position
@@ -52,6 +52,7 @@ pub(super) const CANDIDATES: &[Table] = &[
     )),
     // Exported to their author, like notes: they may quote scorecards, which no candidate sees.
     record("candidate_comment", &[Profile, Position, Person("by")])
+        .erasure(&[IdStays])
         .clock(Past("at"))
         .export(Rows("candidate-comments", "at, id")),
     record("candidate_change", &[Profile]).erasure(&[IdStays]).clock(Past("at")).export(Query(

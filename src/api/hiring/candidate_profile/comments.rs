@@ -1,14 +1,17 @@
 //! Handlers that add and delete comments on a candidate.
 
+use std::collections::BTreeSet;
+
 use axum::extract::{Path, State};
 use greenroom_cluster::fresh;
 use greenroom_domain::application::ProfileScope;
 use greenroom_domain::candidate_profile::COMMENT_BYTES_MAX;
-use greenroom_domain::command::ProfileCommand;
-use greenroom_domain::id::PositionId;
+use greenroom_domain::command::{Command, ProfileCommand};
+use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::permission::{AccessRequest, Permission, may};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::APPLICATIONS;
+use greenroom_domain::screening::{MENTIONS_MAX, Opinion, ScreeningCommand};
 use greenroom_domain::text_validation;
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::{Created, NoContent};
@@ -25,11 +28,17 @@ use super::{ApplicationQuery, Visible, managed, removed, scoped, view};
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct CandidateCommentBody {
+    /// May be empty if there is an opinion.
     text: String,
     /// The position that it is about: only its hiring team can read the comment. Without it, a
     /// reader must be on the teams of all the candidate's positions that the author can see.
     #[serde(default)]
     position_id: Option<PositionId>,
+    /// Up to ten members of that hiring team, who get a task and an email.
+    #[serde(default)]
+    mentions: Vec<PersonId>,
+    /// Whether the author would go on with the candidate in that position.
+    opinion: Option<Opinion>,
 }
 
 pub(crate) async fn add(
@@ -39,7 +48,10 @@ pub(crate) async fn add(
 ) -> Result<Created<CandidateResponse>, ApiError> {
     let caller = write.caller.person()?;
     let found = managed(&app, caller, &id, ApplicationQuery::default()).await?;
-    let text = text_validation::prose("text", write.body.text.trim(), COMMENT_BYTES_MAX)?;
+    let text = match write.body.text.trim() {
+        "" if write.body.opinion.is_some() => String::new(),
+        text => text_validation::prose("text", text, COMMENT_BYTES_MAX)?,
+    };
     let mut positions = positions(&found, write.body.position_id)?.into_iter();
     let (person, position) = (found.person, positions.next());
     let others: Vec<ProfileScope> = positions.map(ProfileScope::Position).collect();
@@ -47,8 +59,12 @@ pub(crate) async fn add(
         let detail = "this candidate has several positions; say which one the comment is about";
         return Err(Refusal::field("position_id", detail).into());
     }
-    let add = ProfileCommand::AddComment { comment: fresh(), person, position, text };
-    let done = write.run(&app, async || scoped(&app, &others, add).await).await?;
+    let command = async || {
+        let comment = fresh();
+        write.staged.after(annotation(&write.body, caller.id, comment, person)?);
+        scoped(&app, &others, ProfileCommand::AddComment { comment, person, position, text }).await
+    };
+    let done = write.run(&app, command).await?;
     let shown =
         write.body.position_id.filter(|id| found.scopes.contains(&ProfileScope::Position(*id)));
     Ok(done.reply(view(&app, caller, &id, ApplicationQuery { position_id: shown }).await?))
@@ -74,6 +90,27 @@ pub(crate) async fn remove(
         Ok(ProfileCommand::DeleteComment { comment, person }.into())
     };
     Ok(write.run(&app, delete).await?.no_content())
+}
+
+/// The command that adds the mentions and the opinion, if there are any.
+fn annotation(
+    body: &CandidateCommentBody,
+    author: PersonId,
+    comment: Uuid,
+    person: PersonId,
+) -> Result<Option<Command>, Refusal> {
+    if body.mentions.len() > MENTIONS_MAX {
+        return Err(Refusal::field("mentions", format!("ask at most {MENTIONS_MAX} colleagues")));
+    }
+    let others = body.mentions.iter().copied().filter(|colleague| *colleague != author);
+    let (mentions, opinion) = (Vec::from_iter(BTreeSet::from_iter(others)), body.opinion);
+    if mentions.is_empty() && opinion.is_none() {
+        return Ok(None);
+    }
+    let missing = || Refusal::field("position_id", "is needed for a mention or an opinion");
+    let position = body.position_id.ok_or_else(missing)?;
+    let step = ScreeningCommand::AnnotateComment { comment, position, person, mentions, opinion };
+    Ok(Some(step.into()))
 }
 
 /// The positions that a comment may be about, the newest application first.

@@ -27,8 +27,6 @@ pub(super) struct InterviewEntry {
     pub(super) interview: ProfileInterview,
     /// Its timeline, oldest first, from the same visible data.
     pub(super) events: Vec<CandidateEvent>,
-    /// If the viewer owes a scorecard: since when colleagues could have formed an opinion.
-    pub(super) blind_since: Option<Time>,
 }
 
 /// Reads an interview; `None` if the viewer may not see who has rated it.
@@ -89,7 +87,7 @@ pub(super) fn read(
         scorecards,
         decisions: decisions.collect(),
     };
-    Ok(Some(InterviewEntry { interview, events, blind_since: blind_since(&access, &cards) }))
+    Ok(Some(InterviewEntry { interview, events }))
 }
 
 /// The title of the round or else of the interview, and the title of its position.
@@ -114,18 +112,6 @@ fn stages(room: &Room) -> impl Iterator<Item = (Time, CandidateEventKind)> {
         (room.finished_at, end),
     ];
     stages.into_iter().filter_map(|(at, kind)| Some((at?, kind)))
-}
-
-fn blind_since(access: &CardAccess, cards: &[StoredCard]) -> Option<Time> {
-    let room = &access.room;
-    let owes_scorecard = room.state != InterviewState::Cancelled
-        && access.progress.missing(room).contains(&access.viewer.id);
-    let submitted = cards.iter().filter(|card| card.state == CardState::Submitted);
-    submitted
-        .filter_map(|card| card.submitted_at)
-        .chain(room.started_at)
-        .min()
-        .filter(|_| owes_scorecard)
 }
 
 fn content(stored: &StoredCard, competencies: &[Competency]) -> ProfileScorecardContent {

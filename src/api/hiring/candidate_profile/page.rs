@@ -4,11 +4,12 @@ use greenroom_domain::application::ProfileScope;
 use greenroom_domain::candidate_profile::{INTERVIEWS_SHOWN_MAX, ProfileChange};
 use greenroom_domain::id::PersonId;
 use greenroom_domain::person::Person;
+use greenroom_domain::pipeline::PipelineStage;
 use greenroom_domain::revision::TaggedRecord;
-use greenroom_domain::time::Time;
 use greenroom_services::app::App;
 use greenroom_store::Fault;
 use greenroom_store::query::candidate_access::{self, Application, Viewer};
+use greenroom_store::query::screening::{OpinionFilter, mentions, told};
 use greenroom_store::query::{self, Connection, application_history, candidate_profile};
 
 use super::responses::{
@@ -33,16 +34,21 @@ pub(super) fn read(
         let (kind, subject) = (CandidateEventKind::PositionClosed, Some(stored.title.clone()));
         timeline.extend(stored.closed_at.map(|at| CandidateEvent::new(at, kind, None, subject)));
     }
-    let (mut shown, mut blind_since) = (Vec::new(), None);
+    let (mut shown, opinions) = (Vec::new(), OpinionFilter::of(db, id, viewer.id)?);
+    for rejected in applications.iter().filter(|one| one.stage == PipelineStage::Rejected) {
+        let mark = told::mark(db, (rejected.position_id, id))?;
+        let Some((by, at)) = mark.filter(|(by, at)| opinions.shows(*by, *at)) else { continue };
+        let (by, subject) = (names(db, [by])?.into_values().next(), Some(rejected.title.clone()));
+        timeline.push(CandidateEvent::new(at, CandidateEventKind::MarkedTold, by, subject));
+    }
     for candidacy in access.interviews.iter().take(INTERVIEWS_SHOWN_MAX) {
         let Some(entry) = interviews::read(app, db, caller, candidacy.interview)? else { continue };
         shown.push(entry.interview);
         timeline.extend(entry.events);
-        blind_since = blind_since.into_iter().chain(entry.blind_since).min();
     }
     let (manages, mut visible_comments) = (access.is_managed_by(viewer), Vec::new());
     if manages {
-        visible_comments = comments(db, viewer, id, blind_since)?;
+        visible_comments = comments(db, viewer, id, opinions)?;
         let mut scopes = access.scopes(db, viewer)?;
         scopes.retain(|scope| !viewer.hides(scope.position()));
         scopes.push(ProfileScope::General);
@@ -66,7 +72,7 @@ pub(super) fn read(
         applications,
         interviews: shown,
         comments: visible_comments,
-        comments_blind: manages && blind_since.is_some(),
+        comments_blind: manages && opinions.is_blind(),
         timeline,
         etag: found.details_scope().map(tag).transpose()?.flatten(),
     }))
@@ -158,20 +164,24 @@ fn comments(
     db: &Connection,
     viewer: &Viewer,
     person: PersonId,
-    blind_since: Option<Time>,
+    filter: OpinionFilter,
 ) -> Result<Vec<CandidateComment>, Fault> {
-    let mut comments = viewer.comments(db, person)?;
-    comments.retain(|comment| {
-        comment.by == viewer.id || blind_since.is_none_or(|since| comment.at < since)
-    });
-    let names = names(db, comments.iter().map(|comment| comment.by))?;
-    let comments = comments.into_iter().map(|comment| CandidateComment {
-        id: comment.id,
-        position_id: comment.position,
-        by: comment.by,
-        display_name: names.get(&comment.by).cloned().unwrap_or_default(),
-        at: comment.at,
-        text: comment.text,
-    });
-    Ok(comments.collect())
+    let mut visible = Vec::new();
+    for comment in viewer.comments(db, person)? {
+        if !filter.shows(comment.by, comment.at) {
+            continue;
+        }
+        let annotations = mentions::annotations(db, comment.id)?;
+        visible.push(CandidateComment {
+            id: comment.id,
+            position_id: comment.position,
+            by: comment.by,
+            display_name: names(db, [comment.by])?.into_values().next().unwrap_or_default(),
+            at: comment.at,
+            text: comment.text,
+            mentions: names(db, annotations.mentions)?.into_values().collect(),
+            opinion: annotations.opinion,
+        });
+    }
+    Ok(visible)
 }

@@ -8,6 +8,7 @@ use greenroom_domain::interview::InterviewState;
 use greenroom_domain::mail::EmailState;
 use greenroom_domain::pipeline::PipelineStage;
 use greenroom_domain::scorecard::{HiringDecision, Recommendation};
+use greenroom_domain::screening::Opinion;
 use greenroom_domain::text_validation::Email;
 use greenroom_domain::time::Time;
 use greenroom_store::query::candidate_profile::StoredCv;
@@ -150,7 +151,12 @@ pub(crate) struct CandidateComment {
     pub(super) by: PersonId,
     pub(super) display_name: String,
     pub(super) at: Time,
+    /// May be empty if there is an opinion.
     pub(super) text: String,
+    /// The names of the colleagues whom it asks.
+    pub(super) mentions: Vec<String>,
+    #[schema(required)]
+    pub(super) opinion: Option<Opinion>,
 }
 
 /// An entry of a candidate's timeline.
@@ -220,6 +226,7 @@ pub(crate) enum CandidateEventKind {
     Email,
     MovedToRound,
     SkippedRound,
+    MarkedTold,
 }
 
 /// The CVs of an interview's candidates. A candidate gets only their own.

@@ -58,9 +58,11 @@ pub(crate) struct ClosingResponse {
     interviews: usize,
     /// All active candidates, the furthest stage first.
     items: Vec<ClosingCandidate>,
+    /// Those who are already rejected and have not been told. A request can name them too.
+    not_told: Vec<ClosingCandidate>,
 }
 
-/// A candidate who is active, as far as the caller may know.
+/// A candidate who has yet to hear the outcome, as far as the caller may know.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct ClosingCandidate {
     person_id: PersonId,
@@ -173,9 +175,11 @@ fn batch(
     // The command checks this too, but not before the schema is upgraded.
     let mut people = Vec::new();
     for person in chosen {
-        people.extend(
-            (!query::closing::hides_decisions(db, (position, person), viewer)?).then_some(person),
-        );
+        if query::screening::known(db)?
+            || !query::closing::hides_decisions(db, (position, person), viewer)?
+        {
+            people.push(person);
+        }
     }
     let mut emails = Vec::new();
     if let Some((message, mut values)) = message {
@@ -204,22 +208,36 @@ async fn view(
     let (now, sends_mail) = (app.replica.now(), app.post.sends_mail());
     let read = move |db: &Connection| {
         let active = PipelineView::of(db, &position, viewer)?.within(Some(PipelineGroup::Active));
-        let mut items = Vec::new();
+        let item = |person_id, stage, obstacle| -> Result<_, Fault> {
+            let email = recipient(db, person_id)?.map(|(_, email)| email);
+            let name = query::person::by_id(db, person_id)?.map(|account| account.display_name);
+            Ok(name.map(|display_name| ClosingCandidate {
+                person_id,
+                display_name,
+                email,
+                stage,
+                obstacle,
+            }))
+        };
+        let (mut items, mut not_told) = (Vec::new(), Vec::new());
+        for id in active.not_told()? {
+            not_told.extend(item(id, PipelineStage::Rejected, None)?);
+        }
         for stage in PipelineStage::IN_ORDER.into_iter().rev().filter(|one| !one.is_archived()) {
             let filter = PipelineFilter { stage: Some(stage), ..PipelineFilter::default() };
             for id in active.people(&filter, 0, CANDIDATES_MAX)? {
-                let Some(account) = query::person::by_id(db, id)? else { continue };
-                items.push(ClosingCandidate {
-                    person_id: id,
-                    display_name: account.display_name,
-                    email: recipient(db, id)?.map(|(_, email)| email),
-                    stage,
-                    obstacle: query::closing::obstacle(db, (position.id, id), stage, viewer)?,
-                });
+                let obstacle = query::closing::obstacle(db, (position.id, id), stage, viewer)?;
+                items.extend(item(id, stage, obstacle)?);
             }
         }
         let interviews = query::appointment::upcoming(db, position.id, now)?.len();
-        Ok(ClosingResponse { sends_mail, organisation: organisation(db)?, interviews, items })
+        Ok(ClosingResponse {
+            sends_mail,
+            organisation: organisation(db)?,
+            interviews,
+            items,
+            not_told,
+        })
     };
     Ok(Json(app.replica.read(read).await?))
 }

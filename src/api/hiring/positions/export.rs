@@ -3,11 +3,13 @@
 //! **Invariant:** it shows only the decisions and recommendations that the caller may read.
 
 mod imported_columns;
+mod screening_columns;
 
 use axum::extract::{Path, Query, State};
 use axum::response::Response;
 use greenroom_domain::application::ProfileScope;
 use greenroom_domain::candidate_profile::CandidateDetails;
+use greenroom_domain::intake::ApplicationQuestionKind::Number;
 use greenroom_domain::interview::{InterviewState, MemberRole};
 use greenroom_domain::permission::{AccessRequest, CardPermission, may};
 use greenroom_domain::person::Person;
@@ -23,12 +25,11 @@ use greenroom_http::error::ApiError;
 use greenroom_services::app::SharedApp;
 use greenroom_store::Fault;
 use greenroom_store::query::pipeline::{Application, ApplicationInterview};
-use greenroom_store::query::pipeline_index::PipelineView;
 use greenroom_store::query::scorecard::StoredCard;
 use greenroom_store::query::{self, ALL, Connection};
 use serde::Deserialize;
 
-use super::pipeline::PipelineQuery;
+use super::filter::PipelineQuery;
 use super::{existing, position_id};
 use crate::interview_context::scorecards::names;
 
@@ -62,25 +63,33 @@ pub(crate) async fn download(
         "csv" => ("text/csv; charset=utf-8; header=present", "csv"),
         _ => return Err(Refusal::field("format", "must be xlsx or csv").into()),
     };
-    let group = params.group;
-    let filter = params.filter()?;
+    let criteria = params.criteria(&app).await?;
     let name = format!("{}.{extension}", file_stem(&position.title));
     let read = move |db: &Connection| {
         let mut sheet = Sheet { header: titles(&position), rows: Vec::new() };
         let scope = Some(ProfileScope::Position(position.id));
-        let pipeline = PipelineView::of(db, &position, viewer.id)?.within(group);
-        let mut all_details = Vec::new();
+        let (pipeline, filter) = criteria.resolve(db, &position, viewer.id)?;
+        let (mut all_details, mut screening) = (Vec::new(), Vec::new());
         for person in pipeline.people(&filter, 0, ALL)? {
             if let Some(application) = query::pipeline::application(db, position.id, person)? {
                 let details = query::candidate_profile::details_in(db, person, scope)?;
                 sheet.rows.push(row(db, &viewer, &position, &application, &details)?);
-                all_details.push(details);
+                all_details.push(imported_columns::fields(details));
+                screening.push(screening_columns::fields(db, &position, viewer.id, &application)?);
             }
         }
-        imported_columns::append(&mut sheet, all_details);
+        imported_columns::append(&mut sheet, Vec::new(), all_details, "imported");
+        let (first, questions) =
+            (sheet.header.len(), query::intake::page(db, position.id)?.page.questions);
+        let titles = questions.iter().map(|question| question.text.clone()).collect();
+        imported_columns::append(&mut sheet, titles, screening, "answer");
+        let kinds = (first..).zip(questions).filter(|(_, question)| question.kind == Number);
+        let numbers: Vec<usize> = kinds.map(|(column, _)| column).collect();
         match extension {
             "csv" => Ok(sheet.csv().into_bytes()),
-            _ => sheet.xlsx().map_err(|error| Fault::new("cannot write a spreadsheet", error)),
+            _ => sheet
+                .xlsx_with_numbers(&numbers)
+                .map_err(|error| Fault::new("cannot write a spreadsheet", error)),
         }
     };
     let body = app.replica.read(read).await?;

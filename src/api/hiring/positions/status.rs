@@ -21,7 +21,8 @@ use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::pipeline::{PipelineCandidate, candidates, selection};
+use super::pipeline::selection;
+use super::row::{PipelineCandidate, candidates};
 use super::{existing, position_id};
 use crate::interview_context::scorecards::names;
 use crate::interviews::room_commands::command;

@@ -15,7 +15,7 @@ use greenroom_domain::privacy::DeletionCounts;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
-use super::uploads;
+use super::{notification, uploads};
 use crate::apply::{
     ApplyResult, application_state, candidate_profile, erase, hiring, outbox, people,
 };
@@ -26,7 +26,7 @@ pub(super) fn apply(
     db: &Connection,
     envelope: &Envelope,
     candidate: &CandidateWithCv,
-    answers: &[ApplicationAnswer],
+    (answers, other_positions): (&[ApplicationAnswer], bool),
     link_issued_at: Time,
 ) -> ApplyResult<()> {
     let position = candidate.position;
@@ -67,6 +67,12 @@ pub(super) fn apply(
         candidate.name,
         serde_json::to_string(answers)?
     ])?;
+    if query::screening::known(db)? {
+        complete_form(db, person, candidate, other_positions)?;
+        if state == ApplicantState::MayApply {
+            notification::queue(db, envelope.at, position)?;
+        }
+    }
     let receipt = QueuedEmail {
         position: Some(position),
         candidate: Some(person),
@@ -90,6 +96,30 @@ pub(super) fn import(
     }
     touch_profile(db, envelope.at, person, candidate)?;
     Ok(CommandOutcome::Entered { added: u64::from(!is_known), known: u64::from(is_known) })
+}
+
+/// Stores what older schema versions do not, and has the answers indexed. The applicant's phone
+/// number replaces an earlier one, unless a legal hold keeps that.
+fn complete_form(
+    db: &Connection,
+    person: PersonId,
+    CandidateWithCv { position, phone, .. }: &CandidateWithCv,
+    other_positions: bool,
+) -> ApplyResult<()> {
+    db.prepare_cached(
+        "UPDATE application_form SET allows_other_positions = nullif(?3, 0)
+         WHERE person = ?1 AND position = ?2 AND number =
+             (SELECT max(number) FROM application_form WHERE person = ?1 AND position = ?2)",
+    )?
+    .execute(params![person, position, other_positions])?;
+    db.prepare_cached(
+        "UPDATE candidate_profile SET phone = coalesce(?3, phone)
+         WHERE person = ?1 AND scope = ?2 AND (phone IS NULL OR NOT ?4)",
+    )?
+    .execute(params![person, position, phone, query::privacy::is_held(db, person)?])?;
+    db.prepare_cached("UPDATE search_entry SET terms = NULL WHERE person = ?1 AND position = ?2")?
+        .execute(params![person, position])?;
+    Ok(())
 }
 
 fn find_or_add(

@@ -10,6 +10,7 @@ use uuid::Uuid;
 
 use super::{run, undelivered};
 use crate::Fault;
+use crate::apply::screening::told;
 use crate::query::mail::{self, LoggedEmail, facts};
 
 /// The entries that outlive their deliveries, for one person and position: far more than any real
@@ -34,6 +35,9 @@ pub(in crate::apply) fn handle(
     if state != logged.state {
         db.prepare_cached("UPDATE email_log SET state = ?2 WHERE id = ?1")?
             .execute(params![id.to_string(), serde_json::to_value(state)?.as_str()])?;
+        if logged.text.is_some() {
+            told::email_changed(db, logged.email.to)?;
+        }
     }
     effects.into_iter().try_for_each(|effect| perform(db, &logged, effect))?;
     Ok(true)

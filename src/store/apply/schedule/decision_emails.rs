@@ -8,6 +8,7 @@ use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, params};
 use uuid::Uuid;
 
+use crate::apply::screening::told;
 use crate::apply::{ApplyResult, outbox};
 use crate::tables;
 use crate::{audit, query};
@@ -50,6 +51,7 @@ pub(in crate::apply) fn queue(
             subject,
             text
         ])?;
+        told::assume(db, (position, *person), envelope.at)?;
         audit::record(db, envelope, "candidate.email", person)?;
         deliveries.push(Delivery {
             id: *id,

@@ -13,7 +13,8 @@ use rusqlite::{Connection, OptionalExtension, params};
 
 use super::terms::{self, BLOCK_ENTRIES, Field, SEGMENT_ENTRIES, TERMS_PER_COMMAND};
 use crate::Fault;
-use crate::query::time;
+use crate::query::screening::kept;
+use crate::query::{ALL, time};
 
 const BLOCKS: usize = (SEGMENT_ENTRIES / BLOCK_ENTRIES) as usize;
 
@@ -29,9 +30,9 @@ const EMPTY: Bitmap = [0; BLOCKS];
 pub enum Tier {
     /// Each word starts a word of the name or the email address.
     Name,
-    /// The other words are words of the CV.
+    /// The other words are words of the CV or the answers.
     CvWord,
-    /// The other words start words of the CV.
+    /// The other words start such words.
     CvPrefix,
 }
 
@@ -45,6 +46,8 @@ pub struct CandidateSearch {
     pub position: Option<PositionId>,
     /// The positions that the viewer may not see.
     pub hidden: BTreeSet<PositionId>,
+    /// Only the candidates whom this viewer sees as kept in mind.
+    pub kept_for: Option<PersonId>,
 }
 
 /// A matching application. As text, it is the cursor of the results after it.
@@ -73,6 +76,8 @@ impl CandidateSearch {
             .query_row([], |row| row.get(0))?;
         // The last tier's lookup is the widest, so a segment without its matches is read once.
         let mut widest: Vec<Option<Bitmap>> = vec![None; (newest / SEGMENT_ENTRIES) as usize + 1];
+        let marked = self.kept_for.map(|_| kept::search_entries(db)).transpose()?;
+        let marked = marked.map(BTreeSet::from_iter);
         let mut hits = Vec::new();
         for tier in TIERS {
             let start = match after {
@@ -83,7 +88,7 @@ impl CandidateSearch {
             for segment in (0..=start / SEGMENT_ENTRIES).rev() {
                 let mut matches = self.in_tier(db, segment, tier, &mut widest[segment as usize])?;
                 while let Some(entry) = pop_newest(&mut matches, segment) {
-                    if entry > start {
+                    if entry > start || marked.as_ref().is_some_and(|all| !all.contains(&entry)) {
                         continue;
                     }
                     match hit(db, tier, entry)? {
@@ -91,6 +96,7 @@ impl CandidateSearch {
                             let all = of_position(db, segment, hit.position)?;
                             matches = combine(matches, all, |a, b| a & !b);
                         }
+                        Some(hit) if self.lacks_mark(db, hit)? => {}
                         found => hits.extend(found),
                     }
                     if hits.len() == items_max {
@@ -100,6 +106,25 @@ impl CandidateSearch {
             }
         }
         Ok(hits)
+    }
+
+    /// The candidates of one position who match all these [`terms::words`].
+    pub fn in_position(
+        db: &Connection,
+        position: PositionId,
+        words: Vec<String>,
+    ) -> Result<Vec<PersonId>, Fault> {
+        if words.is_empty() || !super::known(db)? {
+            return Ok(Vec::new());
+        }
+        let (position, hidden) = (Some(position), BTreeSet::new());
+        let search = CandidateSearch { words, position, hidden, kept_for: None };
+        Ok(search.page(db, None, ALL)?.into_iter().map(|hit| hit.person).collect())
+    }
+
+    fn lacks_mark(&self, db: &Connection, hit: Hit) -> Result<bool, Fault> {
+        let Some(viewer) = self.kept_for else { return Ok(false) };
+        Ok(!kept::is_kept(db, (hit.position, hit.person), viewer)?)
     }
 
     /// Where the page after this hit starts. If it was deleted meanwhile, the applications that

@@ -26,6 +26,7 @@ const APOSTROPHES: [char; 2] = ['\'', '’'];
 pub(crate) enum Field {
     /// The name or the email address.
     Name,
+    /// The CV, or the answers on the application form.
     Cv,
     /// The position's id.
     Position,

@@ -8,6 +8,8 @@ const NAMES: Readonly<Record<string, string>> = {
   'decision.email': 'Message',
   'booking.link': 'Booking link',
   'application.receipt': 'Application receipt',
+  'screening.applications': 'New applications',
+  'screening.mention': 'Mention',
   'task.alert': 'Urgent task',
   'account.invitation': 'Account invitation',
   'password.reset': 'Password reset',

@@ -12,22 +12,30 @@ const COLUMNS_MAX: usize = 2 * FIELDS_MAX;
 /// Holds the fields beyond [`COLUMNS_MAX`], with their labels.
 const OVERFLOW_COLUMN: &str = "Other fields";
 
-/// Appends a column for each label that occurs. `details` has one item for each row.
-pub(super) fn append(sheet: &mut Sheet, details: Vec<CandidateDetails>) {
+/// Appends the `fixed` columns, then one for each other label that occurs. `fields` has the labels
+/// and values of each row. A title that is taken gets the `suffix`.
+pub(super) fn append(
+    sheet: &mut Sheet,
+    fixed: Vec<String>,
+    fields: Vec<impl IntoIterator<Item = (String, String)>>,
+    suffix: &str,
+) {
     let blank = SheetCell::Text(String::new());
     let Sheet { header, rows } = sheet;
-    let mut columns: BTreeMap<String, usize> = BTreeMap::new();
-    for (row, details) in rows.iter_mut().zip(details) {
-        for (mut label, mut value) in fields(details) {
+    let add = |header: &mut Vec<String>, label: &String| {
+        let is_taken = header.contains(label);
+        header.push(if is_taken { format!("{label} ({suffix})") } else { label.clone() });
+        header.len() - 1
+    };
+    let mut columns: BTreeMap<String, usize> =
+        fixed.iter().map(|label| (label.clone(), add(header, label))).collect();
+    for (row, fields) in rows.iter_mut().zip(fields) {
+        for (mut label, mut value) in fields {
             if columns.len() >= COLUMNS_MAX && !columns.contains_key(&label) {
                 value = format!("{label}: {value}");
                 label = OVERFLOW_COLUMN.to_owned();
             }
-            let column = *columns.entry(label).or_insert_with_key(|label| {
-                let is_taken = header.contains(label);
-                header.push(if is_taken { format!("{label} (imported)") } else { label.clone() });
-                header.len() - 1
-            });
+            let column = *columns.entry(label).or_insert_with_key(|label| add(header, label));
             row.resize(header.len(), blank.clone());
             let earlier = row[column].text();
             let text = if earlier.is_empty() { value } else { format!("{earlier}\n{value}") };
@@ -39,7 +47,7 @@ pub(super) fn append(sheet: &mut Sheet, details: Vec<CandidateDetails>) {
     }
 }
 
-fn fields(details: CandidateDetails) -> impl Iterator<Item = (String, String)> {
+pub(super) fn fields(details: CandidateDetails) -> impl Iterator<Item = (String, String)> {
     // Exhaustive, so that a new field is not forgotten. The phone and source have fixed columns.
     let CandidateDetails { phone: _, source: _, location, links, other } = details;
     let location = location.map(|location| ("Location".to_owned(), location));

@@ -1,0 +1,24 @@
+//! A candidate's answers and marks in an export.
+
+use greenroom_domain::id::PersonId;
+use greenroom_domain::position::Position;
+use greenroom_store::Fault;
+use greenroom_store::query::pipeline::Application;
+use greenroom_store::query::screening::kept;
+use greenroom_store::query::{self, Connection};
+
+/// The title and the value of each cell.
+pub(super) fn fields(
+    db: &Connection,
+    position: &Position,
+    viewer: PersonId,
+    application: &Application,
+) -> Result<Vec<(String, String)>, Fault> {
+    let form = query::intake::newest_form(db, position.id, application.person)?;
+    let answers = form.into_iter().flat_map(|form| form.answers);
+    let mut fields: Vec<_> = answers.map(|given| (given.question, given.answer)).collect();
+    if kept::is_kept(db, (position.id, application.person), viewer)? {
+        fields.push(("Keep in mind".to_owned(), "Yes".to_owned()));
+    }
+    Ok(fields)
+}

@@ -1,0 +1,139 @@
+//! The filter and the order that a pipeline, its list of ids and its export share.
+
+use std::collections::BTreeSet;
+
+use greenroom_domain::id::PersonId;
+use greenroom_domain::intake::{AnswerFilter, QUESTIONS_MAX};
+use greenroom_domain::limit;
+use greenroom_domain::pipeline::{PipelineStage, SEARCH_WORDS_MAX, SELECTION_MAX};
+use greenroom_domain::position::Position;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::schema_version::BOOKING;
+use greenroom_http::error::ApiError;
+use greenroom_services::app::SharedApp;
+use greenroom_store::Fault;
+use greenroom_store::query::intake::search::CandidateSearch;
+use greenroom_store::query::intake::terms;
+use greenroom_store::query::pipeline_index::{
+    PipelineFilter, PipelineGroup, PipelineSort, PipelineView,
+};
+use greenroom_store::query::screening::kept;
+use greenroom_store::query::{self, Connection};
+use serde::Deserialize;
+
+use crate::intake::candidate_list::complete_index;
+
+/// The filter and the order of a pipeline or its export.
+#[derive(Deserialize)]
+pub(crate) struct PipelineQuery {
+    group: Option<PipelineGroup>,
+    stage: Option<PipelineStage>,
+    round: Option<String>,
+    q: Option<String>,
+    people: Option<String>,
+    answers: Option<String>,
+    #[serde(default)]
+    not_told: bool,
+    #[serde(default)]
+    kept: bool,
+    #[serde(default)]
+    sort: PipelineSort,
+    order: Option<SortOrder>,
+}
+
+#[derive(Deserialize, PartialEq)]
+#[serde(rename_all = "snake_case")]
+enum SortOrder {
+    Asc,
+    Desc,
+}
+
+/// A [`PipelineQuery`] that has been checked.
+pub(super) struct Criteria {
+    /// The words of the search, as the index has them.
+    pub(super) terms: Vec<String>,
+    filter: PipelineFilter,
+    group: Option<PipelineGroup>,
+    answers: Vec<AnswerFilter>,
+    not_told: bool,
+    kept: bool,
+}
+
+impl PipelineQuery {
+    /// Checks the query, and completes the search index if it needs that.
+    pub(super) async fn criteria(self, app: &SharedApp) -> Result<Criteria, ApiError> {
+        let text = self.q.unwrap_or_default();
+        // As in "Roux, Émile" or an address that was copied from an email.
+        let words = text.split(|c: char| c.is_whitespace() || ",;\"<>()".contains(c));
+        let words: Vec<String> = words.filter(|item| !item.is_empty()).map(str::to_owned).collect();
+        if words.len() > SEARCH_WORDS_MAX || text.len() > limit::EMAIL_BYTES_MAX {
+            let detail = format!("is too long; search for up to {SEARCH_WORDS_MAX} words");
+            return Err(Refusal::field("q", detail).into());
+        }
+        let ids = |list: String| {
+            let ids = list.split(',').filter(|id| !id.is_empty()).map(str::parse::<PersonId>);
+            let ids = ids.collect::<Result<Vec<_>, _>>().ok();
+            let detail = format!("must be at most {SELECTION_MAX} ids, separated by commas");
+            ids.filter(|ids| ids.len() <= SELECTION_MAX)
+                .ok_or_else(|| Refusal::field("people", detail))
+        };
+        let filter = PipelineFilter {
+            stage: self.stage,
+            round: self.round,
+            words,
+            people: self.people.map(ids).transpose()?,
+            sort: self.sort,
+            descending: self.order == Some(SortOrder::Desc),
+        };
+        let answers = answer_filters(self.answers.as_deref().unwrap_or("[]"))?;
+        let terms = terms::words(&text);
+        if !terms.is_empty() && app.has_schema(BOOKING).await? {
+            match complete_index(app).await {
+                // Names need no index, so a search is never refused for it.
+                Ok(()) | Err(ApiError::Refused(_)) => {}
+                Err(error) => return Err(error),
+            }
+        }
+        let PipelineQuery { group, not_told, kept, .. } = self;
+        Ok(Criteria { terms, filter, group, answers, not_told, kept })
+    }
+}
+
+impl Criteria {
+    /// The view and the filter that list the matching candidates.
+    pub(super) fn resolve<'a>(
+        &self,
+        db: &'a Connection,
+        position: &Position,
+        viewer: PersonId,
+    ) -> Result<(PipelineView<'a>, PipelineFilter), Fault> {
+        let found = CandidateSearch::in_position(db, position.id, self.terms.clone())?;
+        let view = PipelineView::of(db, position, viewer)?.within(self.group).with_found(found);
+        let mut filter = self.filter.clone();
+        let mut narrow = |mut people: Vec<PersonId>| {
+            if let Some(before) = filter.people.take().map(BTreeSet::from_iter) {
+                people.retain(|person| before.contains(person));
+            }
+            filter.people = Some(people);
+        };
+        if self.not_told {
+            narrow(view.not_told()?);
+        }
+        if self.kept {
+            narrow(kept::in_position(db, position.id, viewer)?);
+        }
+        if !self.answers.is_empty() {
+            narrow(query::intake::with_answers(db, position.id, &self.answers)?);
+        }
+        Ok((view, filter))
+    }
+}
+
+fn answer_filters(json: &str) -> Result<Vec<AnswerFilter>, Refusal> {
+    let filters = serde_json::from_str::<Vec<AnswerFilter>>(json).ok();
+    filters.filter(|filters| filters.len() <= QUESTIONS_MAX).ok_or_else(|| {
+        let fields = "`question`, and `any_of`, `min` or `max`";
+        let detail = format!("must be a JSON array of up to {QUESTIONS_MAX} objects with {fields}");
+        Refusal::field("answers", detail)
+    })
+}

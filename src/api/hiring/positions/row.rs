@@ -1,0 +1,191 @@
+//! One candidate of one position, as every list shows them.
+
+use greenroom_domain::application::ProfileScope;
+use greenroom_domain::candidate_requests::AdjustmentState;
+use greenroom_domain::id::{InterviewId, PersonId, PositionId};
+use greenroom_domain::intake::ApplicationAnswer;
+use greenroom_domain::mail::EmailState;
+use greenroom_domain::pipeline::{CandidateStatus, PipelineStage};
+use greenroom_domain::position::{Position, Round};
+use greenroom_domain::screening::Opinion;
+use greenroom_domain::time::Time;
+use greenroom_store::Fault;
+use greenroom_store::query::intake::terms;
+use greenroom_store::query::pipeline::Application;
+use greenroom_store::query::screening::{kept, mentions};
+use greenroom_store::query::{self, Connection};
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use super::responses::PositionCandidate;
+use super::snippet::{self, SnippetPart};
+use super::view;
+
+/// A candidate in a pipeline.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct PipelineCandidate {
+    #[serde(flatten)]
+    candidate: PositionCandidate,
+    stage: PipelineStage,
+    /// The id of the round that the stage refers to.
+    #[schema(required)]
+    pub(crate) round: Option<String>,
+    /// The ids of the rounds that they do not skip, held or not.
+    needed_rounds: Vec<String>,
+    /// The interview that the stage refers to.
+    #[schema(required)]
+    interview_id: Option<InterviewId>,
+    added_at: Time,
+    /// The time of the step that led to the stage. Null for an archived candidate.
+    #[schema(required)]
+    waiting_since: Option<Time>,
+    /// How they came to apply.
+    #[schema(required)]
+    source: Option<String>,
+    /// Whether they asked for an adjustment, and whether it has been arranged.
+    #[schema(required)]
+    adjustment: Option<AdjustmentState>,
+    /// Whether the last email to them could not be delivered.
+    bounced: bool,
+    /// Null also while the caller may not see it.
+    #[schema(required)]
+    status: Option<CandidateStatusResponse>,
+    #[schema(required)]
+    phone: Option<String>,
+    /// The answers on their newest form.
+    answers: Vec<ApplicationAnswer>,
+    /// Whether they agreed on that form to be considered for other positions.
+    other_positions: bool,
+    /// Whether they are rejected, and have been neither emailed nor marked as told.
+    not_told: bool,
+    /// Whether the hiring team keeps them in mind for other positions.
+    kept: bool,
+    opinions: Vec<ColleagueOpinion>,
+    /// The passage of the CV or an answer that matches `q`. Empty if the name or address does.
+    snippet: Vec<SnippetPart>,
+}
+
+/// Why a candidate left the pipeline.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct CandidateStatusResponse {
+    status: CandidateStatus,
+    reason: String,
+    #[schema(required)]
+    by: Option<PersonId>,
+    at: Time,
+}
+
+/// A colleague who was asked about a candidate, or gave their opinion.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct ColleagueOpinion {
+    person_id: PersonId,
+    display_name: String,
+    /// Null until they reply.
+    #[schema(required)]
+    opinion: Option<Opinion>,
+}
+
+/// One row of the pipeline. `None` if the person is not a candidate for the position.
+pub(crate) fn candidate(
+    db: &Connection,
+    (position, rounds): (PositionId, &[Round]),
+    viewer: PersonId,
+    person: PersonId,
+    search: &[String],
+) -> Result<Option<PipelineCandidate>, Fault> {
+    let Some(found) = query::pipeline::application(db, position, person)? else {
+        return Ok(None);
+    };
+    let placement = found.placement_for(viewer, rounds);
+    let status = found.status_for(viewer).filter(|stored| stored.status.has_left());
+    let status = status.map(|stored| CandidateStatusResponse {
+        status: stored.status,
+        reason: stored.reason.clone(),
+        by: stored.by,
+        at: stored.at,
+    });
+    let current = placement.interview.and_then(|n| found.interviews.get(n));
+    let is_active = !placement.stage.is_archived();
+    let scope = Some(ProfileScope::Position(position));
+    let emails = query::mail::to_candidate(db, position, person, viewer)?;
+    let details = query::candidate_profile::details_in(db, person, scope)?;
+    let form = query::intake::newest_form(db, position, person)?;
+    let (answers, other_positions) =
+        form.map(|form| (form.answers, form.other_positions)).unwrap_or_default();
+    Ok(Some(PipelineCandidate {
+        snippet: passage(db, (position, &found), &answers, search)?,
+        answers,
+        other_positions,
+        not_told: found.is_not_told(viewer, &placement),
+        kept: kept::is_kept(db, (position, person), viewer)?,
+        opinions: opinions(db, (position, person), viewer)?,
+        adjustment: query::tasks::adjustments::state(db, position, person)?,
+        bounced: emails.first().is_some_and(|last| matches!(last.state, EmailState::Failed)),
+        waiting_since: is_active.then(|| found.waiting_since(viewer, &placement)),
+        source: details.source,
+        phone: details.phone,
+        stage: placement.stage,
+        round: placement.round,
+        needed_rounds: found.needed_rounds(viewer, rounds),
+        interview_id: current.map(|item| item.sitting.interview),
+        added_at: found.added_at,
+        status,
+        candidate: PositionCandidate {
+            person_id: person,
+            interviews: found.interviews.iter().map(|item| view::interview(item, viewer)).collect(),
+            display_name: found.display_name,
+            email: found.email,
+        },
+    }))
+}
+
+/// The rows of those people who are candidates of the position.
+pub(super) fn candidates(
+    db: &Connection,
+    position: &Position,
+    viewer: PersonId,
+    people: Vec<PersonId>,
+) -> Result<Vec<PipelineCandidate>, Fault> {
+    let position = (position.id, position.rounds.as_slice());
+    let rows = people.into_iter().map(|person| candidate(db, position, viewer, person, &[]));
+    rows.filter_map(Result::transpose).collect()
+}
+
+fn opinions(
+    db: &Connection,
+    application: (PositionId, PersonId),
+    viewer: PersonId,
+) -> Result<Vec<ColleagueOpinion>, Fault> {
+    let mut all = Vec::new();
+    for (person_id, opinion) in mentions::opinions(db, application, viewer)? {
+        let name = query::person::by_id(db, person_id)?.map(|account| account.display_name);
+        all.extend(name.map(|display_name| ColleagueOpinion { person_id, display_name, opinion }));
+    }
+    Ok(all)
+}
+
+/// The passage of the CV or of an answer that a search found. Whole words come first.
+fn passage(
+    db: &Connection,
+    (position, found): (PositionId, &Application),
+    answers: &[ApplicationAnswer],
+    words: &[String],
+) -> Result<Vec<SnippetPart>, Fault> {
+    let mut words = words.to_vec();
+    if !words.is_empty() {
+        // A CV starts with the name, which says nothing about why it was found.
+        let name = terms::indexed_words(&format!("{} {}", found.display_name, found.email));
+        words.retain(|word| !name.iter().any(|part| part.starts_with(word.as_str())));
+    }
+    if words.is_empty() {
+        return Ok(Vec::new());
+    }
+    let scope = Some(ProfileScope::Position(position));
+    let cv = query::candidate_profile::cv_in(db, found.person, scope)?;
+    let texts = cv.iter().map(|cv| &cv.text).chain(answers.iter().map(|given| &given.answer));
+    let first = |by_prefix| {
+        let mut passages = texts.clone().map(|text| snippet::of(text, &words, by_prefix));
+        passages.find(|parts| !parts.is_empty())
+    };
+    Ok(first(false).or_else(|| first(true)).unwrap_or_default())
+}

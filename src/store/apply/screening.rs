@@ -1,0 +1,127 @@
+//! Applies the commands of screening: marks and mentions.
+
+mod copy;
+pub(super) mod told;
+
+use greenroom_domain::command::{CommandOutcome, Envelope};
+use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::mail::QueuedEmail;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::screening::{MENTION_EVENT, ScreeningCommand};
+use greenroom_domain::time::Time;
+use rusqlite::{Connection, params};
+use uuid::Uuid;
+
+use super::{ApplyResult, outbox};
+use crate::query;
+use crate::query::position_access::{self, owner};
+use crate::query::screening::{kept, mentions};
+
+type Application = (PositionId, PersonId);
+
+pub(super) fn apply(
+    db: &Connection,
+    envelope: &Envelope,
+    step: &ScreeningCommand,
+) -> ApplyResult<CommandOutcome> {
+    match step {
+        ScreeningCommand::Mark { position, people, told, kept } => {
+            let author = (check(db, envelope, *position, people)?, envelope.at);
+            for application in people.iter().map(|person| (*position, *person)) {
+                if let Some(is_told) = *told {
+                    told::mark(db, author, application, is_told)?;
+                }
+                if let Some(is_kept) = *kept {
+                    keep(db, author, application, is_kept)?;
+                }
+            }
+        }
+        ScreeningCommand::AnnotateComment { comment, position, person, mentions, opinion } => {
+            let author = (check(db, envelope, *position, &[*person])?, envelope.at);
+            db.prepare_cached(
+                "UPDATE candidate_comment SET mentions = nullif(?2, '[]'), opinion = ?3
+                 WHERE id = ?1",
+            )?
+            .execute(params![
+                comment.to_string(),
+                serde_json::to_string(mentions)?,
+                serde_json::to_value(opinion)?.as_str()
+            ])?;
+            for colleague in mentions {
+                ask(db, author, (*position, *person), *comment, *colleague)?;
+            }
+        }
+        ScreeningCommand::Copy { position, people, to, agreed } => {
+            check(db, envelope, *position, people)?;
+            check(db, envelope, *to, &[])?;
+            return copy::apply(db, envelope, (*position, *to), people, *agreed);
+        }
+    }
+    Ok(CommandOutcome::Done)
+}
+
+/// Returns the author, if they manage the position and these people are its candidates.
+fn check(
+    db: &Connection,
+    envelope: &Envelope,
+    position: PositionId,
+    people: &[PersonId],
+) -> ApplyResult<PersonId> {
+    let author = envelope.by.ok_or_else(|| Refusal::denied("only a person can do this"))?;
+    if !position_access::manages(db, author, Some(position))? {
+        return Err(Refusal::not_found("position").into());
+    }
+    for person in people {
+        if !query::position::has_applicant(db, position, *person)? {
+            let text = format!("{person} is not a candidate for this position; reload the list");
+            return Err(Refusal::field("people", text).into());
+        }
+    }
+    Ok(author)
+}
+
+/// A mark that is hidden from the author is not cleared.
+fn keep(
+    db: &Connection,
+    (by, at): (PersonId, Time),
+    application @ (position, person): Application,
+    is_kept: bool,
+) -> ApplyResult<()> {
+    if kept::is_kept(db, application, by)? != is_kept {
+        db.prepare_cached(
+            "UPDATE applicant SET kept_by = ?3, kept_at = ?4 WHERE position = ?1 AND person = ?2",
+        )?
+        .execute(params![
+            position,
+            person,
+            is_kept.then_some(by),
+            is_kept.then_some(at.0)
+        ])?;
+    }
+    Ok(())
+}
+
+/// A colleague who owes a scorecard gets no email, and gets the task once it is in.
+fn ask(
+    db: &Connection,
+    (by, at): (PersonId, Time),
+    application @ (position, person): Application,
+    comment: Uuid,
+    colleague: PersonId,
+) -> ApplyResult<()> {
+    if owner::active_manager(db, position, colleague)?.is_none() {
+        let text = "only the position's hiring team can be asked; remove the other names";
+        return Err(Refusal::field("mentions", text).into());
+    }
+    if mentions::open(db, application, colleague)?.is_none_or(|open| open.at != at) {
+        return Ok(());
+    }
+    let email = QueuedEmail {
+        position: Some(position),
+        candidate: Some(person),
+        reference: comment.to_string(),
+        by: Some(by),
+        ..QueuedEmail::new(MENTION_EVENT, colleague)
+    };
+    outbox::emails::queue(db, at, &email)
+}

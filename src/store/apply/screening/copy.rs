@@ -1,0 +1,97 @@
+//! Adds candidates to another position, with their CVs and contact details.
+//!
+//! **Invariant:** the privacy notice covers one position, so each copy rests on an agreement, which
+//! the new application's history records.
+
+use greenroom_domain::command::{CommandOutcome, Envelope};
+use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::time::Time;
+use rusqlite::{Connection, params};
+
+use crate::apply::{ApplyResult, hiring};
+use crate::{audit, query};
+
+const DAY_MS: i64 = 24 * 60 * 60 * 1_000;
+
+/// It does not name the first position, which may be restricted.
+const SOURCE: &str = "Earlier application";
+
+pub(super) fn apply(
+    db: &Connection,
+    envelope: &Envelope,
+    (from, to): (PositionId, PositionId),
+    people: &[PersonId],
+    agreed: bool,
+) -> ApplyResult<CommandOutcome> {
+    check_retention(db, from, envelope.at)?;
+    let mut new = Vec::new();
+    for &person in people {
+        if !query::position::has_applicant(db, to, person)? {
+            new.push((person, agreement(db, from, person, agreed)?));
+        }
+    }
+    let outcome = hiring::add_candidates(db, envelope, to, people)?;
+    for (person, reason) in new {
+        copy_profile(db, envelope.at, (from, to), person)?;
+        db.prepare_cached(
+            "UPDATE application_event SET reason = ?4
+             WHERE person = ?1 AND position = ?2 AND kind = 'added' AND at = ?3",
+        )?
+        .execute(params![person, to, envelope.at.0, reason])?;
+        audit::record(db, envelope, "candidate.copy", format!("{person} in {to}"))?;
+    }
+    Ok(outcome)
+}
+
+/// Data that only waits for its deletion, or that only a legal hold keeps, is not used again.
+fn check_retention(db: &Connection, position: PositionId, now: Time) -> ApplyResult<()> {
+    let stored = query::position::by_id(db, position)?;
+    let period = stored.and_then(|stored| stored.closed_at.zip(stored.position.retention_days));
+    if period.is_some_and(|(closed_at, days)| closed_at.plus_ms(i64::from(days) * DAY_MS) <= now) {
+        let detail = "this position's retention period is over; ask the candidate to apply again";
+        return Err(Refusal::conflict(detail).into());
+    }
+    Ok(())
+}
+
+/// How the candidate agreed, in words for the history.
+fn agreement(
+    db: &Connection,
+    from: PositionId,
+    person: PersonId,
+    agreed: bool,
+) -> ApplyResult<&'static str> {
+    if query::intake::newest_form(db, from, person)?.is_some_and(|form| form.other_positions) {
+        return Ok("From an earlier application. The candidate agreed on its form.");
+    }
+    if agreed {
+        return Ok("From an earlier application. The candidate was asked, and agreed.");
+    }
+    let text = "a candidate applied for one position only; ask them, and confirm that they agreed";
+    Err(Refusal::field("agreed", text).into())
+}
+
+/// Both applications share the file. It keeps its date, from which the rule for CVs counts.
+fn copy_profile(
+    db: &Connection,
+    at: Time,
+    (from, to): (PositionId, PositionId),
+    person: PersonId,
+) -> ApplyResult<()> {
+    db.prepare_cached(
+        "INSERT INTO candidate_profile (person, scope, phone, location, links, source, updated_at)
+         SELECT person, ?3, phone, location, links, ?4, ?5 FROM candidate_profile
+         WHERE person = ?1 AND scope = ?2
+         ON CONFLICT DO UPDATE SET updated_at = ?5, phone = coalesce(phone, excluded.phone),
+             location = coalesce(location, excluded.location), source = coalesce(source, ?4),
+             links = iif(links = '[]', excluded.links, links)",
+    )?
+    .execute(params![person, from, to, SOURCE, at.0])?;
+    db.prepare_cached(
+        "INSERT OR IGNORE INTO candidate_cv (person, scope, file, by, at, text)
+         SELECT person, ?3, file, by, at, text FROM candidate_cv WHERE person = ?1 AND scope = ?2",
+    )?
+    .execute(params![person, from, to])?;
+    Ok(())
+}

@@ -1,0 +1,60 @@
+//! The candidates whom the hiring team keeps in mind for other positions.
+
+use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::time::Time;
+use rusqlite::{Connection, OptionalExtension, params};
+
+use super::{OpinionFilter, known};
+use crate::Fault;
+
+/// Whether a candidate has the mark, as far as the viewer may know.
+pub fn is_kept(
+    db: &Connection,
+    (position, person): (PositionId, PersonId),
+    viewer: PersonId,
+) -> Result<bool, Fault> {
+    if !known(db)? {
+        return Ok(false);
+    }
+    let mark = db
+        .prepare_cached(
+            "SELECT kept_by, kept_at FROM applicant
+             WHERE position = ?1 AND person = ?2 AND kept_at IS NOT NULL",
+        )?
+        .query_row(params![position, person], |row| Ok((row.get(0)?, Time(row.get(1)?))))
+        .optional()?;
+    let Some((by, at)) = mark else { return Ok(false) };
+    Ok(by == viewer || OpinionFilter::of(db, person, viewer)?.shows(by, at))
+}
+
+/// Those of one position.
+pub fn in_position(
+    db: &Connection,
+    position: PositionId,
+    viewer: PersonId,
+) -> Result<Vec<PersonId>, Fault> {
+    let mut found = Vec::new();
+    if known(db)? {
+        let mut marked = db.prepare_cached(
+            "SELECT person FROM applicant INDEXED BY applicant_kept
+             WHERE position = ?1 AND kept_at IS NOT NULL",
+        )?;
+        for person in marked.query_map([position], |row| row.get(0))? {
+            let person = person?;
+            found.extend(is_kept(db, (position, person), viewer)?.then_some(person));
+        }
+    }
+    Ok(found)
+}
+
+/// The search entries of all marked applications, whoever may see the mark.
+pub(crate) fn search_entries(db: &Connection) -> Result<Vec<i64>, Fault> {
+    if !known(db)? {
+        return Ok(Vec::new());
+    }
+    let mut marked = db.prepare_cached(
+        "SELECT e.id FROM applicant INDEXED BY applicant_kept
+         CROSS JOIN search_entry AS e USING (person, position) WHERE kept_at IS NOT NULL",
+    )?;
+    Ok(marked.query_map([], |row| row.get(0))?.collect::<Result<_, _>>()?)
+}
