@@ -20,6 +20,7 @@ CREATE TABLE email_note (
     sent_at   INTEGER NOT NULL,
     position  TEXT,
     interview TEXT,
+    by        TEXT,
     text      TEXT NOT NULL,
     PRIMARY KEY (person, topic, sent_at)
 ) STRICT, WITHOUT ROWID;

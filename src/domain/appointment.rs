@@ -1,5 +1,6 @@
 //! Appointments: the time and place of a live interview.
 
+pub mod format;
 pub mod invitation;
 
 use serde::{Deserialize, Serialize};
@@ -43,7 +44,7 @@ impl Appointment {
     pub fn errors(&self) -> Vec<FieldError> {
         let mut found: Vec<FieldError> =
             position::minutes("minutes", self.minutes).into_iter().collect();
-        found.extend(self.place.as_deref().and_then(check_place));
+        found.extend(self.place.as_deref().and_then(|place| check_place("place", place)));
         found
     }
 }
@@ -53,7 +54,7 @@ pub fn is_link(place: &str) -> bool {
     place.starts_with("https://") || place.starts_with("http://")
 }
 
-fn check_place(place: &str) -> Option<FieldError> {
+fn check_place(field: &str, place: &str) -> Option<FieldError> {
     // A place used to be a link always, so a client may still render it as one.
     let lower = place.to_lowercase();
     let is_script = ["javascript:", "vbscript:", "data:text/"].iter().any(|s| lower.starts_with(s));
@@ -64,5 +65,5 @@ fn check_place(place: &str) -> Option<FieldError> {
     } else {
         return None;
     };
-    Some(wrong("place", detail))
+    Some(wrong(field, detail))
 }

@@ -1,6 +1,7 @@
 //! Interviewers' hours and busy times.
 
 mod calendar;
+mod days_off;
 mod hours;
 mod local_time;
 pub mod periods;
@@ -9,6 +10,7 @@ pub use calendar::{
     BusyTimes, CALENDAR_HOSTS_MAX, CalendarProblem, CalendarSummary, FEED_BYTES_MAX,
     FEED_SECONDS_MAX, FEED_TEXT_BYTES_MAX, GZIP_MAGIC,
 };
+pub use days_off::{DAYS_OFF_MAX, DayOff};
 pub use hours::{Availability, BookedInterview, DailyHours, FreeTime, HoursException, WeeklyHours};
 pub use local_time::{DAY_MS, MINUTE_MS, TimeOfDay, Zone, local_days, weekday};
 pub use periods::Period;
@@ -16,8 +18,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::command_policy::Policy;
 use crate::id::PersonId;
-use crate::schema_version::{BOOKING, PLAN_CHANGES};
-use crate::time::Time;
+use crate::schema_version::{BOOKING, PLAN_CHANGES, SCREENING};
+use crate::time::{Day, Time};
 
 /// A command on interviewers' hours and busy times.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -75,6 +77,13 @@ pub enum AvailabilityCommand {
         /// Normalised hosts to remove.
         remove: Vec<String>,
     },
+    /// Changes the organisation's days off. Booked interviews stay.
+    ChangeDaysOff {
+        /// The entries to add or rename.
+        add: Vec<DayOff>,
+        /// The first and last date of each entry to remove.
+        remove: Vec<(Day, Day)>,
+    },
 }
 
 impl AvailabilityCommand {
@@ -87,6 +96,7 @@ impl AvailabilityCommand {
             | Self::RecordCalendarFailure { .. } => Policy::since(BOOKING),
             Self::ConnectCalendar { .. } => Policy::since(BOOKING).interactive(),
             Self::ChangeCalendarHosts { .. } => Policy::since(PLAN_CHANGES).interactive(),
+            Self::ChangeDaysOff { .. } => Policy::since(SCREENING),
         }
     }
 }

@@ -125,6 +125,7 @@ subjects! {
     Availability(crate::availability::AvailabilityCommand),
     Booking(crate::booking::BookingCommand),
     Schedule(ScheduleCommand),
+    Format(crate::appointment::format::FormatCommand),
 
     // Notifications
     Mail(crate::mail::MailCommand),

@@ -1,12 +1,14 @@
 //! Queued emails, and the commands on email settings, templates and account emails.
 
 mod delivery;
+mod greeting;
 pub mod lifecycle;
 pub mod pacing;
 mod server;
 mod template;
 
 pub use delivery::{DeliveryCommand, OUTBOX};
+pub use greeting::first_name;
 use serde::{Deserialize, Serialize};
 pub use server::{MailEncryption, MailLogin, MailSettings};
 pub use template::{EmailTemplate, TemplateText, TemplateValues};
@@ -14,7 +16,7 @@ use utoipa::ToSchema;
 
 use crate::command_policy::Policy;
 use crate::id::{InterviewId, PersonId, PositionId};
-use crate::schema_version::BOOKING;
+use crate::schema_version::{BOOKING, SCREENING};
 
 /// The event of an admin's invitation to create an account.
 pub const ACCOUNT_INVITATION: &str = "account.invitation";
@@ -121,6 +123,24 @@ pub enum MailCommand {
         /// The new password's hash.
         password_hash: String,
     },
+    /// Adds a note to the emails of the booking links that its batch has just sent.
+    AddBookingNote {
+        /// The position.
+        position: PositionId,
+        /// The round.
+        round: String,
+        /// The candidates.
+        people: Vec<PersonId>,
+        /// The note, with its placeholders.
+        text: String,
+    },
+    /// Adds a note to the candidates' emails about the interview that its batch has just cancelled.
+    AddCancellationNote {
+        /// The interview.
+        interview: InterviewId,
+        /// The note, with its placeholders.
+        text: String,
+    },
 }
 
 impl MailCommand {
@@ -131,6 +151,9 @@ impl MailCommand {
                 Policy::since(BOOKING).interactive()
             }
             Self::ForgotPassword { .. } | Self::ResetPassword { .. } => Policy::since(BOOKING),
+            // As with decision emails, an API token cannot write to candidates.
+            Self::AddBookingNote { .. } => Policy::since(SCREENING).interactive(),
+            Self::AddCancellationNote { .. } => Policy::since(SCREENING).interactive().vital(),
         }
     }
 }

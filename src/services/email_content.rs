@@ -4,6 +4,7 @@ mod defaults;
 mod html;
 
 pub use defaults::default_text;
+use greenroom_domain::appointment::format::InterviewFormat;
 use greenroom_domain::id::PositionId;
 use greenroom_domain::mail::{EmailTemplate, QueuedEmail, TemplateText, TemplateValues};
 use greenroom_domain::person::Person;
@@ -83,6 +84,15 @@ pub fn titles(
     Ok(values)
 }
 
+/// What emails call a format. Video has no name, because such a round's place may be a room.
+pub(crate) fn format_name(format: InterviewFormat) -> &'static str {
+    match format {
+        InterviewFormat::Video => "",
+        InterviewFormat::Phone => "Phone call",
+        InterviewFormat::OnSite => "In person",
+    }
+}
+
 impl EmailContent {
     /// A message without details or a button.
     pub fn new(subject: impl Into<String>, body: impl Into<String>) -> EmailContent {
@@ -103,6 +113,14 @@ impl EmailContent {
     pub fn about(self, values: &TemplateValues) -> EmailContent {
         self.detail("Position", in_one_line(&values.position))
             .detail("Round", in_one_line(&values.round))
+    }
+
+    /// Adds what staff wrote for this one email, as the last paragraph of the message.
+    pub fn with_staff_note(mut self, note: Option<&str>, values: &TemplateValues) -> EmailContent {
+        if let Some(note) = note {
+            self.body = format!("{}\n\n{}", self.body.trim_end(), values.fill(note));
+        }
+        self
     }
 
     /// Adds a detail, unless its value is empty.

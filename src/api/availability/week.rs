@@ -2,7 +2,7 @@
 
 use axum::Json;
 use axum::extract::{Query, State};
-use greenroom_domain::availability::{Period, Zone, periods, weekday};
+use greenroom_domain::availability::{DayOff, Period, Zone, periods, weekday};
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::{Day, Time};
@@ -32,6 +32,10 @@ pub(crate) struct AvailabilityWeek {
 #[derive(Serialize, ToSchema)]
 pub(crate) struct AvailabilityDay {
     date: Day,
+    /// Set if the organisation has this day off.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    day_off: Option<DayOff>,
     /// When candidates can book you.
     free: Vec<Period>,
     /// The busy times from your calendar.
@@ -82,6 +86,7 @@ fn week(
     let busy = availability::busy_times(db, person, range)?;
     let mut interviews = availability::interviews(db, person, range)?;
     interviews.retain(|interview| !hidden.contains(&interview.id));
+    let days_off = availability::days_off(db)?;
     let days = (first.0..first.0 + 7).map(Day).map(|date| {
         let day = [zone.days(date, date)];
         let interviews = interviews.iter().filter_map(|interview| {
@@ -90,6 +95,7 @@ fn week(
         });
         AvailabilityDay {
             date,
+            day_off: days_off.iter().find(|off| (off.from..=off.until).contains(&date)).cloned(),
             free: periods::intersect(&day, &free),
             busy: periods::intersect(&day, &busy),
             interviews: interviews.collect(),

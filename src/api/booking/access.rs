@@ -37,6 +37,11 @@ impl LinkAccess {
         }
     }
 
+    /// The hiring team can edit the number anyway, but a former member must not redirect the call.
+    pub(super) fn may_set_phone(self) -> bool {
+        self != Self::ExposedCopy
+    }
+
     fn of_copy(db: &Connection, link: &BookingLink, sends_mail: bool) -> Result<Self, Fault> {
         if !link.senders_have_access(db)? {
             return Ok(Self::ExposedCopy);

@@ -8,6 +8,7 @@ use axum::extract::{Path, State};
 use greenroom_cluster::fresh;
 use greenroom_domain::booking::BookingCommand;
 use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::mail::{EmailTemplate, MailCommand, first_name};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Time;
 use greenroom_http::error::ApiError;
@@ -66,6 +67,8 @@ pub(crate) struct BookingPreviewResponse {
 #[derive(Serialize, ToSchema)]
 pub(crate) struct BookingRecipient {
     candidate: PersonId,
+    /// The value of `{first_name}`.
+    first_name: String,
     /// Only active candidates can get a link.
     is_active: bool,
     /// The length of their interview, with any extra time.
@@ -100,6 +103,12 @@ pub(crate) async fn send(
         write.body.check(&app, write.caller.person()?, &id).await?;
     reminders::sync_email_setting(&app).await?;
     let send_email = write.body.send_email.unwrap_or(true);
+    let emailed = send_email && app.post.sends_mail();
+    let note = write.body.note.as_deref().filter(|_| emailed);
+    if let Some(text) = EmailTemplate::BookingLink.validate_note(note)? {
+        let (round, people) = (round.id.clone(), candidates.clone());
+        write.staged.after([MailCommand::AddBookingNote { position, round, people, text }.into()]);
+    }
     // The last day has ended in every time zone by noon UTC of the next.
     let end_of_days = Time((offer.until.0 * 24 + 36) * HOUR_MS);
     let step = BookingCommand::Send {
@@ -121,7 +130,6 @@ pub(crate) async fn send(
         links.push(CandidateBookingLink { candidate: link.person, url });
     }
     let url = links.first().ok_or_else(|| Refusal::not_found("candidate"))?.url.clone();
-    let emailed = send_email && app.post.sends_mail();
     Ok(done.reply(Json(BookingLinksResponse { url, links, emailed })))
 }
 
@@ -185,9 +193,13 @@ fn summarise(
         let minutes = request.map_or(round.minutes, |one| one.adjustments.extend(round.minutes));
         let upcoming = query::booking::upcoming_interview(db, application, &round.id, now)?;
         let link = query::booking::of_round(db, application, &round.id)?;
+        let account = query::person::by_id(db, candidate)?;
+        let is_active = query::booking::is_in_pipeline(db, application, viewer)?;
+        let name = account.filter(|_| is_active).map(|one| one.display_name).unwrap_or_default();
         candidates.push(BookingRecipient {
             candidate,
-            is_active: query::booking::is_in_pipeline(db, application, viewer)?,
+            first_name: first_name(&name),
+            is_active,
             minutes,
             slots: match by_length.entry(minutes) {
                 Entry::Occupied(known) => *known.get(),

@@ -46,6 +46,8 @@ pub(crate) struct BookingLinksBody {
     notice_hours: u32,
     /// A room, an address or the link to an external meeting.
     place: Option<String>,
+    /// A paragraph for this email only. It may use the placeholders of the email's template.
+    pub(super) note: Option<String>,
     /// `false` only returns the links.
     pub(super) send_email: Option<bool>,
 }

@@ -2,6 +2,7 @@
 
 use axum::Json;
 use axum::extract::State;
+use greenroom_domain::appointment::format::{InterviewFormat, RoundFormat};
 use greenroom_domain::appointment::is_link;
 use greenroom_domain::booking::BookingState;
 use greenroom_domain::booking::standing::LinkEndReason;
@@ -76,6 +77,14 @@ pub(crate) struct BookingDetails {
     /// A room or an address; a meeting link only once a time is booked.
     #[schema(required)]
     place: Option<String>,
+    format: InterviewFormat,
+    /// The number that will be called. Null on a limited copy.
+    #[schema(required)]
+    phone: Option<String>,
+    /// Whether the interview is by phone and a number is stored.
+    has_phone: bool,
+    /// Whether a booking through this link can set the number.
+    can_set_phone: bool,
     adjustments: Adjustments,
     /// The candidate's note, while their request for other times is open.
     #[schema(required)]
@@ -98,6 +107,9 @@ pub(crate) struct BookedInterviewResponse {
     starts_at: Time,
     /// The interviewers' names.
     interviewers: Vec<String>,
+    /// The name of the one who calls. Null unless the interview is by phone.
+    #[schema(required)]
+    caller: Option<String>,
     /// The path of the page where the candidate joins.
     join_path: String,
     /// An iCalendar file.
@@ -162,9 +174,15 @@ fn active_page(
     let can_choose = active.booked.is_none() || active.movable(now).is_ok();
     let is_limited = access != LinkAccess::Candidate;
     let position = query::position::by_id(db, active.link.position)?;
+    let RoundFormat { format, address } = active.format(db)?;
+    let phone =
+        query::appointment::phone::of_application(db, active.link.position, active.link.person)?;
+    let phone = phone.filter(|_| format == InterviewFormat::Phone);
     let (state, place) = match &active.booked {
         Some((_, appointment)) => (BookingState::Booked, appointment.place.clone()),
-        None => (BookingState::Open, active.offer().place.filter(|place| !is_link(place))),
+        None => {
+            (BookingState::Open, active.offer().place.or(address).filter(|place| !is_link(place)))
+        }
     };
     Ok(BookingPageResponse {
         state,
@@ -176,6 +194,10 @@ fn active_page(
         details: Some(BookingDetails {
             interview: interview(db, app, base_url, &active, can_choose, access)?,
             is_limited,
+            format,
+            has_phone: phone.is_some(),
+            phone: phone.filter(|_| !is_limited),
+            can_set_phone: format == InterviewFormat::Phone && access.may_set_phone(),
             can_adjust: access.may_adjust(&active),
             position: position.map(|stored| stored.position.title).unwrap_or_default(),
             round: active.round.title,
@@ -214,6 +236,7 @@ fn interview(
         id,
         starts_at: data.stored.appointment.starts_at,
         interviewers: panel.map(|(person, _)| person.display_name.clone()).collect(),
+        caller: data.caller().map(|lead| lead.display_name.clone()),
         join_path: guest_link.map_or_else(|| format!("/rooms/{id}"), |path| format!("/{path}")),
         calendar: if is_own {
             data.calendar(app, base_url, link.person)

@@ -5,6 +5,7 @@ use axum::Json;
 use axum::extract::State;
 use greenroom_cluster::fresh;
 use greenroom_domain::appointment::Appointment;
+use greenroom_domain::appointment::format::{FormatCommand, InterviewFormat, phone_number};
 use greenroom_domain::booking::{BookingCommand, ChosenSlot, InterviewDraft, not_free};
 use greenroom_domain::command::{Command, CommandOutcome, InterviewCommand};
 use greenroom_domain::id::InterviewId;
@@ -23,7 +24,7 @@ use greenroom_store::query::booking::slots::SlotFinder;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::access::{active, open};
+use super::access::{LinkAccess, active, needs_own_link, open};
 use super::page::refresh_calendars;
 use crate::hiring::scheduling::new_interview;
 use crate::interviews::room_commands::unexpected_outcome;
@@ -37,6 +38,8 @@ pub(crate) struct BookingBody {
     starts_at: Time,
     /// The IANA name of the zone for the candidate's emails. Defaults to an interviewer's.
     time_zone: Option<String>,
+    /// The number to call, for a phone interview. If omitted or empty, the stored one stays.
+    phone: Option<String>,
 }
 
 /// The interview that was booked or moved.
@@ -49,12 +52,13 @@ pub(crate) async fn book(
     State(app): State<SharedApp>,
     write: WriteRequest<BookingBody>,
 ) -> Result<Created<BookingResponse>, ApiError> {
-    let (stored, _) = open(&app, &write.body.token).await?;
+    let (stored, access) = open(&app, &write.body.token).await?;
     let write = write.of(&app, stored.person)?;
     let link = stored.id;
     let command = async || {
         let active = active(&app, &stored).await?;
         active.link.check_unbooked()?;
+        write.staged.after(set_phone(&app, &active, access, &write.body).await?);
         let slot = choose(&app, &active, &write.body).await?;
         let draft = Box::new(draft(&app, &active, &slot).await?);
         write
@@ -69,12 +73,13 @@ pub(crate) async fn reschedule(
     State(app): State<SharedApp>,
     write: WriteRequest<BookingBody>,
 ) -> Result<Reply<BookingResponse>, ApiError> {
-    let (stored, _) = open(&app, &write.body.token).await?;
+    let (stored, access) = open(&app, &write.body.token).await?;
     let write = write.of(&app, stored.person)?;
     let link = stored.id;
     let command = async || {
         let active = active(&app, &stored).await?;
         active.movable(app.replica.now())?;
+        write.staged.after(set_phone(&app, &active, access, &write.body).await?);
         let slot = choose(&app, &active, &write.body).await?;
         write
             .staged
@@ -91,6 +96,24 @@ fn respond<const STATUS: u16>(
         return Err(unexpected_outcome());
     };
     Ok(done.reply(Json(BookingResponse { interview_id: interview })))
+}
+
+/// The command that stores the candidate's number, if they gave one for a phone interview.
+async fn set_phone(
+    app: &SharedApp,
+    active: &ActiveLink,
+    access: LinkAccess,
+    body: &BookingBody,
+) -> Result<Option<Command>, ApiError> {
+    let Some(phone) = phone_number(body.phone.as_deref().unwrap_or_default())? else {
+        return Ok(None);
+    };
+    if !access.may_set_phone() {
+        return Err(needs_own_link().into());
+    }
+    let (link, active) = (active.link.id, active.clone());
+    let format = app.replica.read(move |db| active.format(db)).await?.format;
+    Ok((format == InterviewFormat::Phone).then(|| FormatCommand::SetPhone { link, phone }.into()))
 }
 
 async fn choose(

@@ -5,6 +5,7 @@ use std::collections::btree_map::Entry;
 
 use axum::Json;
 use axum::extract::{Query, State};
+use greenroom_domain::appointment::format::InterviewFormat;
 use greenroom_domain::availability::{DAY_MS, Period};
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::interview::{InterviewState, MemberRole};
@@ -53,6 +54,10 @@ pub(crate) struct AgendaEntry {
     minutes: Option<u32>,
     #[schema(required)]
     place: Option<String>,
+    format: InterviewFormat,
+    /// The number to dial for a phone interview, if the caller may see it.
+    #[schema(required)]
+    phone: Option<String>,
     candidates: Vec<AgendaPerson>,
     interviewers: Vec<AgendaPerson>,
     /// The caller's role in it.
@@ -130,6 +135,8 @@ fn entry(
         starts_at,
         minutes: appointment.as_ref().map(|one| one.minutes),
         place: appointment.and_then(|one| one.place),
+        format: query::appointment::format::of(db, interview_id)?,
+        phone: query::appointment::phone::number(db, interview_id, viewer)?,
         candidates: members(MemberRole::Candidate)?,
         interviewers: members(MemberRole::Interviewer)?,
         part: room.part(viewer),

@@ -1,5 +1,8 @@
 //! An appointment as the API returns it, with the emails that staff can copy.
 
+use std::collections::BTreeMap;
+
+use greenroom_domain::appointment::format::InterviewFormat;
 use greenroom_domain::command::AuditedAction;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::interview::{InterviewState, MemberRole};
@@ -33,6 +36,7 @@ pub(crate) struct AppointmentResponse {
     minutes: u32,
     /// An IANA name, such as Europe/Berlin.
     time_zone: String,
+    format: InterviewFormat,
     /// A room, an address or the link to an external meeting.
     #[schema(required)]
     place: Option<String>,
@@ -78,6 +82,11 @@ pub(crate) struct Attendee {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     disabled: Option<bool>,
+    /// The candidate's number, until a phone interview is over. Only for them, the hiring team and
+    /// the interviewers that it assigned.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    phone: Option<String>,
 }
 
 /// The invitation email for one participant.
@@ -149,7 +158,7 @@ pub(super) async fn view(
     // The tag comes first: if a change falls between the two reads, the next save is refused.
     let record = TaggedRecord::Appointment(interview);
     let etag = app.replica.read(move |db| query::revision::tag(db, record)).await?;
-    let invitation = of(app, interview).await?;
+    let (invitation, phones) = with_phones(app, interview, viewer.id).await?;
     let appointment = invitation.stored.appointment.clone();
     let may_arrange =
         may(viewer, AccessRequest::Room(RoomPermission::Arrange, &invitation.room)).is_ok();
@@ -191,11 +200,12 @@ pub(super) async fn view(
         minutes: appointment.minutes,
         time_zone: appointment.time_zone.clone(),
         place: appointment.place.clone(),
+        format: invitation.format,
         state: invitation.room.state,
         sequence: invitation.stored.sequence,
         round: round.map(|round| round.title.clone()),
         position: position.map(|stored| PositionReference { id: stored.id, title: stored.title }),
-        people: attendees(&invitation, may_arrange),
+        people: attendees(&invitation, may_arrange, &phones),
         lead: invitation.room.plan.owner,
         warnings: warnings.filter(|warnings| !warnings.is_empty()),
         letters: rendered_emails,
@@ -203,12 +213,32 @@ pub(super) async fn view(
     })
 }
 
-fn attendees(invitation: &InvitationData, may_arrange: bool) -> Vec<Attendee> {
+/// The interview with the phone numbers that a viewer may see, also in the emails to others.
+async fn with_phones(
+    app: &SharedApp,
+    interview: InterviewId,
+    viewer: PersonId,
+) -> Result<(InvitationData, BTreeMap<PersonId, String>), ApiError> {
+    let mut invitation = of(app, interview).await?;
+    let read = move |db: &Connection| query::appointment::phone::numbers(db, interview, viewer);
+    let phones = app.replica.read(read).await?;
+    if phones.is_empty() {
+        invitation.hide_phones();
+    }
+    Ok((invitation, phones))
+}
+
+fn attendees(
+    invitation: &InvitationData,
+    may_arrange: bool,
+    phones: &BTreeMap<PersonId, String>,
+) -> Vec<Attendee> {
     let people = invitation.people.iter().map(|(person, part)| Attendee {
         person_id: person.id,
         display_name: person.display_name.clone(),
         part: *part,
         disabled: may_arrange.then_some(person.disabled),
+        phone: phones.get(&person.id).cloned(),
     });
     people.collect()
 }

@@ -8,6 +8,7 @@ use axum::extract::{Path, Query, State};
 use greenroom_cluster::fresh;
 use greenroom_domain::command::{DecisionEmail, ScheduleCommand};
 use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::mail::first_name;
 use greenroom_domain::person::Person;
 use greenroom_domain::pipeline::CandidateStatus;
 use greenroom_domain::refusal::{FieldError, Refusal};
@@ -37,6 +38,8 @@ const CANDIDATES_MAX: usize = 50;
 const SUBJECT_BYTES_MAX: usize = 500;
 /// About four pages.
 const TEXT_BYTES_MAX: usize = 10_000;
+/// Each placeholder repeats a name, so many would multiply the size of a command.
+const FIRST_NAMES_MAX: usize = 20;
 
 /// Selects candidates.
 #[derive(Deserialize)]
@@ -52,7 +55,7 @@ pub(crate) struct DecisionEmailsBody {
     emails: Vec<DecisionEmailBody>,
 }
 
-/// An email to a candidate. It is sent exactly as written.
+/// An email to a candidate. It is sent as written, except that `{first_name}` is filled in.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct DecisionEmailBody {
@@ -77,6 +80,8 @@ pub(crate) struct DecisionRecipientsResponse {
 pub(crate) struct DecisionRecipient {
     person_id: PersonId,
     display_name: String,
+    /// The value of `{first_name}`.
+    first_name: String,
     /// Null if the account has only a placeholder address.
     #[schema(required)]
     email: Option<Email>,
@@ -133,10 +138,26 @@ pub(crate) async fn send(
                  ask an admin to set up email on the Integrations page or with mail.host";
             return Err(Refusal::conflict(detail).into());
         }
+        let emails = app.replica.read(move |db| with_first_names(db, emails)).await?;
         Ok(ScheduleCommand::EmailCandidates { position: position.id, emails }.into())
     };
     let done = write.run(&app, queue).await?;
     Ok(done.reply(Json(view(&app, viewer, (position.id, position.title), people).await?)))
+}
+
+/// Clients fill in the templates, but released ones do not know this placeholder.
+fn with_first_names(
+    db: &Connection,
+    mut emails: Vec<DecisionEmail>,
+) -> Result<Vec<DecisionEmail>, Fault> {
+    for email in &mut emails {
+        let Some(person) = query::person::by_id(db, email.person)? else { continue };
+        let name = first_name(&person.display_name);
+        for text in [&mut email.subject, &mut email.text] {
+            *text = text.replacen("{first_name}", &name, FIRST_NAMES_MAX);
+        }
+    }
+    Ok(emails)
 }
 
 fn check_count(field: &str, count: usize) -> Result<(), FieldError> {
@@ -222,6 +243,7 @@ fn recipient(
     }
     Ok(Some(DecisionRecipient {
         person_id: id,
+        first_name: first_name(&person.display_name),
         email: has_address(&person).then_some(person.email),
         display_name: person.display_name,
         outcome: latest.map(|(_, outcome)| outcome),

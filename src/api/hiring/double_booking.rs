@@ -116,12 +116,20 @@ pub(super) fn find(
             warn(Some(other.person), &other.display_name);
         }
         if let Some(place) = &other.place
-            && room.take_if(|room| *room == place.to_lowercase()).is_some()
+            && room == Some(place.to_lowercase())
+            && !is_round_address(db, &other)?
         {
+            room = None;
             warn(None, place);
         }
     }
     Ok(warnings)
+}
+
+/// Whether a booking's place is only its round's address. A building holds many interviews at once.
+fn is_round_address(db: &Connection, booking: &Booking) -> Result<bool, Fault> {
+    let Some(stored) = query::appointment::of(db, booking.interview)? else { return Ok(false) };
+    Ok(query::appointment::format::planned(db, &stored.appointment)?.address == booking.place)
 }
 
 /// Whether a booking would reveal a hidden interview, or that a colleague is a candidate.

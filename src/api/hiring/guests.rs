@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 use axum::Json;
 use axum::extract::{Path, Query, State};
 use greenroom_cluster::fresh;
+use greenroom_domain::appointment::format::InterviewFormat;
 use greenroom_domain::candidate_requests::{Adjustments, Demographics, Ethnicity, Sex};
 use greenroom_domain::command::{CandidateCommand, InterviewCommand};
 use greenroom_domain::id::{ContestId, InterviewId, PersonId};
@@ -18,13 +19,16 @@ use greenroom_domain::privacy::RetentionKind;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::ACCESS;
 use greenroom_domain::text_validation;
+use greenroom_domain::time::Time;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_http::extract::pagination::{Page, Paging};
 use greenroom_http::router::reply::{Created, Reply};
 use greenroom_http::write::{WriteOutcome, WriteRequest};
 use greenroom_services::app::SharedApp;
+use greenroom_store::Fault;
 use greenroom_store::query::guest_request::StoredContest;
+use greenroom_store::query::position::StoredPosition;
 use greenroom_store::query::tasks::adjustments::planned_minutes;
 use greenroom_store::query::{self, Connection};
 use responses::{
@@ -110,17 +114,9 @@ async fn view(
                 part: *part,
             })
             .collect();
-        let rules = query::privacy::retention(db)?;
-        let position_expiry = position.as_ref().and_then(|item| {
-            let days = item.position.retention_days?;
-            Some(item.closed_at?.plus_ms(i64::from(days) * DAY_MS))
-        });
-        let days = rules.iter().find(|rule| rule.kind == RetentionKind::Live).map(|rule| rule.days);
-        let interview_expiry = room.finished_at.zip(days);
-        let interview_expiry =
-            interview_expiry.map(|(end, days)| end.plus_ms(i64::from(days) * DAY_MS));
-        // The retention rule that expires first applies.
-        let kept_until = interview_expiry.into_iter().chain(position_expiry).min();
+        let kept_until = kept_until(db, position.as_ref(), room.finished_at)?;
+        let format = query::appointment::format::of(db, interview)?;
+        let caller = names.get(&room.plan.owner).filter(|_| format == InterviewFormat::Phone);
         let asks_demographics = position.is_some_and(|item| item.position.asks_demographics)
             && !query::position_access::is_unassigned(db, interview, viewer)?;
         let scheduled = appointment.as_ref();
@@ -134,6 +130,9 @@ async fn view(
             planned_minutes: planned_minutes(db, interview)?.filter(|_| subject.is_some()),
             time_zone: scheduled.map(|item| item.time_zone.clone()),
             place: scheduled.and_then(|item| item.place.clone()),
+            format,
+            phone: query::appointment::phone::number(db, interview, viewer)?,
+            caller: caller.cloned(),
             people,
             adjustments,
             asks_demographics: asks_demographics && own,
@@ -141,6 +140,19 @@ async fn view(
         }))
     };
     Ok(Json(app.replica.read(read).await?.ok_or_else(|| Refusal::not_found("interview"))?))
+}
+
+/// When an interview is deleted. The retention rule that expires first applies.
+fn kept_until(
+    db: &Connection,
+    position: Option<&StoredPosition>,
+    finished_at: Option<Time>,
+) -> Result<Option<Time>, Fault> {
+    let rules = query::privacy::retention(db)?;
+    let days = rules.iter().find(|rule| rule.kind == RetentionKind::Live).map(|rule| rule.days);
+    let of_position = position.and_then(|item| item.closed_at.zip(item.position.retention_days));
+    let periods = finished_at.zip(days).into_iter().chain(of_position);
+    Ok(periods.map(|(from, days)| from.plus_ms(i64::from(days) * DAY_MS)).min())
 }
 
 pub(crate) async fn adjust(

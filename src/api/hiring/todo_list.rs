@@ -5,6 +5,7 @@ use std::str::FromStr;
 
 use axum::Json;
 use axum::extract::{Query, State};
+use greenroom_domain::appointment::format::InterviewFormat;
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::interview::{InterviewState, MemberRole};
 use greenroom_domain::limit;
@@ -109,7 +110,9 @@ fn tasks(
     for (pending, state, part) in upcoming {
         let (id, at) = (pending.appointment.interview, pending.appointment.starts_at);
         let cursor = TaskCursor { group: 0, at, interview: id };
-        let soon = at < now.plus_ms(AHEAD_MS) && !state.is_over();
+        let has_passed = pending.appointment.ends_at() <= now
+            && query::appointment::format::of(db, id)? != InterviewFormat::Video;
+        let soon = at < now.plus_ms(AHEAD_MS) && !state.is_over() && !has_passed;
         if soon
             && part != MemberRole::Candidate
             && is_wanted(cursor, items.len())?

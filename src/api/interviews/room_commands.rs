@@ -14,6 +14,7 @@ use greenroom_domain::event::Event;
 use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::id::{AnswerId, InterviewId, NoteId, PersonId, QuestionId};
 use greenroom_domain::limit;
+use greenroom_domain::mail::{EmailTemplate, MailCommand};
 use greenroom_domain::permission::{AccessRequest, CardPermission, RoomPermission, may};
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_domain::room::RoomCommand;
@@ -43,6 +44,14 @@ use crate::ws;
 #[serde(deny_unknown_fields)]
 pub(crate) struct QuestionBody {
     pub(crate) text: String,
+}
+
+/// What to tell the candidate of a cancelled interview.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct CancelBody {
+    /// A paragraph for their email. It may use the placeholders of the email's template.
+    note: Option<String>,
 }
 
 /// The question to skip.
@@ -155,10 +164,14 @@ pub(crate) async fn finish(
 pub(crate) async fn cancel(
     State(app): State<SharedApp>,
     Path(id): Path<String>,
-    write: WriteRequest<EmptyBody>,
+    write: WriteRequest<CancelBody>,
 ) -> Result<Reply<InterviewView>, ApiError> {
+    let interview = interview_id(&id)?;
+    if let Some(text) = EmailTemplate::Cancellation.validate_note(write.body.note.as_deref())? {
+        write.staged.after([MailCommand::AddCancellationNote { interview, text }.into()]);
+    }
     let response = lifecycle(&app, &id, &write, RoomCommand::Cancel {}).await?;
-    let deliveries = templates::cancellation_deliveries(&app, interview_id(&id)?).await?;
+    let deliveries = templates::cancellation_deliveries(&app, interview).await?;
     if !deliveries.is_empty() {
         write.prepare(&app, OutboxCommand::Queue { deliveries }.into()).await?;
     }
@@ -314,10 +327,10 @@ pub(crate) async fn ticket(
     Ok(Reply::unchecked(Json(body).into_response(), replayed))
 }
 
-async fn lifecycle(
+async fn lifecycle<T>(
     app: &SharedApp,
     id: &str,
-    write: &WriteRequest<EmptyBody>,
+    write: &WriteRequest<T>,
     act: RoomCommand,
 ) -> Result<Reply<InterviewView>, ApiError> {
     let interview = interview_id(id)?;

@@ -39,7 +39,8 @@ fn lifecycle() -> Vec<Route> {
         post("/api/v1/interviews/{id}/finish", Visit, room_commands::finish)
             .summary("Finish an interview"),
         post("/api/v1/interviews/{id}/cancel", Visit, room_commands::cancel)
-            .summary("Cancel an interview"),
+            .summary("Cancel an interview")
+            .optional_body(),
         post("/api/v1/interviews/{id}/questions", Visit, room_commands::ask)
             .summary("Ask a question"),
         post("/api/v1/interviews/{id}/questions/check", Visit, interviewer_feedback::check)

@@ -6,7 +6,7 @@ use greenroom_domain::permission::Permission::{
 use greenroom_http::router::query::{CURSOR, LIMIT, STALE, count, flag, id, text, time};
 use greenroom_http::router::{Route, delete, get, patch, post, put};
 
-use crate::availability::{calendar, hosts, hours, week};
+use crate::availability::{calendar, days_off, hosts, hours, week};
 use crate::booking::{links, page, requests, reserve};
 use crate::hiring::{agenda, appointments, calendar_feed, double_booking, todo_list};
 use crate::staffing::{handover, substitutes};
@@ -14,6 +14,7 @@ use crate::tasks;
 use crate::tasks::alerts;
 
 const HOSTS: &str = "/api/v1/admin/calendar-hosts";
+const DAYS_OFF: &str = "/api/v1/days-off";
 const HOURS: &str = "/api/v1/me/availability";
 const CALENDAR: &str = "/api/v1/me/availability/calendar";
 const HANDOVER: &str = "/api/v1/people/{id}/handover";
@@ -102,6 +103,8 @@ fn staff() -> Vec<Route> {
         get("/api/v1/me/tasks", Person, todo_list::list).summary("List your tasks"),
         get(HOSTS, Operate, hosts::list).summary("List the hosts that calendars may be read from"),
         patch(HOSTS, Operate, hosts::change).summary("Allow or remove calendar hosts").in_person(),
+        get(DAYS_OFF, CreateLive, days_off::list).summary("List the organisation's days off"),
+        patch(DAYS_OFF, ManageHiring, days_off::change).summary("Add or remove days off"),
         get(HOURS, CreateLive, hours::get).summary("Get the hours in which you can interview"),
         put(HOURS, CreateLive, hours::put).summary("Set the hours in which you can interview"),
         get("/api/v1/me/availability/week", CreateLive, week::get)

@@ -1,5 +1,6 @@
 //! The interviews on the Today page: those that need something, and those that are ahead.
 
+use greenroom_domain::appointment::format::InterviewFormat;
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::interview::MemberRole;
 use greenroom_domain::person::Person;
@@ -30,6 +31,11 @@ pub(crate) struct TodayInterview {
     at: Option<Time>,
     #[schema(required)]
     minutes: Option<u32>,
+    format: InterviewFormat,
+    /// The number to dial for an upcoming phone interview, if the caller may see it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    phone: Option<String>,
     /// Whether the caller is going to interview a candidate who requested adjustments.
     has_adjustments: bool,
     /// Whether the caller has declined it. Absent if they cannot decline it.
@@ -61,6 +67,7 @@ pub(super) fn upcoming(
         let mut item = describe(db, next.interview, next.at)?;
         match next.part {
             MemberRole::Interviewer => {
+                item.phone = query::appointment::phone::number(db, next.interview, viewer)?;
                 if next.is_ahead && item.minutes.is_some() && staffing::known(db)? {
                     item.declined = Some(vacancies::has_declined(db, next.interview, viewer)?);
                 }
@@ -133,6 +140,8 @@ pub(crate) fn describe(
         candidates: names(db, query::interview::candidates(db, id)?)?.into_values().collect(),
         at,
         minutes,
+        format: query::appointment::format::of(db, id)?,
+        phone: None,
         has_adjustments: false,
         declined: None,
     })

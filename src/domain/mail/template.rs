@@ -5,6 +5,7 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use super::greeting::first_name;
 use crate::refusal::FieldError;
 use crate::text_validation::{in_one_line, prose, wrong};
 
@@ -12,6 +13,8 @@ use crate::text_validation::{in_one_line, prose, wrong};
 const SUBJECT_BYTES_MAX: usize = 300;
 /// About three pages.
 const TEXT_BYTES_MAX: usize = 8_000;
+/// A few paragraphs.
+const NOTE_BYTES_MAX: usize = 2_000;
 
 /// An email whose subject and text can be edited.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -119,19 +122,19 @@ impl EmailTemplate {
         match self {
             // A stranger types the name, and could use it to write to any address.
             Self::ApplicationConfirmation => &["organisation", "position"],
-            Self::ApplicationReceipt => &["name", "organisation", "position"],
+            Self::ApplicationReceipt => &["first_name", "name", "organisation", "position"],
             Self::BookingLink
             | Self::Invitation
             | Self::Update
             | Self::Reminder
             | Self::Cancellation => {
-                &["name", "organisation", "position", "round", "interview", "sender"]
+                &["first_name", "name", "organisation", "position", "round", "interview", "sender"]
             }
             Self::NextRound | Self::OnHold | Self::Offer | Self::Rejection => {
-                &["name", "organisation", "position", "sender"]
+                &["first_name", "name", "organisation", "position", "sender"]
             }
-            Self::AccountInvitation => &["name", "organisation", "sender"],
-            Self::PasswordReset => &["name", "organisation"],
+            Self::AccountInvitation => &["first_name", "name", "organisation", "sender"],
+            Self::PasswordReset => &["first_name", "name", "organisation"],
         }
     }
 
@@ -139,15 +142,29 @@ impl EmailTemplate {
     pub fn validate(self, subject: &str, text: &str) -> Result<TemplateText, FieldError> {
         let subject = prose("subject", &in_one_line(subject), SUBJECT_BYTES_MAX)?;
         let text = prose("text", &text.replace("\r\n", "\n"), TEXT_BYTES_MAX)?;
-        let known = self.placeholders();
-        for (field, value) in [("subject", &subject), ("text", &text)] {
-            let mut used = value.split('{').skip(1).filter_map(|rest| rest.split_once('}'));
-            if value.contains("{{") || used.any(|(name, _)| !known.contains(&name)) {
-                let list = known.join("}, {");
-                return Err(wrong(field, format!("has an unknown placeholder; use {{{list}}}")));
-            }
-        }
+        self.check_placeholders("subject", &subject)?;
+        self.check_placeholders("text", &text)?;
         Ok(TemplateText { subject, text })
+    }
+
+    /// Validates a note that follows the text in one email. Empty is `None`.
+    pub fn validate_note(self, note: Option<&str>) -> Result<Option<String>, FieldError> {
+        let Some(note) = note.map(str::trim).filter(|note| !note.is_empty()) else {
+            return Ok(None);
+        };
+        let note = prose("note", &note.replace("\r\n", "\n"), NOTE_BYTES_MAX)?;
+        self.check_placeholders("note", &note)?;
+        Ok(Some(note))
+    }
+
+    fn check_placeholders(self, field: &str, text: &str) -> Result<(), FieldError> {
+        let known = self.placeholders();
+        let mut used = text.split('{').skip(1).filter_map(|rest| rest.split_once('}'));
+        if text.contains("{{") || used.any(|(name, _)| !known.contains(&name)) {
+            let list = known.join("}, {");
+            return Err(wrong(field, format!("has an unknown placeholder; use {{{list}}}")));
+        }
+        Ok(())
     }
 }
 
@@ -170,6 +187,7 @@ impl TemplateValues {
 
     fn get(&self, placeholder: &str) -> Option<String> {
         Some(in_one_line(match placeholder {
+            "first_name" => return Some(first_name(&self.name)),
             "name" => &self.name,
             "organisation" => &self.organisation,
             "position" => &self.position,
@@ -182,7 +200,8 @@ impl TemplateValues {
         }))
     }
 
-    fn fill(&self, template: &str) -> String {
+    /// A text with its placeholders replaced.
+    pub fn fill(&self, template: &str) -> String {
         let mut parts = template.split('{');
         let mut filled = parts.next().unwrap_or_default().to_owned();
         for part in parts {

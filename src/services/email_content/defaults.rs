@@ -9,9 +9,11 @@ pub fn default_text(template: EmailTemplate) -> TemplateText {
     let text = match template {
         ApplicationConfirmation => format!("Hello,\n\n{message}"),
         NextRound | OnHold | Offer | Rejection => {
-            format!("Hello {{name}},\n\n{message}\n\nKind regards,\n{{sender}}\n{{organisation}}")
+            format!(
+                "Hello {{first_name}},\n\n{message}\n\nKind regards,\n{{sender}}\n{{organisation}}"
+            )
         }
-        _ => format!("Hello {{name}},\n\n{message}"),
+        _ => format!("Hello {{first_name}},\n\n{message}"),
     };
     TemplateText { subject: subject(template).to_owned(), text }
 }

@@ -4,11 +4,13 @@
 //! **Invariant:** each email and calendar file is made for one recipient. It contains no other
 //! person's link, and no other email address except the organiser's.
 
+mod attending;
 pub(crate) mod notices;
 mod wording;
 
 use std::collections::BTreeMap;
 
+use greenroom_domain::appointment::format::InterviewFormat;
 use greenroom_domain::appointment::invitation::{EmailKind, Invitation};
 use greenroom_domain::appointment::is_link;
 use greenroom_domain::command::Delivery;
@@ -56,6 +58,12 @@ pub struct InvitationData {
     pub stored: StoredAppointment,
     /// Its members and their parts.
     pub people: Vec<(Person, MemberRole)>,
+    /// How it is held.
+    pub format: InterviewFormat,
+    /// For a phone interview, the candidate's number by each member who may see it.
+    phones: BTreeMap<PersonId, String>,
+    /// What staff wrote to the candidate when they cancelled it.
+    cancellation_note: Option<String>,
     /// The name of the inviting organisation.
     pub(crate) organisation: String,
     /// The title of its round; empty outside a position.
@@ -93,9 +101,10 @@ pub fn invitation_data_for(
     let Some(room) = query::room::load(db, interview)? else { return Ok(None) };
     let Some(appointed) = query::appointment::of(db, interview)? else { return Ok(None) };
     let (mut people, mut link_generations) = (Vec::new(), BTreeMap::new());
-    let mut zones = BTreeMap::new();
+    let (mut zones, mut phones) = (BTreeMap::new(), BTreeMap::new());
     for (id, part) in &room.members {
         zones.extend(query::mail::zones::of(db, *id, *part)?.map(|zone| (*id, zone)));
+        phones.extend(query::appointment::phone::number(db, interview, *id)?.map(|to| (*id, to)));
         link_generations.insert(*id, query::guest_session::link_generation(db, interview, *id)?);
         people.extend(query::person::by_id(db, *id)?.map(|person| (person, *part)));
     }
@@ -118,6 +127,9 @@ pub fn invitation_data_for(
         room,
         stored: appointed,
         people,
+        format: query::appointment::format::of(db, interview)?,
+        phones,
+        cancellation_note: query::mail::notes::of_cancellation(db, interview)?,
         organisation: titles.organisation,
         round: titles.round,
         scheduler,
@@ -265,11 +277,17 @@ impl InvitationData {
         )
     }
 
-    /// The same for a reader who may not be that member: without a guest or meeting link.
+    /// The same for a reader who may not be that member: without links and the phone number.
     pub fn calendar_without_links(mut self, app: &App, base_url: &str, viewer: PersonId) -> String {
         self.link_generations.clear();
+        self.hide_phones();
         self.stored.appointment.place.take_if(|place| is_link(place));
         self.calendar(app, base_url, viewer)
+    }
+
+    /// Leaves the candidate's number out of everything that is rendered afterwards.
+    pub fn hide_phones(&mut self) {
+        self.phones.clear();
     }
 
     fn join_link(
@@ -315,23 +333,12 @@ impl InvitationData {
             minutes: appointment.minutes,
             zone: &appointment.time_zone,
             title: &self.summary_line(viewer.map_or(MemberRole::Observer, |(_, part)| part)),
-            description: &link.words().join("\n"),
-            location: appointment.place.as_deref().or(Some(&link.url)),
+            description: &self.event_description(viewer, link),
+            location: Some(self.event_location(link)),
             organiser: sender.or_else(|| self.host().map(named)),
             attendees: attendee.into_iter().map(named).collect(),
             cancelled: is_cancelled,
         })
-    }
-}
-
-impl JoinLink {
-    fn words(&self) -> [String; 2] {
-        let words = if self.is_personal {
-            "Join with your personal link. You do not need an account. Please do not share it:"
-        } else {
-            "Join the interview here:"
-        };
-        [words.to_owned(), self.url.clone()]
     }
 }
 

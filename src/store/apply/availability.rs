@@ -1,10 +1,13 @@
-//! Stores interviewers' hours, calendar addresses and busy times.
+//! Stores interviewers' hours, calendar addresses and busy times, and the days off.
 
-use greenroom_domain::availability::{Availability, AvailabilityCommand, Period};
+use greenroom_domain::availability::{
+    Availability, AvailabilityCommand, DAYS_OFF_MAX, DayOff, Period,
+};
 use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::id::PersonId;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::tasks::AlertKind;
+use greenroom_domain::time::Day;
 use rusqlite::{Connection, params};
 
 use super::alerts::{self, NewAlert};
@@ -35,6 +38,7 @@ pub(super) fn apply(
         AvailabilityCommand::ChangeCalendarHosts { allow, remove } => {
             super::calendar_hosts::change(db, envelope, allow, remove)?;
         }
+        AvailabilityCommand::ChangeDaysOff { add, remove } => change_days_off(db, add, remove)?,
         AvailabilityCommand::DisconnectCalendar { person } => {
             let key = person.to_string();
             if disconnect(db, &key)? {
@@ -76,6 +80,22 @@ pub(super) fn apply(
 fn existing(db: &Connection, person: PersonId) -> ApplyResult<String> {
     query::person::by_id(db, person)?.ok_or_else(|| Refusal::not_found("person"))?;
     Ok(person.to_string())
+}
+
+fn change_days_off(db: &Connection, add: &[DayOff], remove: &[(Day, Day)]) -> ApplyResult<()> {
+    for (from, until) in remove {
+        db.prepare_cached("DELETE FROM day_off WHERE first_day = ?1 AND last_day = ?2")?
+            .execute([from.0, until.0])?;
+    }
+    for DayOff { from, until, name } in add {
+        db.prepare_cached("INSERT OR REPLACE INTO day_off VALUES (?1, ?2, ?3)")?
+            .execute(params![from.0, until.0, name])?;
+    }
+    if query::availability::days_off(db)?.len() > DAYS_OFF_MAX {
+        let detail = format!("the list can have {DAYS_OFF_MAX} entries; remove past ones");
+        return Err(Refusal::field("add", detail).into());
+    }
+    Ok(())
 }
 
 fn set_hours(

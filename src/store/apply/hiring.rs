@@ -2,6 +2,7 @@
 
 use greenroom_domain::application_lifecycle::ApplicationChange;
 use greenroom_domain::appointment::Appointment;
+use greenroom_domain::appointment::format::{InterviewFormat, RoundFormat};
 use greenroom_domain::booking::lifecycle::BookingEvent;
 use greenroom_domain::command::{CommandOutcome, Envelope, PositionCommand};
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
@@ -179,6 +180,7 @@ pub(super) fn schedule_interview(
         return Err(Refusal::conflict(detail).into());
     }
     update_links(db, appointment, at)?;
+    let RoundFormat { format, address } = query::appointment::format::planned(db, appointment)?;
     db.prepare_cached(
         "INSERT INTO appointment
          (interview, starts_at, minutes, time_zone, place, position, round, sequence, changed_at)
@@ -192,11 +194,18 @@ pub(super) fn schedule_interview(
         appointment.starts_at.0,
         appointment.minutes,
         appointment.time_zone,
-        appointment.place,
+        appointment.place.clone().or(address),
         appointment.position,
         appointment.round,
         at.0
     ])?;
+    if format != InterviewFormat::Video {
+        db.prepare_cached("UPDATE appointment SET format = ?2 WHERE interview = ?1")?
+            .execute(params![id, serde_json::to_value(format)?.as_str()])?;
+        // After a missed call, the new time needs a reminder of its own.
+        db.prepare_cached("DELETE FROM scorecard_reminder WHERE interview = ?1 AND ?2")?
+            .execute(params![id, appointment.ends_at() > at])?;
+    }
     db.prepare_cached("UPDATE interview SET scheduled_at = ?2, state = 'scheduled' WHERE id = ?1")?
         .execute(params![id, appointment.starts_at.0])?;
     super::tasks::adjustments::inherit(db, appointment.interview, at)

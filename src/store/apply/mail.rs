@@ -1,6 +1,7 @@
 //! Applies the commands on the mail server, the templates and readers' time zones.
 
 pub(super) mod accounts;
+mod notes;
 
 use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::id::{InterviewId, PersonId};
@@ -31,6 +32,12 @@ pub(super) fn apply(
         MailCommand::ForgotPassword { person } => accounts::forgot_password(db, envelope, *person),
         MailCommand::ResetPassword { person, generation, password_hash } => {
             accounts::reset_password(db, envelope, (*person, *generation), password_hash)
+        }
+        MailCommand::AddBookingNote { position, round, people, text } => people
+            .iter()
+            .try_for_each(|person| notes::add_to_link(db, (*position, *person), round, text)),
+        MailCommand::AddCancellationNote { interview, text } => {
+            notes::add_to_cancellation(db, envelope, *interview, text)
         }
     }?;
     Ok(Applied { outcome: Some(CommandOutcome::Done), events: None })

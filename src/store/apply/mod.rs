@@ -29,6 +29,7 @@ mod dispatch;
 mod ended_links;
 pub(super) mod erase;
 mod file_store;
+mod formats;
 mod funnel;
 mod groups;
 mod guests;

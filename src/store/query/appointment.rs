@@ -2,7 +2,9 @@
 
 pub mod decision_email;
 pub mod double_booking;
+pub mod format;
 pub mod invitation;
+pub mod phone;
 
 use greenroom_domain::appointment::Appointment;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};

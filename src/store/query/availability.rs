@@ -2,12 +2,13 @@
 
 pub use greenroom_domain::availability::BookedInterview;
 use greenroom_domain::availability::{
-    Availability, CalendarProblem, CalendarSummary, DAY_MS, FreeTime, MINUTE_MS, Period,
+    Availability, CalendarProblem, CalendarSummary, DAY_MS, DayOff, FreeTime, MINUTE_MS, Period,
+    local_days, periods,
 };
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::limit;
-use greenroom_domain::schema_version::BOOKING;
-use greenroom_domain::time::Time;
+use greenroom_domain::schema_version::{BOOKING, SCREENING};
+use greenroom_domain::time::{Day, Time};
 use rusqlite::{Connection, OptionalExtension, params};
 
 use super::{Fault, optional_time, schema_version, time, word};
@@ -54,6 +55,19 @@ pub fn hours(db: &Connection, person: PersonId) -> Result<Option<(Availability, 
 pub fn has_hours(db: &Connection, person: PersonId) -> Result<bool, Fault> {
     let sql = "SELECT 1 FROM availability WHERE person = ?1 AND has_hours";
     Ok(known(db)? && db.prepare_cached(sql)?.exists([person])?)
+}
+
+/// The organisation's days off, earliest first.
+pub fn days_off(db: &Connection) -> Result<Vec<DayOff>, Fault> {
+    if schema_version::current(db)? < SCREENING {
+        return Ok(Vec::new());
+    }
+    let mut statement =
+        db.prepare_cached("SELECT first_day, last_day, name FROM day_off ORDER BY 1, 2")?;
+    let rows = statement.query_map([], |row| {
+        Ok(DayOff { from: Day(row.get(0)?), until: Day(row.get(1)?), name: row.get(2)? })
+    })?;
+    Ok(rows.collect::<Result<_, _>>()?)
 }
 
 /// A person's calendar.
@@ -177,7 +191,9 @@ pub fn free_time_ignoring(
     }
     let mut booked = interviews(db, person, around)?;
     booked.retain(|interview| !ignored.contains(&interview.id));
-    let mut periods = hours.free(range, &busy, &booked);
+    let in_own_zone = |off: DayOff| local_days(&hours.time_zone, off.from, off.until);
+    let closed = periods::merge(days_off(db)?.into_iter().filter_map(in_own_zone).collect());
+    let mut periods = periods::subtract(&hours.free(range, &busy, &booked), &closed);
     periods.retain(|period| period.overlaps(range));
     let Availability { time_zone, buffer_minutes, daily_max, .. } = hours;
     Ok(Some(FreeTime { periods, time_zone, buffer_minutes, daily_max }))

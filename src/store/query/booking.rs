@@ -8,6 +8,7 @@ use std::ops::Deref;
 
 use greenroom_domain::application::PositionRole;
 use greenroom_domain::appointment::Appointment;
+use greenroom_domain::appointment::format::RoundFormat;
 use greenroom_domain::booking::lifecycle::{Booking, not_booked};
 use greenroom_domain::booking::standing::{Circumstances, LinkEndReason};
 use greenroom_domain::booking::{BookingOffer, period_of};
@@ -287,6 +288,14 @@ impl ActiveLink {
             offer.pool = false;
         }
         offer
+    }
+
+    /// The format of the booked interview, or else of the round.
+    pub fn format(&self, db: &Connection) -> Result<RoundFormat, Fault> {
+        match &self.booked {
+            Some((_, appointment)) => query::appointment::format::planned(db, appointment),
+            None => query::appointment::format::of_round(db, self.link.position, &self.link.round),
+        }
     }
 
     /// Whether extra time makes the booked interview overlap another one of its panel.

@@ -170,7 +170,7 @@ pub(super) fn pending_of(
 }
 
 /// Interviews that were never started although their time has passed, and in which the person owes
-/// a scorecard: they were probably held elsewhere. One that is under an hour late may still begin.
+/// a scorecard: they were probably held elsewhere.
 pub fn unstarted(
     db: &Connection,
     person: PersonId,
@@ -189,13 +189,14 @@ pub(super) fn first_unstarted(
     if super::schema_version::current(db)? < CODE_PAD {
         return Ok(Vec::new());
     }
+    let minutes = super::appointment::format::minutes_until_past(db)?;
     let own_cards = OWN_CARDS.replacen("member", open_memberships(db)?, 1);
     let mut statement = db.prepare_cached(&format!(
         "SELECT i.id, a.starts_at + a.minutes * 60000 AS ended_at
          FROM ({own_cards} AND m.ahead_at <= ?2) AS w
          CROSS JOIN interview AS i CROSS JOIN appointment AS a
          WHERE i.id = w.interview AND i.kind = 'live' AND i.state IN ('scheduled', 'lobby')
-         AND a.interview = i.id AND a.starts_at + max(a.minutes, 60) * 60000 <= ?2"
+         AND a.interview = i.id AND a.starts_at + {minutes} * 60000 <= ?2"
     ))?;
     let (mut rows, mut found) = (statement.query(params![person, now.0])?, Vec::new());
     while found.len() < items_max

@@ -1,6 +1,7 @@
 //! Finds the reminders that are due.
 
 use greenroom_domain::interview::MemberRole;
+use greenroom_domain::limit;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
@@ -34,25 +35,45 @@ pub fn interview_reminders(
     })
 }
 
-/// The interviewers to remind of their scorecards for interviews that finished between two times.
+/// The interviews that finished between `?1` and `?2`.
+const FINISHED: &str = "SELECT id, finished_at AS ended_at FROM interview
+    WHERE finished_at IS NOT NULL AND kind = 'live' AND finished_at BETWEEN ?1 AND ?2
+    AND state = 'finished'";
+
+/// Those, and the phone and on-site interviews whose time ended then. They need no room.
+fn ended(db: &Connection) -> Result<String, Fault> {
+    if !super::appointment::format::known(db)? {
+        return Ok(FINISHED.to_owned());
+    }
+    let longest_ms = limit::INTERVIEW_MINUTES_MAX * 60_000;
+    Ok(format!(
+        "{FINISHED} UNION ALL SELECT a.interview, a.starts_at + a.minutes * 60000
+         FROM appointment AS a CROSS JOIN interview AS n
+         WHERE a.starts_at BETWEEN ?1 - {longest_ms} AND ?2 AND a.format IS NOT NULL
+         AND a.starts_at + a.minutes * 60000 BETWEEN ?1 AND ?2
+         AND n.id = a.interview AND n.state IN ('scheduled', 'lobby')"
+    ))
+}
+
+/// The interviewers to remind of their scorecards for interviews that ended between two times.
 pub fn scorecard_reminders(
     db: &Connection,
     (from, to): (Time, Time),
     items_max: usize,
 ) -> Result<Vec<Recipient>, Fault> {
-    let mut statement = db.prepare_cached(
-        "SELECT m.interview, m.person FROM interview AS i CROSS JOIN member AS m
+    let ended = ended(db)?;
+    let mut statement = db.prepare_cached(&format!(
+        "SELECT m.interview, m.person FROM ({ended}) AS i CROSS JOIN member AS m
          CROSS JOIN person AS p
-         WHERE i.finished_at IS NOT NULL AND i.kind = 'live' AND i.finished_at BETWEEN ?1 AND ?2
-         AND i.state = 'finished' AND m.interview = i.id AND m.part = 'interviewer'
+         WHERE m.interview = i.id AND m.part = 'interviewer'
          AND NOT EXISTS (SELECT 1 FROM scorecard_reminder
                          WHERE interview = i.id AND person = m.person)
          AND NOT EXISTS (SELECT 1 FROM scorecard
                          WHERE interview = i.id AND person = m.person AND state <> 'draft')
          AND p.id = m.person AND NOT p.disabled AND p.email NOT LIKE '%.invalid'
          AND p.role IN ('interviewer', 'manager', 'admin')
-         ORDER BY i.finished_at",
-    )?;
+         ORDER BY i.ended_at"
+    ))?;
     let rows = statement.query_map(params![from.0, to.0], recipient)?;
     first(rows, items_max, |(interview, person)| hiring_todos::owes_card(db, interview, person))
 }

@@ -106,6 +106,14 @@ pub(super) const SCHEDULING: &[Table] = &[
     )),
     table("calendar_feed", &[PERSON]).export(Secret),
     table("calendar_host", &[]),
+    table("day_off", &[]),
+    record("email_note", &[Interview, PERSON])
+        .erasure(&[Redact("text"), IdStays])
+        .retention(PositionRule)
+        .export(Query(
+            "email-notes",
+            "SELECT sent_at, text FROM email_note WHERE person = ?1 ORDER BY sent_at",
+        )),
 ];
 
 pub(super) const EVALUATION: &[Table] = &[

@@ -1,9 +1,12 @@
 //! Booking links and the times that candidates choose.
 
 mod copies;
+mod days_off;
 mod decision_makers;
+mod formats;
 mod hidden_decisions;
 mod lifecycle;
+mod notes;
 mod races;
 mod slots;
 mod staffing;

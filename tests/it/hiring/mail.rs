@@ -20,14 +20,14 @@ fn settings(smtp: &SmtpServer) -> Value {
     json!({"host": "127.0.0.1", "port": smtp.port, "security": "none", "from": "jobs@example.org"})
 }
 
-async fn turn_on(org: &Org) -> SmtpServer {
+pub(super) async fn turn_on(org: &Org) -> SmtpServer {
     let smtp = SmtpServer::open().await;
     org.admin.api.put(MAIL, settings(&smtp)).await.ok(200);
     smtp
 }
 
 /// Waits for the n-th email to an address.
-async fn email(smtp: &SmtpServer, to: &str, n: usize) -> String {
+pub(super) async fn email(smtp: &SmtpServer, to: &str, n: usize) -> String {
     until(&format!("email {n} to {to}"), async || smtp.emails_to(to).get(n - 1).cloned()).await
 }
 

@@ -1,5 +1,6 @@
 //! Response bodies for the candidate's side of a live interview.
 
+use greenroom_domain::appointment::format::InterviewFormat;
 use greenroom_domain::candidate_requests::{Adjustments, Demographics};
 use greenroom_domain::id::{ContestId, InterviewId};
 use greenroom_domain::interview::{InterviewState, MemberRole};
@@ -27,6 +28,13 @@ pub(crate) struct CandidateGuideResponse {
     pub(super) time_zone: Option<String>,
     #[schema(required)]
     pub(super) place: Option<String>,
+    pub(super) format: InterviewFormat,
+    /// The number that will be called, if the caller of this route may see it.
+    #[schema(required)]
+    pub(super) phone: Option<String>,
+    /// The name of the interviewer who calls. Null unless the interview is by phone.
+    #[schema(required)]
+    pub(super) caller: Option<String>,
     pub(super) people: Vec<GuideParticipant>,
     pub(super) adjustments: Adjustments,
     pub(super) asks_demographics: bool,

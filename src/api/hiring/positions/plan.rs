@@ -25,6 +25,7 @@ use utoipa::ToSchema;
 
 use super::access::{self, AccessChange};
 use super::responses::KitUpdate;
+use super::rounds::{PositionRound, set_formats};
 use crate::interview_context::appointment::pinned;
 use crate::interview_context::spoken_language;
 use crate::kits::catalog;
@@ -39,7 +40,7 @@ pub(crate) struct PositionBody {
     /// Defaults to one round that covers all competencies.
     #[serde(default)]
     #[schema(value_type = Option<Vec<Object>>)]
-    rounds: Option<Vec<Round>>,
+    rounds: Option<Vec<PositionRound>>,
     /// Defaults to the caller, or to the stored ones while `deciders_only` is set.
     #[serde(default)]
     #[schema(value_type = Option<Vec<String>>)]
@@ -91,8 +92,10 @@ pub(super) async fn save(
         Some(requested) => Some(find_kit(app, viewer, before, "kit_id", requested).await?),
         None => None,
     };
-    let mut rounds = body.rounds.clone().unwrap_or_else(|| vec![only_round(kit.as_ref())]);
-    rounds.iter_mut().for_each(|round| round.title = without_direction_marks(&round.title));
+    let rounds = match &body.rounds {
+        Some(rounds) => rounds.iter().map(PositionRound::plan).collect(),
+        None => vec![only_round(kit.as_ref())],
+    };
     let PositionBody { restricted, deciders_only, .. } = *body;
     let (team, deciders) = (body.team.clone(), body.deciders.clone());
     let requested = AccessChange { restricted, team, deciders, deciders_only };
@@ -128,6 +131,7 @@ pub(super) async fn save(
         extra.push(PipelineCommand::Describe { position: id, description }.into());
     }
     extra.extend(spoken_language::for_position(app, id, body.spoken_language.as_deref()).await?);
+    extra.extend(set_formats(app, &position, body.rounds.as_deref().unwrap_or_default()).await?);
     // Checked here, because an older schema version may apply a batch in parts.
     if !extra.is_empty() && level < RECRUITING {
         return Err(Refusal::conflict(too_low(RECRUITING, level)).into());

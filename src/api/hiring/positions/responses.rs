@@ -6,11 +6,12 @@ use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::interview::InterviewState;
 use greenroom_domain::person::Role;
 use greenroom_domain::pipeline::PipelineStage;
-use greenroom_domain::position::Round;
 use greenroom_domain::scorecard::HiringDecision;
 use greenroom_domain::time::Time;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+
+use super::rounds::PositionRound;
 
 /// A position, as it appears in lists.
 #[derive(Serialize, ToSchema)]
@@ -23,7 +24,7 @@ pub(crate) struct PositionSummary {
     pub(super) kit_id: Option<String>,
     #[schema(required)]
     pub(super) kit: Option<PositionKit>,
-    pub(super) rounds: Vec<Round>,
+    pub(super) rounds: Vec<PositionRound>,
     /// It has an effect only with `deciders_only`.
     pub(super) deciders: Vec<PersonId>,
     /// Whether only `deciders` can decide on, reject and remove candidates.

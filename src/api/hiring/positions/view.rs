@@ -17,6 +17,7 @@ use super::responses::{
     CandidateInterview, CompetencyRounds, KitUpdate, PositionCandidate, PositionKit,
     PositionResponse, PositionState, PositionSummary, ScorecardCount, StageCount,
 };
+use super::rounds::PositionRound;
 use crate::interview_context::scorecards::names;
 
 pub(super) fn summary(
@@ -40,7 +41,7 @@ pub(super) fn summary(
         owner: *owner,
         kit_id: kit.as_ref().map(|kit| kit.id.clone()),
         kit: kit.as_ref().map(reference),
-        rounds: position.rounds.clone(),
+        rounds: PositionRound::all(db, position)?,
         deciders: position.deciders.clone(),
         retention_days: position.retention_days,
         asks_demographics: position.asks_demographics,

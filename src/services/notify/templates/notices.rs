@@ -2,6 +2,7 @@
 
 use greenroom_domain::appointment::invitation::Invitation;
 use greenroom_domain::id::InterviewId;
+use greenroom_domain::mail::first_name;
 use greenroom_domain::person::Person;
 use greenroom_domain::text_validation::in_one_line;
 use greenroom_export::icalendar::{self, CalendarInvite};
@@ -45,7 +46,8 @@ pub(crate) fn cancellation_notice(
     let file =
         if still_scheduled { icalendar::uninvite(&event) } else { icalendar::invite(&event) };
     let subject = format!("Cancelled: Interview on {when}");
-    Ok((EmailContent::new(subject, format!("Hello {},\n\n{message}", to.display_name)), file))
+    let body = format!("Hello {},\n\n{message}", first_name(&to.display_name));
+    Ok((EmailContent::new(subject, body), file))
 }
 
 /// The reminder of an overdue scorecard.
@@ -54,7 +56,7 @@ pub(crate) fn overdue_scorecard(to: &Person, interview: &str, url: &str) -> Emai
     let body = format!(
         "Hello {},\n\nYour scorecard for “{interview}” is outstanding. Please complete it while \
          the interview is fresh in your mind.",
-        to.display_name
+        first_name(&to.display_name)
     );
     EmailContent::new(format!("Reminder: Your scorecard for {interview}"), body)
         .button("Complete your scorecard", url)

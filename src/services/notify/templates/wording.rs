@@ -2,7 +2,7 @@
 
 use greenroom_domain::id::PersonId;
 use greenroom_domain::interview::{InterviewKind, MemberRole};
-use greenroom_domain::mail::{EmailTemplate, TemplateText, TemplateValues};
+use greenroom_domain::mail::{EmailTemplate, TemplateText, TemplateValues, first_name};
 use greenroom_domain::person::Person;
 use greenroom_export::icalendar;
 
@@ -49,6 +49,8 @@ impl InvitationData {
         let when = icalendar::in_zone(appointment.starts_at, zone);
         let content = content.detail("When", when);
         if self.is_cancelled() {
+            let note = self.cancellation_note.as_deref().filter(|_| is_candidate);
+            let content = content.with_staff_note(note, &values);
             let explains = is_candidate && self.is_outdated;
             return if explains { content.note(PLAN_CHANGED) } else { content };
         }
@@ -59,11 +61,13 @@ impl InvitationData {
             is_candidate.then_some(PREPARATION),
             (part == MemberRole::Interviewer && self.can_decline).then_some(DECLINING),
         ];
+        let (label, format) = self.format_detail(person.id, part);
         content
             .detail("Duration", format!("{} minutes", appointment.minutes))
             .detail(panel, self.names(MemberRole::Interviewer, Some(person.id)))
+            .detail(label, format)
             .detail("Where", appointment.place.clone().unwrap_or_default())
-            .button("Open the interview", &link.url)
+            .button(self.button_label(part), &link.url)
             .note(notes.into_iter().flatten().collect::<Vec<_>>().join(" "))
     }
 
@@ -124,12 +128,12 @@ impl InvitationData {
         };
         TemplateText {
             subject: format!("{prefix}{}", self.summary_line(part)),
-            text: format!("Hello {},\n\n{message}", to.display_name),
+            text: format!("Hello {},\n\n{message}", first_name(&to.display_name)),
         }
     }
 
     /// The names of the members with this part, except the recipient.
-    fn names(&self, part: MemberRole, recipient: Option<PersonId>) -> String {
+    pub(super) fn names(&self, part: MemberRole, recipient: Option<PersonId>) -> String {
         let matching =
             self.people.iter().filter(|(item, is)| *is == part && Some(item.id) != recipient);
         let names: Vec<&str> = matching.map(|(person, _)| person.display_name.as_str()).collect();

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use greenroom_domain::appointment::format::FormatCommand;
 use greenroom_domain::booking::BookingCommand;
 use greenroom_domain::command::{
     AccountCommand, Command, CvCommand, Envelope, InterviewCommand, ScoringCommand,
@@ -47,6 +48,9 @@ const REQUESTS: &str = "
     WHERE person = ?1
     UNION ALL SELECT 'booking-links/' || id, no_time_note FROM booking_link
     WHERE person = ?1 AND no_time_note <> ''";
+
+const PHONES: &str = "SELECT 'phone/' || scope, phone FROM candidate_profile
+    WHERE person = ?1 AND phone IS NOT NULL AND ?2 = ?2";
 
 const CONTEXT: &str = "SELECT 'context/cv_text', cv_text FROM context WHERE person = ?1 AND ?2 = ?2
     UNION ALL SELECT 'context/job_description', job_description FROM context WHERE person = ?1
@@ -121,6 +125,9 @@ impl Record {
             Command::Booking(
                 BookingCommand::Adjust { link, .. } | BookingCommand::RequestTimes { link, .. },
             ) => query::booking::by_id(db, *link)?.and_then(|link| of(link.person, REQUESTS)),
+            Command::Format(FormatCommand::SetPhone { link, .. }) => {
+                query::booking::by_id(db, *link)?.and_then(|link| of(link.person, PHONES))
+            }
             _ => None,
         })
     }

@@ -70,7 +70,8 @@ pub(in crate::apply) fn expire(
     position: PositionId,
     counts: &mut DeletionCounts,
 ) -> ApplyResult<()> {
-    for (table, candidate) in [("decision_email", "person"), ("email_log", "candidate")] {
+    let all = [("decision_email", "person"), ("email_note", "person"), ("email_log", "candidate")];
+    for (table, candidate) in all {
         if !tables::has(db, table)? {
             continue;
         }

@@ -15,7 +15,7 @@ use rusqlite::{Connection, params};
 use super::positions::{self, OwnPosition};
 use crate::Fault;
 use crate::query::hiring_todos::{self, PendingInterview};
-use crate::query::{optional_time, position, position_access, schema_version, word};
+use crate::query::{appointment, optional_time, position, position_access, schema_version, word};
 
 /// An interview that is still to be held, or is taking place.
 #[derive(Clone, Copy, Debug)]
@@ -45,9 +45,10 @@ pub fn upcoming(
 ) -> Result<Vec<UpcomingInterview>, Fault> {
     let members = hiring_todos::open_memberships(db)?;
     let minutes = if schema_version::has_scorecards(db)? {
-        "coalesce((SELECT minutes FROM appointment WHERE interview = i.id), 0)"
+        let minutes = appointment::format::minutes_until_past(db)?;
+        format!("coalesce((SELECT {minutes} FROM appointment AS a WHERE a.interview = i.id), 60)")
     } else {
-        "0"
+        "60".to_owned()
     };
     let longest_ms = limit::INTERVIEW_MINUTES_MAX * 60_000;
     // The list of states selects the partial index of open interviews.
@@ -56,7 +57,7 @@ pub fn upcoming(
          FROM {members} AS m CROSS JOIN interview AS i
          WHERE m.person = ?1 AND m.ahead_at > ?2 - {longest_ms}
          AND i.id = m.interview AND i.kind = 'live' AND i.state IN ('scheduled', 'lobby')
-         AND m.ahead_at > ?2 - max({minutes}, 60) * 60000
+         AND m.ahead_at > ?2 - {minutes} * 60000
          UNION ALL SELECT i.id, m.part, i.started_at, 0 FROM interview AS i CROSS JOIN member AS m
          WHERE i.state IN ('scheduled', 'lobby', 'live') AND i.state = 'live' AND +i.kind = 'live'
          AND m.interview = i.id AND m.person = ?1

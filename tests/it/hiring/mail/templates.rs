@@ -1,6 +1,7 @@
 //! Edited templates, and users' text in emails.
 
-use greenroom_domain::mail::{EmailTemplate, TemplateValues};
+use greenroom_domain::mail::{EmailTemplate, TemplateValues, first_name};
+use greenroom_domain::text_validation::in_one_line;
 use greenroom_services::email_content::{EmailContent, default_text};
 use serde_json::json;
 
@@ -55,6 +56,26 @@ async fn edited_template_is_sent_with_its_button_and_replies_go_to_the_scheduler
     org.admin.api.delete(&candidate).await.ok(204);
     let receipts = items(&org.admin.api.get("/api/v1/admin/erasures").await.ok(200));
     assert!(receipts[0]["counts"]["email_log"].as_u64() >= Some(2), "{receipts:?}");
+}
+
+#[test]
+fn first_name_falls_back_to_the_whole_name() {
+    for first in ["Cleo", "Jean-Luc", "Łukasz", "D’Arcy", "Rene\u{301}"] {
+        assert_eq!(first_name(&format!(" {first}\u{a0}van der BERG")), first);
+    }
+    let unsure = "Dr. Ada Obi|Mrs Obi|Obi, Ada|De Luca Ada|Sukarno|ADA OBI|OBI Ada|J R Obi|ada obi|\
+        高森 葵|김 민준|Иванов Иван|عبد الله|Nguyễn Văn An|Md Karim|ada@example.org|";
+    for whole in unsure.split('|') {
+        assert_eq!(first_name(whole), whole);
+    }
+    let pieces = ["Ada", "Dr", "É", "葵", "\u{301}", "\u{202e}", ",", "-", " ", " ", "\n"];
+    let mut rng = Rng::new();
+    for _ in 0..2_000 {
+        let name: String =
+            (0..6).map(|_| pieces[rng.below(pieces.len() as u64) as usize]).collect();
+        let (first, whole) = (first_name(&name), in_one_line(&name));
+        assert!(first == whole || whole.starts_with(&format!("{first} ")), "{name:?}");
+    }
 }
 
 #[test]
