@@ -1,6 +1,7 @@
 //! Builds a kit from the parsed tree. It keeps everything readable and reports all errors at once,
 //! each with its location.
 
+mod defaults;
 mod extras;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -65,8 +66,10 @@ pub(super) fn kit(root: TreeNode) -> (Kit, KitExtras, Vec<KitFileError>) {
         kit.id = generate_id(&kit.title);
     }
     if kit.competencies.is_empty() {
+        defaults::competency(&mut kit);
         builder.competencies_of_questions(&mut kit);
     }
+    defaults::role_and_levels(&mut kit);
     builder.ids("competencies", kit.competencies.iter_mut().map(|one| (&mut one.id, &*one.name)));
     builder.ids("questions", kit.questions.iter_mut().map(|one| (&mut one.id, &*one.text)));
     builder.link(&mut kit);
@@ -264,7 +267,7 @@ impl KitBuilder {
         for (n, question) in kit.questions.iter().enumerate() {
             let name = question.competency.trim();
             let known = kit.competencies.iter().any(|one| plain(&one.name) == plain(name));
-            if name.is_empty() || known || kit.competencies.len() == limit::KIT_COMPETENCIES_MAX {
+            if known || kit.competencies.len() == limit::KIT_COMPETENCIES_MAX {
                 continue;
             }
             let place = self.place(&format!("questions[{n}].competency"));
@@ -315,8 +318,6 @@ impl KitBuilder {
             let path = format!("questions[{n}].competency");
             match exact.or_else(named).or_else(alike) {
                 Some(found) => question.competency.clone_from(&found.id),
-                // Already reported once for the whole kit.
-                None if competencies.is_empty() => drop(self.paths.insert(path)),
                 None if normalised.is_empty() => {
                     self.wrong(&path, "enter the competency that this question assesses")
                 }
@@ -337,14 +338,8 @@ impl KitBuilder {
         for (n, competency) in kit.competencies.iter().enumerate() {
             let path = format!("competencies[{n}].anchors");
             let (name, levels) = (&competency.name, competency.anchors.len());
-            match levels {
-                0 => {
-                    let detail =
-                        format!("“{name}” needs five levels: describe each rating from 1 to 5");
-                    self.wrong(&path, detail);
-                }
-                5 => {}
-                _ => self.wrong(&path, format!("has {levels} levels but needs five")),
+            if levels != 5 {
+                self.wrong(&path, format!("has {levels} levels but needs five"));
             }
             for (level, anchor) in competency.anchors.iter().enumerate() {
                 if anchor.trim().is_empty() {
@@ -358,8 +353,9 @@ impl KitBuilder {
     /// Applies the general kit rules, skipping fields that already have a more precise error.
     fn rules(&mut self, kit: &Kit) {
         for error in kit.find_problems() {
-            // The id is derived from the title, whose absence is already reported.
-            let follows = error.field == "id" && kit.id.is_empty();
+            // The id and the role are derived from the title, whose absence is already reported.
+            let follows = error.field == "id" && kit.id.is_empty()
+                || error.field == "role" && kit.role.is_empty();
             if !follows && !self.paths.contains(&error.field) {
                 self.wrong(&error.field, error.detail);
             }

@@ -98,28 +98,16 @@ fn plain_question_list_parses_as_a_draft() {
         let (kit, _) = draft(KitFormat::Csv, &text);
         let texts: Vec<String> = kit.unwrap().questions.into_iter().map(|one| one.text).collect();
         assert_eq!(texts, ["What, if any, burns?", "Who bakes?"]);
-        assert_eq!(
-            wrong(KitFormat::Csv, &text),
-            [
-                "competencies: none found; enter the competency that each question assesses",
-                "a row of the kind “role”: must not be empty",
-                "a row of the kind “title”: must not be empty",
-            ]
-        );
+        assert_eq!(wrong(KitFormat::Csv, &text), ["a row of the kind “title”: must not be empty",]);
     }
     let text = "Competency;Question\nOven;How hot?\nOven;How long?\nDough;How much?\n";
     let (kit, _) = draft(KitFormat::Csv, text);
     let kit = kit.unwrap();
     let asked: Vec<&str> = kit.questions.iter().map(|one| one.competency.as_str()).collect();
     assert_eq!(asked, ["oven", "oven", "dough"]);
-    let levels = wrong(KitFormat::Csv, text).split_off(2);
-    let one = |row, name| {
-        format!(
-            "row {row}, column “Competency”: “{name}” needs five levels: describe each rating \
-             from 1 to 5"
-        )
-    };
-    assert_eq!(levels, [one(2, "Oven"), one(4, "Dough")]);
+    let titled = read(KitFormat::Csv, &format!("Baker\n{text}")).unwrap();
+    assert_eq!(titled.role, "Baker");
+    assert!(titled.competencies.iter().all(|one| one.anchors.len() == 5));
 }
 
 #[test]
@@ -168,7 +156,6 @@ fn errors_are_reported_with_their_location() {
             "titel = ",
             "line 1: `titel` is not a known field; did you mean `title`?",
         ),
-        (TOML, "role = \"Baker\"", "", "role: must not be empty"),
         (TOML, ", \"e\"]", "]", "line 6, anchors: has 4 levels but needs five"),
         (TOML, "\"c\"", "\" \"", "line 6, anchors: describe “Oven” at level 3"),
         (TOML, "text = \"How hot is it?\"", "text = []", "line 9, text: must be a single text"),
@@ -184,7 +171,6 @@ fn errors_are_reported_with_their_location() {
         (YAML, "title: Baker", "title: A\n---\ntitle: B", "the file: has another document"),
         (YAML, YAML, "- Baker", "the file: does not look like a kit"),
         (CSV, "d,e", "d,", "row 4, column “level 5”: describe “Oven” at level 5"),
-        (CSV, "a,b,c,d,e", "", "row 4, column “level 1”: “Oven” needs five levels"),
         (CSV, "?,,,,,,,Oven", "?,,,,,,,", "row 5, column “competency”: enter the competency"),
         (CSV, "?,,,", "?,note,,", "row 5, column “about”: does not apply to this kind"),
         (CSV, "title,,Baker\n", "", "a row of the kind “title”: must not be empty"),
