@@ -76,7 +76,7 @@ pub fn built_in() -> Vec<Kit> {
     KITS.clone()
 }
 
-/// The same kits, each followed by its practice-only questions. Hiring does not use those.
+/// The same kits, each followed by its practice-only questions. The kit library has those too.
 pub fn for_practice() -> &'static [Kit] {
     static KITS: LazyLock<Vec<Kit>> = LazyLock::new(|| {
         let mut kits = built_in();

@@ -22,10 +22,8 @@ use greenroom_http::write::{EmptyBody, WriteRequest};
 use greenroom_services::app::SharedApp;
 use greenroom_store::query;
 use greenroom_store::query::kit::StoredDraft;
-pub(crate) use responses::KitDefinition;
-use responses::{
-    KitDraftSummary, KitListResponse, KitQuestionDefinition, KitResponse, ModeListResponse, ModeMix,
-};
+pub(crate) use responses::{KitDefinition, KitQuestionDefinition};
+use responses::{KitDraftSummary, KitListResponse, KitResponse, ModeListResponse, ModeMix};
 use serde::Deserialize;
 use serde_json::json;
 
@@ -346,7 +344,7 @@ pub(crate) fn whole(kit: &Kit, extras: &KitExtras) -> KitDefinition {
     KitDefinition { id, version, title, role, description, practice, competencies, questions }
 }
 
-fn question(question: KitQuestion, extras: &KitExtras) -> KitQuestionDefinition {
+pub(super) fn question(question: KitQuestion, extras: &KitExtras) -> KitQuestionDefinition {
     KitQuestionDefinition {
         essential: extras.essential.get(&question.id).cloned(),
         code: extras.code.get(&question.id).cloned(),

@@ -6,4 +6,5 @@ pub(crate) mod code;
 pub(crate) mod drafts;
 pub(crate) mod extras;
 pub(crate) mod import;
+pub(crate) mod library;
 mod preconditions;

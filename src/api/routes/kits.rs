@@ -6,7 +6,7 @@ use greenroom_formats::tables;
 use greenroom_http::router::query::{PAGED, Parameter, STALE, count, text};
 use greenroom_http::router::{Route, delete, get, post, put};
 
-use crate::kits::{catalog, drafts, import};
+use crate::kits::{catalog, drafts, import, library};
 
 const VERSION: Parameter = count("version", "Defaults to the latest version");
 
@@ -20,6 +20,13 @@ pub(super) fn table() -> Vec<Route> {
         post("/api/v1/kits/read", ManageKits, import::read)
             .summary("Preview a kit import")
             .file_bytes_max(tables::FILE_BYTES_MAX)
+            .rate_class(RateClass::Write)
+            .unkeyed("it writes nothing"),
+        get("/api/v1/kit-library", ManageKits, library::search)
+            .summary("Search the built-in questions")
+            .query(&[text("q", "Words in the question, its competency or its kit"), STALE]),
+        post("/api/v1/kit-suggestions", ManageKits, library::suggest)
+            .summary("Draft a kit from a job ad")
             .rate_class(RateClass::Write)
             .unkeyed("it writes nothing"),
         get("/api/v1/kits/{id}", Person, catalog::show)

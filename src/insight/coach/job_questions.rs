@@ -9,6 +9,7 @@ mod ad_line;
 mod candidates;
 mod cv_claims;
 mod employer;
+pub(super) mod for_kit;
 mod phrases;
 mod templates;
 mod topics;

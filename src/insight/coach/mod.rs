@@ -6,6 +6,8 @@
 mod follow_up;
 mod hint;
 pub mod job_questions;
+pub mod kit_draft;
+pub mod kit_library;
 pub mod nearest_kit;
 mod next_question;
 pub mod practice_plan;

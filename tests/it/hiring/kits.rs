@@ -239,8 +239,44 @@ async fn incomplete_kit_file_is_parsed_as_far_as_possible() {
         (second.get("probes"), second.get("minutes")),
         (Some(&json!([])), Some(&Value::Null))
     );
-    assert!(!invalid_fields(&parsed).is_empty(), "it has no levels and no title: {parsed}");
+    assert!(!invalid_fields(&parsed).is_empty(), "it has no title: {parsed}");
     let broken = read("toml", "title = ").await.ok(200);
     assert_eq!((&broken["kit"], invalid_fields(&broken).is_empty()), (&Value::Null, false));
     assert_eq!(read("pdf", "").await.wrong_fields("input.invalid"), ["format"]);
+}
+
+#[tokio::test]
+async fn a_drafted_kit_can_be_published_and_has_no_questions_of_another_trade() {
+    let ann = shared().await.person("interviewer").await.api;
+    let lines = "Our hospital's nurses give clinical care to every patient.\n\nRequirements\n\
+                 - Experience of stock control\n- Administers medicines as prescribed";
+    for (title, trade) in [
+        ("Staff nurse", true),
+        ("Warehouse supervisor", false),
+        ("Veterinary nurse", false),
+        ("Interior designer", false),
+    ] {
+        let body = json!({"ad": format!("{title}\n\n{lines}")});
+        let mut draft = ann.post("/api/v1/kit-suggestions", body).await.ok(200);
+        let questions = draft["questions"].as_array().unwrap();
+        assert_eq!(questions.iter().any(|one| one["kit_title"].is_string()), trade, "{title}");
+        let mut kit = draft["kit"].take();
+        assert_eq!(kit["title"], title);
+        assert!(kit["questions"].to_string().contains("in stock control"), "{title}");
+        kit.as_object_mut().unwrap().remove("id");
+        ann.post("/api/v1/kits", kit).await.ok(201);
+    }
+    let long = ann.post("/api/v1/kit-suggestions", json!({"ad": "a".repeat(100_001)})).await;
+    assert_eq!(long.wrong_fields("input.invalid"), ["ad"]);
+}
+
+#[tokio::test]
+async fn the_library_has_every_built_in_question_and_finds_other_word_forms() {
+    use greenroom_formats::kits::{for_practice, question_bank};
+    let ann = shared().await.person("interviewer").await.api;
+    let in_kits: usize = for_practice().iter().map(|kit| kit.questions.len()).sum();
+    let all = ann.get("/api/v1/kit-library").await.ok(200);
+    assert_eq!(all["total"], in_kits + question_bank::bank().len());
+    let found = ann.get("/api/v1/kit-library?q=Delegating").await.ok(200);
+    assert_eq!(found["questions"][0]["competency"]["name"], "Leading people");
 }

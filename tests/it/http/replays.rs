@@ -33,6 +33,7 @@ const UNKEYED: &[(&str, &str)] = &[
     ("/api/v1/speech", "it writes nothing"),
     ("/api/v1/admin/models/{kind}/install", "a download that is running is not started again"),
     ("/api/v1/interviews/{id}/transcript/preview", "it writes nothing"),
+    ("/api/v1/kit-suggestions", "it writes nothing"),
     ("/api/v1/kits/read", "it writes nothing"),
     ("/api/v1/groups/{id}/ad-questions", "it writes nothing"),
     ("/api/v1/groups/join/check", "it only reads"),

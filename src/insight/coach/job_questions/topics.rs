@@ -23,7 +23,7 @@ pub(super) struct Table {
 #[serde(default, deny_unknown_fields)]
 pub(super) struct Trade {
     name: String,
-    kit: String,
+    pub(super) kit: String,
     titles: Phrases,
     not_titles: Phrases,
     signs: Phrases,

@@ -1,0 +1,186 @@
+//! Drafts an employer's kit from a job title and an ad.
+//!
+//! **Invariant:** a draft has a trade's specialist question only if the job title names that trade.
+//! The words of an ad are not enough, because they also describe the employer and the colleagues.
+
+use greenroom_domain::kit::{Competency, Kit, KitQuestion};
+
+use super::job_questions::Sources;
+use super::job_questions::for_kit::{self, JobTopics};
+use super::kit_library::{self, JOB_SKILLS, LibraryEntry, words_of};
+use super::nearest_kit::{nearest, sort_by_fit};
+use crate::engine::Engine;
+
+/// The questions of the phone screen. They share the draft's first competency.
+const SCREEN: [&str; 3] = ["walk-through-cv", "why-this-job", "start-date"];
+
+/// Questions for a job that leads people, and the title words that show one.
+const LEADING: [&str; 2] = ["leadership-2", "leadership-3"];
+const LEADERS: [&str; 7] =
+    ["supervisor", "leader", "foreman", "foreperson", "superintendent", "head", "director"];
+
+/// Questions that complete a draft if the ad calls for too few.
+const FALLBACK: [&str; 7] = [
+    "proud-of",
+    "problem-solving-1",
+    "teamwork-1",
+    "planning-2",
+    "small-slip",
+    "teamwork-4",
+    "planning-3",
+];
+
+/// The phone screen, and an interview of about 45 minutes.
+const QUESTIONS_MAX: usize = SCREEN.len() + 7;
+
+/// Places that the trade's questions leave for the general skills in the ad.
+const GENERAL_PLACES: usize = 2;
+
+/// One for the phone screen, and as many as an interviewer can rate after one interview.
+const COMPETENCIES_MAX: usize = 6;
+
+/// More questions on one competency would crowd out the others.
+const PER_COMPETENCY_MAX: usize = 3;
+
+/// Questions on the lines of an ad, from the best: several for each line of a long ad.
+const AD_QUESTIONS_MAX: usize = 80;
+
+/// A library question that suits a job.
+#[derive(Clone, Debug)]
+pub struct Suggestion<'a> {
+    /// The question.
+    pub entry: LibraryEntry<'a>,
+    /// The lines of the ad that call for it, the best first.
+    pub lines: Vec<String>,
+    topic: Option<String>,
+}
+
+/// A drafted kit, and the questions to change it with.
+#[derive(Debug)]
+pub struct KitDraft<'a> {
+    /// It has no id yet.
+    pub kit: Kit,
+    /// Those for the ad, for the trade and for any job, including the ones in the kit.
+    pub suggestions: Vec<Suggestion<'a>>,
+}
+
+/// Drafts a kit. The ad may be empty.
+pub fn draft<'a>(engine: &Engine, sources: &Sources<'a>, title: &str) -> KitDraft<'a> {
+    let library = kit_library::entries(sources.kits, sources.bank);
+    let topics = for_kit::read(engine, sources, title);
+    let base = nearest(sources.kits, title, "");
+    let suits = |entry: &LibraryEntry<'_>| {
+        entry.trade.is_none_or(|kit| {
+            let is_near = base.is_some_and(|base| base.id == kit.id)
+                || topics.trade_kits.contains(&kit.id.as_str());
+            is_near && topics.trade_questions.contains(&entry.question.text)
+        })
+    };
+    let mut suggestions = for_lines(&topics, &library);
+    suggestions.retain(|one| suits(&one.entry));
+
+    let mut of_base: Vec<&KitQuestion> = base.into_iter().flat_map(|kit| &kit.questions).collect();
+    sort_by_fit(&mut of_base, sources.ad);
+    let of_trade = of_base
+        .into_iter()
+        .filter_map(|question| library.iter().find(|one| one.question.text == question.text))
+        .filter(|one| one.trade.is_some());
+    for entry in of_trade.chain(library.iter().filter(|one| one.trade.is_none())) {
+        let is_new = suggestions.iter().all(|old| old.entry.question.text != entry.question.text);
+        if is_new && suits(entry) {
+            suggestions.push(Suggestion { entry: entry.clone(), lines: Vec::new(), topic: None });
+        }
+    }
+    KitDraft { kit: choose(&suggestions, title).into_kit(title), suggestions }
+}
+
+/// The questions that the ad calls for, each once.
+fn for_lines<'a>(topics: &JobTopics, library: &[LibraryEntry<'a>]) -> Vec<Suggestion<'a>> {
+    let mut found: Vec<Suggestion<'a>> = Vec::new();
+    for one in &topics.matches {
+        let text = &one.question.text;
+        if let Some(at) = found.iter().position(|old| old.entry.question.text == *text) {
+            if !found[at].lines.contains(&one.line) {
+                found[at].lines.push(one.line.clone());
+            }
+        } else if found.len() < AD_QUESTIONS_MAX {
+            let built_in = library.iter().find(|entry| entry.question.text == *text).cloned();
+            let entry = built_in.or_else(|| LibraryEntry::for_skill(&one.question));
+            let (lines, topic) = (vec![one.line.clone()], Some(one.topic.clone()));
+            found.extend(entry.map(|entry| Suggestion { entry, lines, topic }));
+        }
+    }
+    found
+}
+
+fn choose(all: &[Suggestion<'_>], title: &str) -> Selection {
+    let named =
+        |id: &str| all.iter().find(|one| one.entry.trade.is_none() && one.entry.question.id == id);
+    let mut chosen = Selection::default();
+    chosen.fill(SCREEN.into_iter().filter_map(named), QUESTIONS_MAX);
+    if words_of(title).iter().any(|word| LEADERS.contains(&word.as_str())) {
+        chosen.fill(LEADING.into_iter().filter_map(named), QUESTIONS_MAX);
+    }
+    let specific =
+        all.iter().filter(|one| one.entry.trade.is_some() || one.entry.competency.id == JOB_SKILLS);
+    chosen.fill(specific.clone(), QUESTIONS_MAX - GENERAL_PLACES);
+    // What an ad asks for in several lines matters most.
+    let mut on_ad: Vec<_> = all.iter().filter(|one| !one.lines.is_empty()).collect();
+    on_ad.sort_by_key(|one| std::cmp::Reverse(one.lines.len()));
+    chosen.fill(on_ad.into_iter().chain(specific), QUESTIONS_MAX);
+    chosen.fill(FALLBACK.into_iter().filter_map(named), QUESTIONS_MAX);
+    chosen
+}
+
+/// The questions that are chosen so far, by competency.
+#[derive(Default)]
+struct Selection {
+    groups: Vec<(Competency, Vec<KitQuestion>)>,
+    /// One for each question: its topic, or else its text.
+    topics: Vec<String>,
+}
+
+impl Selection {
+    /// Adds questions on new topics until there are `count` in all.
+    fn fill<'s, 'a: 's>(&mut self, from: impl Iterator<Item = &'s Suggestion<'a>>, count: usize) {
+        for one in from {
+            let topic = one.topic.as_ref().unwrap_or(&one.entry.question.text);
+            if self.topics.len() < count && !self.topics.contains(topic) && self.add(&one.entry) {
+                self.topics.push(topic.clone());
+            }
+        }
+    }
+
+    /// False if there is no room for the question or its competency.
+    fn add(&mut self, entry: &LibraryEntry<'_>) -> bool {
+        let (wanted, question) = (entry.competency, entry.question.clone());
+        let is_same = |own: &Competency| own.id == wanted.id || own.name == wanted.name;
+        match self.groups.iter().position(|(own, _)| is_same(own)) {
+            Some(at) if self.groups[at].1.len() < PER_COMPETENCY_MAX => {
+                let (own, questions) = &mut self.groups[at];
+                questions.push(KitQuestion { competency: own.id.clone(), ..question });
+            }
+            None if self.groups.len() < COMPETENCIES_MAX => {
+                self.groups.push((wanted.clone(), vec![question]));
+            }
+            _ => return false,
+        }
+        true
+    }
+
+    fn into_kit(self, title: &str) -> Kit {
+        let (competencies, questions): (Vec<Competency>, Vec<Vec<KitQuestion>>) =
+            self.groups.into_iter().unzip();
+        let kit = Kit {
+            id: String::new(),
+            version: 0,
+            title: title.to_owned(),
+            role: title.to_owned(),
+            description: String::new(),
+            practice: false,
+            competencies,
+            questions: questions.concat(),
+        };
+        kit.normalized()
+    }
+}
