@@ -1,10 +1,12 @@
 //! Divides a transcript by the questions of its guide. It does no I/O.
 //!
 //! `turns` groups the lines into exchanges. `scores` compares each with each topic, through the
-//! sentence encoder or shared words (`vectors`). `path` finds the best sequence of topics.
+//! sentence encoder or shared words (`vectors`). `path` finds the best sequence of topics, and
+//! `confidence` decides which matches are sure.
 //!
 //! **Invariant:** every line is in exactly one exchange, and the work is linear in the lines.
 
+mod confidence;
 mod path;
 mod phrases;
 mod scores;
@@ -20,6 +22,7 @@ use std::cmp::Reverse;
 use std::collections::HashMap;
 use std::ops::Range;
 
+use confidence::Judge;
 use scores::Scores;
 use serde::{Deserialize, Serialize};
 pub use title::interviewer_words;
@@ -83,7 +86,7 @@ pub struct Exchange {
     pub starts_section: bool,
     /// Whether an interviewer selected its section's question.
     pub selected: bool,
-    /// Whether another topic fits its section nearly as well.
+    /// Whether its section's question is in doubt.
     pub weak: bool,
     /// How well each guide question fits. Only differences have a meaning.
     pub scores: Vec<i16>,
@@ -141,39 +144,42 @@ pub fn divide(
     });
     let weights = if vectors.is_some() { &weights::ENCODER } else { &weights::STEMS };
     let scores = scores::of(guide, &turns, &space, weights);
+    let mut judge = Judge::new(guide, &turns, &scores, &weights.confidence);
     let mut all = Vec::new();
     for run in path::best(&turns, &scores, guide.len()).chunk_by(|a, b| a == b) {
         let range = all.len()..all.len() + run.len();
-        all.extend(exchanges(&turns[range.clone()], &scores[range], run[0], guide.len(), weights));
+        let topic = Topic::numbered(run[0], guide.len());
+        let sure = match topic {
+            Topic::Question(question) => judge.sure_exchanges(range.clone(), question),
+            Topic::Opening | Topic::Closing | Topic::Other => run.len(),
+        };
+        all.extend(exchanges(&turns[range.clone()], &scores[range], topic, sure, weights));
     }
     all
 }
 
-/// Describes consecutive exchanges on the topic with this number.
+/// Describes consecutive exchanges on one topic. Those after the first `sure` are weak, unless an
+/// interviewer selected the question.
 fn exchanges(
     turns: &[Turn],
     scores: &[Scores],
-    number: usize,
-    questions: usize,
+    topic: Topic,
+    sure: usize,
     weights: &Weights,
 ) -> Vec<Exchange> {
-    let topic = Topic::numbered(number, questions);
+    let questions = scores[0].whole_cosines.len();
+    let selected =
+        turns.iter().any(|it| it.follows_click && it.selected.map(Topic::Question) == Some(topic));
+    let sure = if selected { turns.len() } else { sure };
     let score =
         |n: usize, topic: usize| scores[n].fit[topic] + f32::from(n == 0) * scores[n].start[topic];
-    let total = |topic| (0..scores.len()).map(|n| score(n, topic)).sum::<f32>();
-    let rivals = (0..scores[0].fit.len()).filter(|&rival| rival != number);
-    let lead = total(number) - rivals.map(total).fold(f32::MIN, f32::max);
-    let is_clear = lead >= weights.clear_lead && scores[0].start[number] >= weights.clear_start;
-    let is_question = number < questions;
-    let selected =
-        is_question && turns.iter().any(|it| it.follows_click && it.selected == Some(number));
-    let weak = is_question && !selected && !is_clear;
     let mut words = 0;
     let mut starts_section = |n: usize| {
         let is_new = scores[n].change > weights.separate_question && !turns[n].prompt.is_empty();
         let is_overdue = words >= UNSURE_WORDS_MAX && (is_new || title::asks(&turns[n].prompt));
-        let starts =
-            n == 0 || if topic == Topic::Other { is_new || is_overdue } else { weak && is_overdue };
+        let divides =
+            if topic == Topic::Other { is_new || is_overdue } else { n > sure && is_overdue };
+        let starts = n == 0 || n == sure || divides;
         words = turns[n].reply_words + if starts { 0 } else { words };
         starts
     };
@@ -182,7 +188,7 @@ fn exchanges(
         topic,
         starts_section: starts_section(n),
         selected,
-        weak,
+        weak: n >= sure,
         scores: (0..questions).map(|question| (10.0 * score(n, question)) as i16).collect(),
     };
     (0..turns.len()).map(exchange).collect()

@@ -19,6 +19,7 @@ const PRIOR_EXCHANGES: f32 = 4.0;
 const BASELINE_LEAD_MAX: f32 = 0.08;
 
 /// The scores of one exchange.
+#[derive(Default)]
 pub(crate) struct Scores {
     /// For being about each topic.
     pub(crate) fit: Vec<f32>,
@@ -26,6 +27,10 @@ pub(crate) struct Scores {
     pub(crate) start: Vec<f32>,
     /// For raising any topic.
     pub(crate) change: f32,
+    /// The turn's cosine with each question's text.
+    pub(crate) prompt_cosines: Vec<f32>,
+    /// The exchange's cosine with each question and its notes.
+    pub(crate) whole_cosines: Vec<f32>,
 }
 
 /// The vectors of an exchange's turn and all its text, or of a question's text and all its notes.
@@ -58,7 +63,7 @@ pub(crate) fn of(
             + weights.cohesion * cohesion
             + weights.new_question * own.prompt.nearest(&new_question)
             + weights.follow_up * own.prompt.nearest(&follow_up);
-        all.push(Scores { fit: Vec::new(), start: Vec::new(), change });
+        all.push(Scores { change, ..Scores::default() });
     }
     let pair = |it: &GuideQuestion| Pair {
         prompt: space.vector(&it.text),
@@ -101,8 +106,10 @@ fn add_questions(
         for (n, scores) in all.iter_mut().enumerate() {
             let fit = weights.whole * cosines[n] + weights.above_baseline * (cosines[n] - baseline);
             scores.fit.push(fit * reply_weight(&turns[n]));
-            let asked = weights.prompt * said[n].prompt.cosine(&question.prompt);
-            scores.start.push(asked + weights.peak * (both[n] - peak));
+            let asked = said[n].prompt.cosine(&question.prompt);
+            scores.start.push(weights.prompt * asked + weights.peak * (both[n] - peak));
+            scores.prompt_cosines.push(asked);
+            scores.whole_cosines.push(cosines[n]);
         }
     }
 }

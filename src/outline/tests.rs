@@ -122,6 +122,27 @@ fn a_long_weak_match_is_divided_and_a_clear_one_is_not() {
 }
 
 #[test]
+fn a_sure_match_ends_at_a_new_question_unless_that_was_planned_or_selected() {
+    let aside = "Before I forget, which databases have your previous employers been running over \
+        the last few years, and who was hosting them for you?";
+    let reply =
+        "Mostly Postgres, hosted by a provider, with a slow query tool for reports. ".repeat(4);
+    let mut lines = talk(&[GUIDE[1], QUERY, aside, &reply]);
+    let mut guide = guide(&GUIDE);
+    let second = |guide: &[GuideQuestion], lines: &[Line]| {
+        let all = divide(guide, lines, None);
+        assert!(!all[0].weak && all.iter().all(|it| it.topic == Question(1)), "{all:?}");
+        (all[1].starts_section, all[1].weak)
+    };
+    assert_eq!(second(&guide, &lines), (true, true));
+    guide[1].follow_ups.push(aside.into());
+    assert_eq!(second(&guide, &lines), (false, false));
+    guide[1].follow_ups.clear();
+    select(&mut lines, 1);
+    assert_eq!(second(&guide, &lines), (false, false));
+}
+
+#[test]
 fn a_title_is_the_question_without_its_lead_in() {
     let title = |turn| interviewer_words(&talk(&[turn, "Habit."]));
     assert_eq!(

@@ -1,8 +1,8 @@
 //! The weight of each piece of evidence, in log-odds.
 //!
 //! The two tables are linear-chain conditional random fields, fitted on
-//! `tests/eval/data/outline/tuning.ndjson`. The constants and thresholds were set with the same
-//! rows. `docs/evaluation.md` has the method.
+//! `tests/eval/data/outline/tuning.ndjson`. The constants were set with the same rows, and the
+//! confidence with loose conversations too. `docs/evaluation.md` has the method.
 
 /// For a question that is read out word for word.
 pub(crate) const READ_OUT: f32 = 14.0;
@@ -16,6 +16,13 @@ pub(crate) const RETURNS: f32 = -2.5;
 pub(crate) const LEAVES_SELECTION: f32 = -4.0;
 /// For other talk in an interview without a guide, per unit of the reply's weight.
 pub(crate) const UNGUIDED: f32 = 2.0;
+
+/// A match is sure from these log-odds that its first exchange asks the question,
+pub(crate) const SURE_ASKED: f32 = 2.0;
+/// or from this start score, which only a question that is read out reaches.
+pub(crate) const READ_OUT_START: f32 = 12.0;
+/// It stays sure while all later exchanges are follow-ups with this probability.
+pub(crate) const SURE_FOLLOW_UPS: f32 = 0.7;
 
 pub(crate) struct Weights {
     /// For any change of topic.
@@ -47,10 +54,37 @@ pub(crate) struct Weights {
     pub(crate) outside: [[f32; 3]; 3],
     /// A change score above this divides talk outside the guide into separate questions.
     pub(crate) separate_question: f32,
-    /// A match is weak unless it leads every other topic by this much.
-    pub(crate) clear_lead: f32,
-    /// It is also weak below this start score. Stems that only the reply shares prove little.
-    pub(crate) clear_start: f32,
+    pub(crate) confidence: Confidence,
+}
+
+/// Two logistic regressions: for the first exchange of a match, and for each later one.
+pub(crate) struct Confidence {
+    /// The bias for a first exchange asking its question.
+    pub(crate) asked: f32,
+    /// Its cosine with the question and its notes.
+    pub(crate) whole: f32,
+    /// The same, less that of the nearest other question.
+    pub(crate) whole_lead: f32,
+    /// The turn's cosine with the question's text, less that of the nearest other question.
+    pub(crate) prompt_lead: f32,
+    /// Its change score.
+    pub(crate) change: f32,
+    /// Whether another exchange has a higher start score for the question.
+    pub(crate) better_elsewhere: f32,
+    /// Whether the question was matched earlier.
+    pub(crate) repeated: f32,
+    /// Whatever its log-odds, it must lead every other topic by this much,
+    pub(crate) lead_min: f32,
+    /// and have this start score. Stems that only the reply shares prove little.
+    pub(crate) start_min: f32,
+    /// The bias for a later exchange being a follow-up.
+    pub(crate) follow_up: f32,
+    /// The logarithm of the stems in its interviewer's turn.
+    pub(crate) follow_up_stems: f32,
+    /// Its change score.
+    pub(crate) follow_up_change: f32,
+    /// Its fit, less that of the best other topic.
+    pub(crate) follow_up_lead: f32,
 }
 
 pub(crate) const ENCODER: Weights = Weights {
@@ -68,8 +102,21 @@ pub(crate) const ENCODER: Weights = Weights {
     outside_whole: 11.6,
     outside: [[2.8, -4.5, 0.0], [-1.0, -1.7, 0.0], [-3.3, 1.7, 1.1]],
     separate_question: -2.7,
-    clear_lead: 2.0,
-    clear_start: f32::MIN,
+    confidence: Confidence {
+        asked: -2.2,
+        whole: 7.5,
+        whole_lead: 0.4,
+        prompt_lead: 4.5,
+        change: 0.35,
+        better_elsewhere: -1.3,
+        repeated: -1.5,
+        lead_min: 2.0,
+        start_min: f32::MIN,
+        follow_up: 2.2,
+        follow_up_stems: -1.3,
+        follow_up_change: -0.45,
+        follow_up_lead: 0.4,
+    },
 };
 
 pub(crate) const STEMS: Weights = Weights {
@@ -87,6 +134,19 @@ pub(crate) const STEMS: Weights = Weights {
     outside_whole: 4.4,
     outside: [[5.6, -5.6, 0.0], [1.7, -2.4, 0.0], [-0.7, 0.0, 0.6]],
     separate_question: -1.7,
-    clear_lead: 4.0,
-    clear_start: 2.0,
+    confidence: Confidence {
+        asked: -0.15,
+        whole: 3.0,
+        whole_lead: 11.1,
+        prompt_lead: 0.3,
+        change: 0.2,
+        better_elsewhere: -1.7,
+        repeated: -1.6,
+        lead_min: 4.0,
+        start_min: 2.0,
+        follow_up: -1.9,
+        follow_up_stems: 0.05,
+        follow_up_change: -1.5,
+        follow_up_lead: 0.2,
+    },
 };
