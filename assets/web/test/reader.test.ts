@@ -136,7 +136,10 @@ test('captions without punctuation are selected by line, and words are never cut
 
 test('the outline drops a question’s stock opening, unless the rest needs it', () => {
   assert.equal(shortTitle('Tell me about an outage. What did you do?'), 'An outage');
-  assert.equal(shortTitle('Describe a time when you failed.'), 'You failed');
+  assert.equal(shortTitle('Describe a time when you failed.'), 'A time you failed');
+  for (const whole of ['Suppose you are late. What do you do?', 'Describe your worst mistake.']) {
+    assert.equal(shortTitle(whole), whole);
+  }
   assert.equal(shortTitle('Tell me about yourself.'), 'Tell me about yourself.');
 });
 

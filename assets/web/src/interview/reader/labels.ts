@@ -2,13 +2,13 @@
 
 // Many English questions start alike, and these words would fill a row of the outline.
 const REQUEST = 'tell (me|us) about|describe|(walk|talk) me through|give (me )?an example of';
-const SUBJECT = 'a time (when )?(?=you )|(?=an? |the |your )';
-const OPENING = new RegExp(`^((${REQUEST}) (${SUBJECT})|(suppose|imagine) (that )?)`, 'i');
+// Only before a noun phrase: a clause such as "You stopped work" reads as a fact about the reader.
+const OPENING = new RegExp(`^(${REQUEST}) (?=an? |the )`, 'i');
 
 export function shortTitle(question: string): string {
   const rest = question.replace(OPENING, '');
   if (rest === question) return question;
-  const sentence = rest.replace(/\.(?: [A-Z].*)?$/s, '');
+  const sentence = rest.replace(/^(a time) when (?=you )/i, '$1 ').replace(/\.(?: [A-Z].*)?$/s, '');
   return sentence.charAt(0).toUpperCase() + sentence.slice(1);
 }
 
