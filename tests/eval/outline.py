@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
 """Measures how well imported transcripts are divided by question, through a node that it starts.
 
-Nobody selects a question. Every figure is a share of the candidate's words. With --cost it compares
-the CPU time of a 45-minute transcript with that of three practice answers, and ten times as much.
+Nobody selects a question. O1 to O4 are shares of the candidate's words, and O5 and O6 of sections.
+With --cost it compares the CPU time of a 45-minute transcript with that of three practice answers,
+and ten times as much.
 """
 
 import argparse
@@ -26,6 +27,8 @@ MEASURES = {
     "O2": "of answers to guide questions: the right one is among the three offered",
     "O3": "under a match that is not marked as weak: it is right",
     "O4": "under a match: it is marked as weak",
+    "O5": "of sure matches: most of the candidate's words answer that question",
+    "O6": "of such right matches: it is sure",
 }
 ROWS = engine.DATA / "outline" / "held-out.ndjson"
 TUNING_ROWS = engine.DATA / "outline" / "tuning.ndjson"
@@ -78,6 +81,25 @@ def cases(row: Json, outline: Json) -> Iterator[tuple[str, list[bool]]]:
             yield "O4", [section["weak"]] * words
 
 
+def section_cases(row: Json, outline: Json) -> Iterator[tuple[str, list[bool]]]:
+    """One result for each matched section in which the candidate spoke."""
+    lines = iter(row["lines"])
+    ids = {n: question["id"] for n, question in enumerate(outline["questions"])}
+    for section in outline["sections"]:
+        words = [
+            ids.get(line["question"]) == section["question_id"]
+            for line in itertools.islice(lines, len(section["seqs"]))
+            if line["by"] == "candidate"
+            for _ in line["text"].split()
+        ]
+        if section["question_id"] and words:
+            is_right = 2 * sum(words) > len(words)
+            if not section["weak"]:
+                yield "O5", [is_right]
+            if is_right:
+                yield "O6", [not section["weak"]]
+
+
 def measure(binary: str, model: str | None, rows: list[Json]) -> dict[str, float | None]:
     results = defaultdict(list)
     with start(binary, {}, model) as node:
@@ -85,7 +107,7 @@ def measure(binary: str, model: str | None, rows: list[Json]) -> dict[str, float
             outline = divide(node, row)
             if model and outline["method"] != "model":
                 raise SystemExit(f"the encoder did not read {row['id']}; check {model}/encoder")
-            for name, flags in cases(row, outline):
+            for name, flags in itertools.chain(cases(row, outline), section_cases(row, outline)):
                 results[name] += flags
     return {name: share(results[name]) for name in MEASURES}
 
