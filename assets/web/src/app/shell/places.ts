@@ -98,7 +98,7 @@ const GROUPS: Place = {
   icon: Users,
   pages: ['groups', 'group', 'assignment'],
 };
-const ADMINISTRATION: Place = {
+const ADMINISTRATION = {
   href: '/people',
   label: s.administration,
   icon: Settings,
@@ -112,7 +112,7 @@ const ADMINISTRATION: Place = {
     { href: '/calibrations', label: t.nav.calibrations, command: t.keys.calibrations },
     { href: '/audit', label: t.nav.audit, command: t.keys.audit },
   ],
-};
+} satisfies Place;
 
 function insights(role: Role): Place {
   const funnel = { href: '/insights', label: s.funnel };
@@ -137,7 +137,10 @@ export function placesOf(me: Me): Places {
   };
   const recruiting = decides(role) ? [POSITIONS, CANDIDATES] : [];
   const hiring = [TODAY, AGENDA, ...recruiting, KITS, insights(role), AVAILABILITY];
-  const support = role === 'admin' ? [ADMINISTRATION, help] : [help];
+  const tabs = ADMINISTRATION.tabs.filter(
+    ({ href }) => href !== '/calibrations' || me.purpose !== 'hiring',
+  );
+  const support = role === 'admin' ? [{ ...ADMINISTRATION, tabs }, help] : [help];
   const groups = me.has_groups || (me.may_coach && me.purpose !== 'hiring') ? [GROUPS] : [];
   // On a server for hiring, staff rarely practise, so one link at the bottom is enough.
   if (hires(role) && me.purpose === 'hiring') {
