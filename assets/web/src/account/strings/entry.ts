@@ -54,26 +54,25 @@ export const entryText = {
     again: 'Request a new link',
   },
 
+  guest: {
+    title: (name: string): string => `Interview for ${name}`,
+    signsOut: (name: string): string =>
+      `${name} is signed in on this browser, and is signed out if you continue.`,
+    continueAs: (name: string): string => `Continue as ${name}`,
+    stay: 'Stay signed in',
+    cancelled: 'This interview was cancelled',
+    ask: (name: string): string => `If you have questions, write to ${name}:`,
+    open: 'Open interview page',
+  },
+
   invite: {
     title: 'You are invited',
     to: (organisation: string): string => `${organisation} has invited you to Greenroom.`,
-    toInterview: (organisation: string): string =>
-      `${organisation} has invited you to an interview.`,
     as: (email: string): string => `You will sign in as ${email}`,
-    isFor: (email: string): string => `For ${email}`,
-    personal:
-      'You do not need an account or password. Anyone with this link can join as you, so do not ' +
-      'share it.',
-    later: 'I want to sign in later without this link',
-    laterAbout: 'Choose a password to sign in with. This link will then stop working.',
     until: (when: string): string => `This link expires on ${when}.`,
     name: 'Your name',
     accept: 'Accept invitation',
     accepting: 'Accepting…',
-    enter: 'Go to the interview',
-    cancelled: 'This interview was cancelled',
-    ask: (name: string): string => `If you have questions, write to ${name}:`,
-    openCancelled: 'Open interview page',
     missing: 'This link is incomplete: the part after the # is missing. Copy the whole link.',
   },
 };

@@ -28,7 +28,7 @@
         {/snippet}
         <Themes />
       </Menu>
-      {#if !['signin', 'setup', 'join'].includes(router.route.page)}
+      {#if !['signin', 'setup', 'join', 'invite'].includes(router.route.page)}
         <a class="button" href="/signin">{t.nav.signIn}</a>
       {/if}
     {/if}
