@@ -102,7 +102,7 @@ test('a manager restricts a position, rejects a candidate and reads her history'
   await page.getByLabel('Select Noor Haddad').check();
   await button(page, 'Reject').click();
   await page.getByLabel('Reason').fill('Has not led a team yet');
-  await button(page, 'Reject Noor Haddad').click();
+  await button(page, 'Reject, tell later').click();
   await page.getByText('would reveal the decision to Ravi Rao').waitFor();
   await see(browser, page, 'position-rejection-waits');
   await button(page, 'Open appointment').click();
@@ -114,7 +114,7 @@ test('a manager restricts a position, rejects a candidate and reads her history'
   await heading(page, 'Noor Haddad').waitFor();
   await openTab(page, 'Activity');
   await page.getByRole('tabpanel').getByText('Has not led a team yet').waitFor();
-  await openTab(page, 'CV');
+  await openTab(page, 'Profile');
   await page.locator('input[type=file]').setInputFiles(CV);
   await page.getByText('one-column.pdf', { exact: true }).waitFor();
   await browser.look(page, 'candidate-applications');

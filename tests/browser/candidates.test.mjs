@@ -90,7 +90,7 @@ test('a candidate is found, sends a CV, and is corrected and commented on', asyn
   await page.locator('summary').getByText('Amara Okafor').click();
   await page.getByText('Calm at 3 a.m.').waitFor();
   const shown = page.waitForResponse(/inline=true/);
-  await openTab(page, 'CV');
+  await openTab(page, 'Profile');
   assert.match((await shown).headers()['content-disposition'], /^inline/);
   await page.getByText('Uploaded by the candidate').waitFor();
   await button(page, 'CV actions').click();
@@ -113,15 +113,15 @@ test('a candidate is found, sends a CV, and is corrected and commented on', asyn
   await button(dialog, 'Save').click();
   await heading(page, 'Łucja Dąbrowska').waitFor();
 
-  await openTab(page, 'Comments');
+  await openTab(page, 'Activity');
   await page.getByRole('textbox', { name: 'Comment' }).fill('<b>Prefers</b> nights.');
-  // The tab and the unsent comment both survive.
-  await page.reload();
+  // The unsent comment survives, and the released names of the tabs still work.
+  await page.goto(page.url().replace('tab=activity', 'tab=comments'));
   await button(page, 'Add comment').click();
   await page.getByRole('listitem').getByText('<b>Prefers</b> nights.').waitFor();
   await see(browser, page, 'candidate', { dark: true });
 
-  await openTab(page, 'CV');
+  await page.goto(page.url().replace('tab=comments', 'tab=cv'));
   await button(page, 'CV actions').click();
   await button(page, 'Delete CV').click();
   await button(dialog, 'Delete CV').click();

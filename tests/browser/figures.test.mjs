@@ -133,7 +133,7 @@ test('fairness shows rates of groups that are large enough', async () => {
   await see(browser, page, 'fairness', { dark: true });
   // A position with many candidates is found by name, and by what waits.
   await page.goto(`${server.url}/positions/${position}`);
-  await page.getByLabel('Search by name or email').fill('candidate 1');
+  await page.getByLabel('Search names, CVs and answers').fill('candidate 1');
   await page.getByText('12 candidates').waitFor();
   await page.getByRole('table').getByText('Rejected').first().waitFor();
   await see(browser, page, 'position-many');

@@ -126,13 +126,13 @@ step('a status is undone, and is not saved over a newer one or without a network
   await dialog().getByText('has changed in the meantime').waitFor();
   await button(dialog(), 'Close').click();
   await steps.panel(page).getByText('Rejected', { exact: true }).waitFor();
-  await link(page, 'Clear filters').click();
+  await link(page, 'Show all candidates').click();
 });
 
 step('filters, order and pages survive a reload, and the keys cross pages', async () => {
   const candidates = Array.from({ length: 40 }, (_, n) => ({ email: `zed${n + 10}@example.org` }));
   await api('POST', `${new URL(position).pathname}/candidates`, { candidates });
-  await page.getByLabel('Search by name or email').fill('lucja');
+  await page.getByLabel('Search names, CVs and answers').fill('lucja');
   await found(1);
   await steps.openView(page, 'All');
   await found(59);
@@ -161,7 +161,7 @@ step('selected candidates are exported, rejected and reinstated', async () => {
   await steps.bulkAction(page, 'Reject');
   await dialog().getByText('1 interview will be cancelled.').waitFor();
   await see(browser, page, 'pipeline-reject');
-  await button(dialog(), 'Reject 2 candidates').click();
+  await button(dialog(), 'Reject, tell later').click();
   await page.locator('p').getByText('2 candidates were rejected.').waitFor();
   assert.equal(await button(page, 'Undo').count(), 0);
   await row('Amélie Roux', 'rejected').getByText('Before interview').waitFor();

@@ -51,7 +51,6 @@ async function sendBookingLink(round) {
 // Both sides come from their invitation. Afterwards the recruiter is on the debrief.
 async function holdInterview(round, recommendation) {
   await follow(candidate, invitation);
-  await button(candidate, 'Go to the interview').click();
   await inLobby(candidate);
   await follow(interviewer, await mail.read(INTERVIEWER, new RegExp(`^Interview with.*${round}`)));
   await join(interviewer);
@@ -225,6 +224,10 @@ step('the final debrief shows both rounds, and the candidate is hired', async ()
   await openTab(recruiter, 'Activity');
   await panel(recruiter).getByText(/An offer from Harbour Clinic/).waitFor();
   await chooseAction(recruiter, 'Mark as hired');
+  assert.ok(await recruiter.getByLabel('Take the job off the careers page').isChecked());
+  await button(dialog(recruiter), `Mark ${NAME} as hired`).click();
+  await recruiter.getByText('The job is off the careers page.').first().waitFor();
+  assert.deepEqual((await (await fetch(`${server.url}/api/v1/openings`)).json()).items, []);
   await candidateRow(recruiter, NAME, 'offer').waitFor({ state: 'detached' });
   await openView(recruiter, 'Archived');
   await candidateRow(recruiter, NAME, 'hired').waitFor();

@@ -112,7 +112,6 @@ step('a spreadsheet is imported, and a candidate is found with their details', a
   for (const text of ['555 0101', 'Referral', '48213']) {
     await panel.getByRole('tabpanel').getByText(text, { exact: true }).waitFor();
   }
-  await pipeline.openTab(page, 'CV');
   const cv = { name: 'cv.txt', mimeType: 'text/plain', buffer: Buffer.from(CV) };
   // The end of an upload must not close a menu by taking the focus.
   const menu = button(panel, 'More actions');
@@ -214,7 +213,7 @@ step('a no-show is recorded, and a candidate is rejected before any interview', 
   await button(dialog, 'Reject and write email').click();
   assert.match(await dialog.getByLabel('Message').inputValue(), /not to move forward/);
   await button(dialog, 'Send email').click();
-  await button(dialog, 'Done').click();
+  await dialog.waitFor({ state: 'detached' });
   await received('<lucja@example.org>');
   await see(browser, page, 'week-pipeline');
 });
@@ -240,11 +239,11 @@ step('the decision is recorded, and its email is sent only when confirmed', asyn
   await button(page, 'Record decision').click();
   await button(page, 'Email the candidate').click();
   const message = dialog.getByLabel('Message');
-  assert.match(await message.inputValue(), /^Hello Cleo Marsh,/);
+  await dialog.getByRole('figure').getByText(/^Hello Cleo,/).waitFor();
   await see(browser, page, 'week-email', { dark: true });
   await message.fill('Dear Cleo, can you start in spring?');
   await button(dialog, 'Send email').click();
-  await button(dialog, 'Done').click();
+  await dialog.waitFor({ state: 'detached' });
   await received('<cleo@example.org>', 'can you start in spring');
   assert.equal(emails.filter((email) => email.includes('start in spring')).length, 1);
   await button(page, 'Email the candidate').click();

@@ -55,7 +55,7 @@ export async function signIn(page, email) {
 
 export async function enterAsGuest(page, link) {
   await page.goto(link);
-  await button(page, 'Go to the interview').click();
+  await page.waitForURL('**/rooms/*');
 }
 
 // Sets up the server and a position with the coding kit. `schedule` creates its interview.

@@ -34,10 +34,10 @@ export async function chooseAction(page, action, name) {
   await choose(panel(page).getByRole('group', { name: 'Actions' }), 'More actions', action);
 }
 
-// Profile, CV, Interviews, Comments or Activity.
+// Profile, Interviews or Activity.
 export const openTab = (page, name) => panel(page).getByRole('tab', { name }).click();
 
-// Active, Archived or the title of a round.
+// Active, New, Not told, Keep in mind, Archived, All or the title of a round.
 export const openView = (page, name) =>
   page.getByRole('navigation', { name: 'Views' }).getByRole('link', { name }).click();
 

@@ -160,7 +160,6 @@ after(async () => {
 
 step('everyone follows their emailed link and joins the call', async () => {
   await ada.goto(await emailedLink(position.candidate));
-  await ada.click('button', 'Go to the interview');
   await ada.waitFor('[data-join]');
   await shot(ada, 'lobby');
   await ada.click('button', 'Join interview');

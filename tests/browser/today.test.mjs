@@ -189,8 +189,28 @@ step('an interviewer declines, and the owner swaps in a colleague who is free', 
   assert.deepEqual((await call('mei', 'GET', '/me/today')).upcoming[0].candidates, ['Priya Raman']);
 });
 
-step('a position gets a new owner, whose work is handed over when they are disabled', async () => {
+step('a mention opens its candidate, and a rejection is a task until the email is sent', async () => {
   await call('nora', 'PATCH', `/people/${ids.ivan}`, { role: 'manager' });
+  const login = { email: 'ivan@example.org', password: PASSWORD };
+  tokens.ivan = (await call(null, 'POST', '/auth/login', login)).access_token;
+  const question = { text: 'Worth a call?', mentions: [ids.nora], position_id: position.split('/')[2] };
+  await call('ivan', 'POST', `/candidates/${ids.sofia}/comments`, question);
+  await call('nora', 'PUT', `${position}/pipeline/status`, { people: [ids.chidi], status: 'rejected' });
+  const count = Number(await page.locator('[data-tasks]').getAttribute('data-tasks'));
+  await page.reload();
+  await page.locator(`[data-tasks="${count + 2}"]`).getByText('Tell 1 rejected candidate').waitFor();
+  await see(browser, page, 'today-screening');
+  assert.equal(await task('new').getByRole('link').getAttribute('href'), `${position}/review`);
+  await task('not_told').getByRole('button').click();
+  await button(page, 'Send email').click();
+  await task('not_told').waitFor({ state: 'detached' });
+  await mail.read('chidi@example.org', /./);
+  await link(page, 'Reply: Sofia Rossi').click();
+  await heading(page, 'Sofia Rossi').waitFor();
+  await page.getByText('Worth a call?').waitFor();
+});
+
+step('a position gets a new owner, whose work is handed over when they are disabled', async () => {
   await page.goto(server.url + position);
   await button(page, 'Owner: Nora Adler').click();
   await page.getByLabel('New owner').selectOption('Ivan Petrov');

@@ -51,10 +51,6 @@ test('a link leads into one interview and no further', async () => {
 
   const guest = await browser.person();
   await guest.goto(link);
-  await guest.getByRole('heading', { name: 'Porter, first round', level: 2 }).waitFor();
-  if (process.env.PICTURES) await guest.screenshot({ path: `${process.env.PICTURES}/visit.png` });
-  await guest.getByLabel('Your name').fill('Noor Haddad');
-  await guest.getByRole('button', { name: 'Go to the interview' }).click();
   await guest.waitForURL(`**/rooms/${room}`);
   await guest.getByText('Lighthouse · Porter, first round').waitFor();
   assert.equal(await guest.getByRole('link', { name: 'Progress' }).count(), 0);

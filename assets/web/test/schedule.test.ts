@@ -1,9 +1,10 @@
-// Time zones by city, and the text of emails to candidates.
+// Time zones by city, phone numbers, and the text of emails to candidates.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { allZones, zoneNamed } from '../src/positions/zone.ts';
 import { CITIES } from '../src/lib/cities.ts';
-import { fill } from '../src/shared/schedule/placeholders.ts';
+import { checkPlaceholders, fill } from '../src/shared/mail/placeholders.ts';
+import { dialLink } from '../src/shared/rounds/format.ts';
 
 test('a city finds its zone under its current name, whichever name the browser lists', () => {
   const zones = allZones();
@@ -29,4 +30,31 @@ test('a city finds its zone under its current name, whichever name the browser l
 test('a name goes into an email exactly as it is written', () => {
   const { text } = fill({ subject: '', text: 'Hello {name},\n' }, { name: "Ke$&ha O'Neil" });
   assert.ok(text.startsWith("Hello Ke$&ha O'Neil,\n"), text);
+});
+
+test('a misspelt placeholder is named with its correction, and ordinary brackets pass', () => {
+  const check = (text: string) => checkPlaceholders(text, ['first_name', 'name']);
+  for (const typed of ['{firstname}', '{First Name}', '{{first_name}}', '{first_name', '[first name]']) {
+    assert.equal(check(`Hi ${typed}, bye`), `${typed} is not a placeholder. Use {first_name}.`);
+  }
+  assert.equal(check('{prénom}'), '{prénom} is not a placeholder. Use {first_name} or {name}.');
+  assert.equal(check('{first_name}{name} [see below] {1, 2} :-}'), undefined);
+});
+
+test('no random text that passes the check leaves a placeholder in the email', () => {
+  const parts = ['{', '}', '{name}', 'name', 'x', ' ', '[', ']', '\n'];
+  let seed = 78;
+  const part = () => parts[(seed = (seed * 48_271) % 2_147_483_647) % parts.length];
+  for (let n = 0; n < 5000; n += 1) {
+    const text = Array.from({ length: 7 }, part).join('');
+    if (checkPlaceholders(text, ['name'])) continue;
+    assert.doesNotMatch(fill({ subject: '', text }, { name: 'Zoë' }).text, /\{\w+\}/, text);
+  }
+});
+
+test('a number is dialled as it is meant, and never guessed', () => {
+  assert.equal(dialLink('+44 (0)20 7946-0958'), 'tel:+442079460958');
+  assert.equal(dialLink('(202) 555.0101 ext. 12'), 'tel:2025550101;ext=12');
+  assert.equal(dialLink('07700 900123 / 07700 900124'), null);
+  assert.equal(dialLink('07700 900123 after 5'), null);
 });

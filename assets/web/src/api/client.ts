@@ -96,7 +96,7 @@ export async function send<T>(
   const headers: Record<string, string> = { Accept: 'application/json', ...extra };
   if (method !== 'GET') headers['X-CSRF-Token'] = cookie('csrf') ?? '';
   // One key per act of the person: its retries below carry the same one, so that it happens once.
-  if (method === 'POST') headers['Idempotency-Key'] = freshId();
+  if (method === 'POST') headers['Idempotency-Key'] ??= freshId();
   const init: RequestInit = { method, headers, credentials: 'same-origin', cache: 'no-store' };
   if (body instanceof FormData) {
     // The browser writes the type with the boundary that it chose.

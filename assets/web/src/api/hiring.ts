@@ -93,7 +93,6 @@ export const hiring = {
     post<Schemas['GuestLinkResponse']>(`/interviews/${enc(id)}/members/${enc(person)}/link`, {}),
   move: (id: Id, text: AppointmentText) =>
     put<Appointment>(`/interviews/${enc(id)}/appointment`, text),
-  cancel: (id: Id) => post<object>(`/interviews/${enc(id)}/cancel`),
   inviteUrl: (id: Id) => `/api/v1/interviews/${enc(id)}/invite.ics`,
   calendar: () => get<Schemas['CalendarFeedResponse']>('/me/calendar'),
   openCalendar: () => post<Schemas['NewCalendarFeedResponse']>('/me/calendar'),

@@ -1,5 +1,6 @@
 <!-- An active booking link: the choice of a time, or the booked interview. -->
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { ApiError, saying } from '../../api/client.ts';
   import type { Time } from '../../api/types.ts';
   import Notice from '../../parts/Notice.svelte';
@@ -7,6 +8,7 @@
   import { queryParam, setQueryParam } from '../../router.svelte.ts';
   import { bookingText as s } from '../strings/booking.ts';
   import Button from '../../ui/Button.svelte';
+  import TextField from '../../ui/TextField.svelte';
   import { ownZone } from '../../visit/when.ts';
   import { bookingApi, type BookingDetails, type BookingPage } from '../../shared/booking/api.ts';
   import BookedSummary from './BookedSummary.svelte';
@@ -36,6 +38,9 @@
   // Whether the booked time is not the one that was just chosen here.
   let unbooked = $state(false);
   let adjusted = $state(false);
+  let phone = $state(untrack(() => details.phone ?? ''));
+  let phoneError = $state<string>();
+  let isVideo = $derived(details.format === 'video');
   let interview = $derived(details.interview);
   let slot = $derived(chosen && page.slots.includes(chosen) ? chosen : null);
   let hasAdjustments = $derived(
@@ -45,7 +50,7 @@
   let facts = $derived([
     details.round,
     s.minutes(page.minutes, details.adjustments.more_time > 0),
-    ...(interview ? [] : [details.place ?? s.videoCall]),
+    ...(interview ? [] : [details.place ?? s.formats[details.format]]),
   ]);
   let action = $derived(
     slot
@@ -58,20 +63,30 @@
     problem = '';
   }
 
+  function refusePhone(error: string): void {
+    phoneError = error;
+    document.querySelector<HTMLElement>('input[name="phone"]')?.focus();
+  }
+
   async function book(): Promise<void> {
     const wanted = slot;
     const isMove = interview !== null;
     if (!wanted) return;
+    if (details.can_set_phone && !details.has_phone && !phone.trim()) return refusePhone(s.needPhone);
+    const isNewPhone = details.can_set_phone && phone !== details.phone;
+    const body = { token, starts_at: wanted, time_zone: zone, ...(isNewPhone && { phone }) };
     busy = true;
     problem = '';
     adjusted = false;
     try {
-      await bookingApi[isMove ? 'reschedule' : 'book'](token, wanted, zone);
+      await bookingApi[isMove ? 'reschedule' : 'book'](body);
       await reload();
     } catch (error) {
       const isOutdated = error instanceof ApiError && [404, 409].includes(error.status);
       if (isOutdated) await reload();
-      problem = isOutdated ? s.taken : saying(error);
+      const refused = error instanceof ApiError && error.fields.find(({ field }) => field === 'phone');
+      if (refused) refusePhone(refused.detail);
+      else problem = isOutdated ? s.taken : saying(error);
     }
     busy = false;
     // Another tab, or an attempt whose response was lost, may have booked already.
@@ -111,11 +126,14 @@
 
 {#if choosing}
   <SlotPicker slots={page.slots} bind:zone bind:chosen={() => chosen, choose} />
+  {#if details.can_set_phone && page.slots.length > 0}
+<div class="phone"><TextField name="phone" type="tel" autocomplete="tel" label={s.phone} error={phoneError} bind:value={() => phone, (text) => ([phone, phoneError] = [text, undefined])} /></div>
+{/if}
 {:else if interview}
   <BookedSummary {interview} minutes={page.minutes} {details} bind:zone />
   <div class="pair">
     <a
-      class="button big"
+      class="button big" class:primary={!isVideo}
       download="interview.ics"
       href="data:text/calendar;charset=utf-8,{encodeURIComponent(interview.calendar)}"
     >
@@ -127,10 +145,10 @@
       <Button big onclick={() => dialogs?.show('times')}>{s.times.title}</Button>
     {/if}
   </div>
-  {#if details.is_limited}
+  {#if details.is_limited && isVideo}
     <Notice text={details.sends_email ? s.limited.joinByEmail : s.limited.joinByTeam} />
   {:else}
-    <p class="small soft">{details.sends_email ? s.emailed : s.keepLink}</p>
+    <p class="small soft">{details.sends_email ? s.emailed : isVideo ? s.keepLink : s.keepToReschedule}</p>
   {/if}
 {/if}
 
@@ -155,7 +173,7 @@
 <div class="next stack tight">
   {#if problem && choosing}<Notice kind="bad" text={problem} />{/if}
   {#if interview && !choosing}
-    {#if !details.is_limited}
+    {#if !details.is_limited && isVideo}
       <Button big variant="primary" href={interview.join_path}>{s.join}</Button>
     {/if}
   {:else if page.slots.length > 0}
@@ -173,6 +191,9 @@
     display: inline-block;
     max-width: 100%;
     vertical-align: top;
+  }
+  .phone :global(input) {
+    scroll-margin-block-end: 9rem;
   }
   .pair {
     display: grid;

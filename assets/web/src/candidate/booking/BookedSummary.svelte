@@ -1,12 +1,14 @@
 <!-- When, where and with whom a booked interview takes place. -->
 <script lang="ts">
   import MapPin from '@lucide/svelte/icons/map-pin';
+  import Phone from '@lucide/svelte/icons/phone';
   import Users from '@lucide/svelte/icons/users';
   import Video from '@lucide/svelte/icons/video';
   import { bookingText as s } from '../strings/booking.ts';
   import { clocks } from '../../visit/when.ts';
   import type { BookedInterview, BookingDetails } from '../../shared/booking/api.ts';
   import { label } from '../../shared/booking/days.ts';
+  import { formatText } from '../../shared/strings/formats.ts';
   import ZonePicker from './ZonePicker.svelte';
 
   interface Props {
@@ -29,7 +31,11 @@
   <ZonePicker bind:zone />
   <p class="fact"><Users />{s.withPeople(interview.interviewers)}</p>
   <p class="fact">
-    {#if place === null}
+    {#if details.format === 'phone'}
+      <Phone />{formatText.callsYou(interview.caller, details.phone)}
+    {:else if details.format === 'on_site'}
+      <MapPin />{place ?? formatText.names.on_site}
+    {:else if place === null}
       <Video />{details.is_limited ? s.limited.videoCall : s.inBrowser}
     {:else if /^https?:\/\/\S+$/.test(place)}
       <Video /><a href={place} target="_blank" rel="noreferrer">{place}</a>

@@ -7,7 +7,9 @@ export const bookingText = {
   booked: 'Your interview is booked',
   minutes: (n: number, hasExtra: boolean): string =>
     hasExtra ? `${n} min with extra time` : `${n} min`,
-  videoCall: 'video call',
+  formats: { video: 'video call', phone: 'phone call', on_site: 'on site' },
+  phone: 'Your phone number',
+  needPhone: 'Enter the number on which the interviewer can call you.',
   day: 'Day',
   // The first parts of a date, such as "Tue" and "5".
   dayChip: (weekday: string, day: string): string => `${weekday} ${day}`,
@@ -28,6 +30,7 @@ export const bookingText = {
   inBrowser: 'Video call in your browser',
   emailed: 'Your invitation comes by email, with the link to this page.',
   keepLink: 'Keep the link to this page: you need it to join or reschedule.',
+  keepToReschedule: 'Keep the link to this page: you need it to reschedule.',
   overruns: 'Your extra time does not fit at this time. Please choose another one.',
   addToCalendar: 'Add to calendar',
   join: 'Open interview page',

@@ -8,6 +8,8 @@
   import DeclineDialog from '../../shared/staffing/DeclineDialog.svelte';
   import { agendaText as s } from '../strings/agenda.ts';
   import { staffingText } from '../../shared/strings/staffing.ts';
+  import PhoneNumber from '../../shared/rounds/PhoneNumber.svelte';
+  import { formatText } from '../../shared/strings/formats.ts';
   import ActionMenu, { type Action } from '../../ui/ActionMenu.svelte';
   import Badge from '../../ui/Badge.svelte';
   import type { Entry } from './api.ts';
@@ -22,6 +24,7 @@
   let name = $derived(namesOf(entry.candidates) || entry.title);
   let isUpcoming = $derived(entry.state === 'scheduled' || entry.state === 'lobby');
   let absent = $derived(entry.interviewers.filter((one) => one.declined));
+  let place = $derived([entry.format === 'on_site' && formatText.names.on_site, entry.place].filter(Boolean).join(' · '));
   let main = $derived.by(() => {
     if (entry.state !== 'finished' || entry.part === 'observer')
       return { label: s.open, href: `/rooms/${id}` };
@@ -67,7 +70,9 @@
           {s.panel(namesOf(entry.interviewers))}
         </p>{/if}
       {#if absent.length > 0}<p class="small absent">{s.declined(namesOf(absent))}</p>{/if}
-      {#if entry.place}<p class="small soft place" title={entry.place}>{entry.place}</p>{/if}
+      {#if entry.format === 'phone'}
+<p class="small soft">{formatText.call} {#if entry.phone}· <PhoneNumber phone={entry.phone} />{/if}</p>
+{:else if place}<p class="small soft place" title={place}>{place}</p>{/if}
     </div>
   </div>
   <div>

@@ -8,7 +8,7 @@
   import type { HoursException } from './api.ts';
   import { USUAL_HOURS } from './draft.svelte.ts';
   import TimeRange from './TimeRange.svelte';
-  import { isDate, isOrdered } from './times.ts';
+  import { checkDates, isOrdered } from './times.ts';
 
   interface Props {
     today: string;
@@ -29,12 +29,9 @@
   let hours = $state({ ...USUAL_HOURS });
   let until = $derived(last || from);
 
-  let checks = $derived.by((): Checks => {
-    if (!isDate(from)) return { from: s.noDate };
-    if (!isDate(until)) return { until: s.noDate };
-    if (until < from) return { until: s.order };
-    if (until < today) return { [last ? 'until' : 'from']: s.past };
-    return kind === 'other' && !isOrdered(hours) ? { hours: availability.hours.order } : {};
+  let checks: Checks = $derived({
+    ...checkDates(from, last, today),
+    hours: kind === 'other' && !isOrdered(hours) ? availability.hours.order : undefined,
   });
 
   async function run(): Promise<void> {

@@ -9,7 +9,7 @@
   const s = availability.week;
 
   let days = $derived(
-    week.days.map((day) => ({ date: day.date, blocks: blocksOf(day, week.time_zone) })),
+    week.days.map((day) => ({ ...day, blocks: blocksOf(day, week.time_zone) })),
   );
   let { first, last } = $derived(visibleHours(days.flatMap(({ blocks }) => blocks)));
   let hours = $derived(Array.from({ length: last - first }, (_, n) => first + n));
@@ -23,9 +23,9 @@
     <div class="scale soft" aria-hidden="true">
       {#each hours as hour (hour)}<span>{hourName(hour)}</span>{/each}
     </div>
-    {#each days as { date, blocks } (date)}
+    {#each days as { date, blocks, day_off } (date)}
       {@const name = dayName(date)}
-      <div class="day" class:empty={blocks.length === 0} data-date={date}>
+      <div class="day" class:empty={blocks.length === 0 && !day_off} data-date={date}>
         <h3 aria-current={date === today ? 'date' : undefined}>{name.weekday} <b>{name.day}</b></h3>
         <ul>
           {#each blocks as { kind, from, to, interview }, n (n)}
@@ -47,7 +47,14 @@
               <span>{time}</span>
             </li>
           {:else}
-            <li class="off">{availability.hours.off}</li>
+            {#if day_off}
+<li class="busy tall" style:--from={0} style:--to={hours.length}>
+<strong>{availability.daysOff.one}</strong>
+<span>{day_off.name}</span>
+</li>
+{:else}
+<li class="off">{availability.hours.off}</li>
+{/if}
           {/each}
         </ul>
       </div>

@@ -1,4 +1,5 @@
 // Local dates (`2027-03-22`) and times of day (`09:30`), which belong to no time zone.
+import { availability } from '../strings/availability.ts';
 import type { DailyHours } from './api.ts';
 
 export const DAY_MINUTES = 24 * 60;
@@ -56,4 +57,14 @@ export function dayName(date: string): { weekday: string; day: string } {
 // Monday is 1, as 1 January 2024 was.
 export function weekdayName(day: number, length: 'long' | 'short'): string {
   return WEEKDAY[length].format(Date.UTC(2024, 0, day));
+}
+
+// The errors of a first day and an optional last day.
+export function checkDates(from: string, last: string, today: string): Record<string, string> {
+  const s = availability.exceptions;
+  const until = last || from;
+  if (!isDate(from)) return { from: s.noDate };
+  if (!isDate(until)) return { until: s.noDate };
+  if (until < from) return { until: s.order };
+  return until < today ? { [last ? 'until' : 'from']: s.past } : {};
 }

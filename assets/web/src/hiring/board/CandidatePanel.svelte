@@ -9,6 +9,7 @@
   import { candidateText } from '../strings/candidates.ts';
   import Avatar from '../../ui/Avatar.svelte';
   import Button from '../../ui/Button.svelte';
+  import { tel } from '../candidates/contact.ts';
   import { candidateUrl } from './address.ts';
   import CandidateProfile from './CandidateProfile.svelte';
   import type { Panel } from './panel.svelte.ts';
@@ -59,7 +60,10 @@
     <h2 id="candidate-name">
       <a href={candidateUrl(profile.id, position.id)}><bdi>{name}</bdi></a>
     </h2>
-    <p class="small soft">{[row?.email, row?.source].filter(Boolean).join(' · ')}</p>
+    <p class="small soft">
+      {#if row?.phone}<a href={tel(row.phone)} dir="ltr">{row.phone}</a> ·{/if}
+      {[row?.email, row?.source].filter(Boolean).join(' · ')}
+    </p>
     <div class="controls no-print">
       {@render control(ChevronUp, s.previous, 'K', panel.has(-1), () => panel.move(-1))}
       {@render control(ChevronDown, s.next, 'J', panel.has(1), () => panel.move(1))}

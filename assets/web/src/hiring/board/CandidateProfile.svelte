@@ -1,11 +1,12 @@
 <!-- A candidate's status, actions and tabs. The side panel and the candidate page both show it. -->
 <script lang="ts">
-  import { type Candidate, candidates } from '../../shared/api/candidates.ts';
-  import Comments from '../candidates/Comments.svelte';
-  import CvDocument from '../../shared/cv/CvDocument.svelte';
-  import CvTab from '../candidates/CvTab.svelte';
+  import type { Candidate } from '../../shared/api/candidates.ts';
+  import CommentForm from '../candidates/CommentForm.svelte';
+  import CvSection from '../candidates/CvSection.svelte';
   import Details from '../candidates/Details.svelte';
+  import FoldedDetails from '../candidates/FoldedDetails.svelte';
   import Interview from '../candidates/Interview.svelte';
+  import OpinionRequest from '../candidates/OpinionRequest.svelte';
   import Timeline from '../candidates/Timeline.svelte';
   import Notice from '../../parts/Notice.svelte';
   import CandidateDialog from '../positions/forms/CandidateDialog.svelte';
@@ -33,30 +34,38 @@
   }
   let { profile, application, tab = $bindable(), wide = false, onchanged }: Props = $props();
   type Tab = keyof typeof s.tabs;
+  // Released URLs name these tabs.
+  const ALIASES: Record<string, Tab> = { cv: 'profile', comments: 'activity' };
   let editing = $state(false);
 
-  function tabsOf({ details, applications, interviews }: Candidate): Tab[] {
-    if (!details) return ['interviews', 'cv', 'activity'];
-    // Of a former candidate, only the history is left.
-    const cv: Tab[] = applications.length + interviews.length > 0 ? ['cv'] : [];
-    return [...(wide ? [] : (['profile'] as const)), ...cv, 'interviews', 'comments', 'activity'];
+  // Of a former candidate, only the history is left.
+  const isFormer = ({ applications, interviews }: Candidate): boolean => applications.length + interviews.length === 0;
+
+  function tabsOf(candidate: Candidate): Tab[] {
+    const history: Tab[] = ['interviews', 'activity'];
+    return wide && isFormer(candidate) ? history : ['profile', ...history];
   }
   function shownTab(candidate: Candidate): Tab {
     const tabs = tabsOf(candidate);
     const first = candidate.interviews.length === 0 ? tabs[0] : undefined;
-    return tabs.find((one) => one === tab) ?? first ?? 'interviews';
+    return tabs.find((one) => one === (ALIASES[tab] ?? tab)) ?? first ?? 'interviews';
   }
   function choose(wanted: Tab): void {
     tab = wanted;
     replaceParams({ tab });
   }
-  function actionsFor(candidate: Candidate): Actions {
+  function actions(): Actions {
     const edit: Action = { label: s.details.edit, run: () => (editing = true) };
-    if (application) return actionsOf(application, candidate, edit);
+    if (application) return actionsOf(application, edit);
     // With a row, the position is still loading.
     return { buttons: profile.row ? [] : [edit], isDue: false, menu: [] };
   }
   const onsaved = (saved: Candidate): void => void (profile.candidate = saved);
+  // A comment can ask or answer, which changes the row and the tasks.
+  function commented(saved: Candidate): void {
+    onsaved(saved);
+    void onchanged();
+  }
 </script>
 
 {#if profile.problem}
@@ -70,7 +79,7 @@
   {@const tabs = tabsOf(candidate).map((value) => ({
     value,
     label: s.tabs[value],
-    count: (value === 'comments' && candidate.comments.length) || undefined,
+    count: (value === 'activity' && candidate.comments.length) || undefined,
   }))}
   <div class="profile" class:wide={wide && candidate.details}>
     {#if candidate.details}
@@ -79,13 +88,13 @@
           {@const { position, row } = application}
           <div class="row">
             <RowStatus {row} />
-            <span class="small soft">{roundTitle(position, row.round)}</span>
+            {#if row.stage !== 'new'}<span class="small soft">{roundTitle(position, row.round)}</span>{/if}
           </div>
           {#if row.status?.reason}<p class="soft" dir="auto">{row.status.reason}</p>{/if}
         {/if}
         <div class="row actions no-print" role="group" aria-label={boardText.actions.label}>
           <ActionButtons
-            actions={actionsFor(candidate)}
+            actions={actions()}
             menuName={boardText.actions.menu}
             busy={application?.workflow.busy ?? false}
           />
@@ -94,24 +103,21 @@
           {@const positionId = application.position.id}
           <AdjustmentRequest {positionId} personId={profile.id} ondone={onchanged} />
         {/if}
+        {#if profile.row}<OpinionRequest {candidate} row={profile.row} onsaved={commented} />{/if}
         {#if wide}<Details {candidate} details={candidate.details} />{/if}
       </div>
     {/if}
     <TabPanel label={s.title} {tabs} bind:value={() => shown, choose}>
       <h2 class="hidden-text">{s.tabs[shown]}</h2>
-      {#if shown === 'profile' && candidate.details}
-        <Details {candidate} details={candidate.details} />
-        <!-- Screening needs the answers and the CV together. -->
-        {#if profile.row?.stage === 'new' && (candidate.cv?.text || candidate.cv?.media_type.startsWith('image/'))}
-          {@const url = candidates.cvUrl(candidate)}
-          <CvDocument name={candidate.display_name} cv={candidate.cv} {url} pdf={null} />
+      {#if shown === 'profile'}
+        {#if candidate.details && !wide}
+          {@const Facts = candidate.cv ? FoldedDetails : Details}
+          <Facts {candidate} details={candidate.details} />
         {/if}
-      {:else if shown === 'cv'}
-        <CvTab {candidate} {onsaved} />
-      {:else if shown === 'comments'}
-        <Comments {candidate} {onsaved} />
+        {#if !isFormer(candidate)}<CvSection {candidate} {wide} {onsaved} />{/if}
       {:else if shown === 'activity'}
-        <Timeline events={candidate.timeline} />
+        {#if candidate.details}<CommentForm {candidate} onsaved={commented} />{/if}
+        <Timeline {candidate} onsaved={commented} />
       {:else}
         {#each candidate.interviews as interview (interview.interview_id)}
           <Interview {interview} {application} onheld={onchanged} />

@@ -1,106 +1,102 @@
-<!-- One page of candidates. A row opens its candidate; in a narrow space it takes two lines. -->
-<script lang="ts">
+<!-- Candidates of one position or of all. A row opens its candidate; in a narrow space it takes two lines. -->
+<script lang="ts" generics="R extends Row">
   import ArrowDown from '@lucide/svelte/icons/arrow-down';
   import ArrowUp from '@lucide/svelte/icons/arrow-up';
   import ChevronsUpDown from '@lucide/svelte/icons/chevrons-up-down';
-  import type { Position } from '../../api/hiring.ts';
-  import { SELECTION_MAX } from '../../shared/api/pipeline.ts';
   import { boardText } from '../../shared/strings/board.ts';
   import Checkbox from '../../ui/Checkbox.svelte';
-  import { candidateUrl } from './address.ts';
-  import type { CandidateList, Column } from './list.svelte.ts';
+  import { rowUrl } from './address.ts';
+  import type { Column } from './columns.ts';
+  import type { CandidateList, SortKey } from './list.svelte.ts';
+  import { keyOf, type Row } from './rows.ts';
   import RowStatus from './RowStatus.svelte';
-  import { currentInterview, roundTitle } from './rules.ts';
-  import { elapsed, interviewTime, nearDay } from '../../shared/rounds/times.ts';
+  import type { Selection } from './selection.svelte.ts';
 
   interface Props {
-    position: Position;
-    list: CandidateList;
-    opened: string;
-    onopen: (person: string) => void;
+    rows: R[];
+    columns: Column<R>[];
+    selection: Selection;
+    // Without it, the headings do not sort.
+    order?: Pick<CandidateList, 'sort' | 'descending' | 'sortBy'>;
+    loading?: boolean;
+    // The candidate in the side panel, if the page has one.
+    opened?: string;
+    onopen: (row: R) => void;
   }
-  let { position, list, opened, onopen }: Props = $props();
+  let { rows, columns, selection, order, loading = false, opened, onopen }: Props = $props();
   const { list: s, bulk } = boardText;
 
-  let selectedHere = $derived(list.rows.filter((row) => list.isSelected(row)).length);
-  let isFull = $derived(list.selected.length >= SELECTION_MAX);
-  let lastColumn = $derived<Column>(list.group === 'active' ? 'waiting' : 'added');
+  let selectedHere = $derived(rows.filter((row) => selection.has(row)).length);
+  // The width that each column of text may take, as a percentage of the table.
+  let share = $derived(Math.min(28, 42 / columns.filter(({ kind }) => kind !== 'time').length));
 
   // With a modifier key, the link opens the candidate's own page.
-  function open(event: MouseEvent, person: string): void {
+  function open(event: MouseEvent, row: R): void {
     if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
     if ((event.target as Element).closest('.select')) return;
     event.preventDefault();
-    onopen(person);
+    onopen(row);
   }
 </script>
 
-{#snippet sortable(column: Column)}
-  {@const isSorted = list.sort === column}
-  {@const Arrow = list.descending ? ArrowDown : ArrowUp}
-  <th scope="col" aria-sort={isSorted ? (list.descending ? 'descending' : 'ascending') : undefined}>
-    <button type="button" onclick={() => list.sortBy(column)}>
-      {s.columns[column]}{#if isSorted}<Arrow />{:else}<span><ChevronsUpDown /></span>{/if}
-    </button>
-  </th>
+{#snippet heading(label: string, key?: SortKey)}
+  {#if order && key}
+    {@const isSorted = order.sort === key}
+    {@const Arrow = order.descending ? ArrowDown : ArrowUp}
+    {@const direction = order.descending ? 'descending' : 'ascending'}
+    <th scope="col" aria-sort={isSorted ? direction : undefined}>
+      <button type="button" onclick={() => order.sortBy(key)}>
+        {label}{#if isSorted}<Arrow />{:else}<span><ChevronsUpDown /></span>{/if}
+      </button>
+    </th>
+  {:else}
+    <th scope="col" class="plain" title={label}><bdi>{label}</bdi></th>
+  {/if}
 {/snippet}
 
 <div class="frame">
-  <table aria-label={s.title} aria-busy={list.loading}>
+  <table aria-label={s.title} aria-busy={loading} style:--share="{share}cqi">
     <thead>
       <tr>
         <td class="select">
-          <Checkbox
-            label={bulk.selectPage}
-            hideLabel
-            indeterminate={selectedHere > 0 && selectedHere < list.rows.length}
-            disabled={isFull && selectedHere === 0}
-            bind:checked={
-              () => selectedHere === list.rows.length,
-              (wanted) => list.setSelected(list.rows, wanted)
-            }
-          />
+          <Checkbox label={bulk.selectPage} hideLabel indeterminate={selectedHere > 0 && selectedHere < rows.length} disabled={selection.isFull && selectedHere === 0}
+            bind:checked={() => selectedHere === rows.length, (wanted) => selection.set(rows, wanted)} />
         </td>
-        {@render sortable('name')}
-        {@render sortable('stage')}
-        <th scope="col" class="round">{s.round}</th>
-        {@render sortable('interview')}
-        {@render sortable(lastColumn)}
+        {@render heading(s.columns.name, 'name')}
+        {@render heading(s.columns.stage, 'stage')}
+        {#each columns as column, n (n)}{@render heading(column.label, column.sort)}{/each}
       </tr>
     </thead>
-    <tbody>
-      {#each list.rows as row (row.person_id)}
-        {@const { person_id: id, display_name: name } = row}
-        {@const interview = currentInterview(row)}
-        {@const startsAt = interview?.state === 'cancelled' ? null : interview?.starts_at}
-        {@const round = roundTitle(position, row.round)}
-        <tr data-candidate={id} data-stage={row.stage} onclick={(event) => open(event, id)}>
+    {#each rows as row (keyOf(row))}
+      {@const { person_id: id, display_name: name } = row}
+      <tbody>
+        <tr data-candidate={id} data-stage={row.stage} onclick={(event) => open(event, row)}>
           <td class="select">
-            <Checkbox
-              label={bulk.select(name)}
-              hideLabel
-              disabled={isFull && !list.isSelected(row)}
-              bind:checked={() => list.isSelected(row), (wanted) => list.setSelected([row], wanted)}
-            />
+            <Checkbox label={bulk.select(name)} hideLabel disabled={selection.isFull && !selection.has(row)}
+              bind:checked={() => selection.has(row), (wanted) => selection.set([row], wanted)} />
           </td>
           <th scope="row" title={`${name}\n${row.email}`}>
-            <a id="row-{id}" href={candidateUrl(id, position.id)} aria-current={id === opened}>
+            <a id={opened === undefined ? undefined : `row-${id}`} href={rowUrl(row)} aria-current={id === opened}>
               <bdi>{name}</bdi>
             </a>
           </th>
           <td class="stage"><RowStatus {row} compact /></td>
-          <td class="round" title={round}><span>{round}</span></td>
-          <td class="time">{startsAt ? interviewTime(startsAt) : ''}</td>
-          <td class="age" class:second={startsAt}>
-            {#if lastColumn === 'added'}
-              {nearDay(row.added_at)}
-            {:else if row.waiting_since}
-              {elapsed(row.waiting_since)}
-            {/if}
-          </td>
+          {#each columns as column, n (n)}
+            {@const text = column.text(row)}
+            <td class="detail {column.kind}" class:filled={text} title={text}><span>{text}</span></td>
+          {/each}
         </tr>
-      {/each}
-    </tbody>
+        {#if row.snippet.length > 0}
+          <tr class="snippet" onclick={(event) => open(event, row)}>
+            <td colspan={columns.length + 3}>
+              {#each row.snippet as part, n (n)}
+                {#if part.matches}<mark>{part.text}</mark>{:else}{part.text}{/if}
+              {/each}
+            </td>
+          </tr>
+        {/if}
+      </tbody>
+    {/each}
   </table>
 </div>
 
@@ -117,6 +113,7 @@
   th,
   td {
     padding: 0 var(--s2);
+    border: 0;
     color: var(--ink-soft);
     white-space: nowrap;
   }
@@ -135,16 +132,46 @@
   [aria-sort] {
     color: var(--ink);
   }
-  tbody tr {
-    height: 2.6875rem;
+  .plain bdi {
+    display: -webkit-box;
+    width: max-content;
+    max-width: var(--share);
+    margin-block: var(--s1);
+    overflow: hidden;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 2;
+    line-clamp: 2;
+    line-height: 1.25;
+    white-space: normal;
+  }
+  thead,
+  tbody {
+    border-block-end: 1px solid var(--line);
+  }
+  tbody {
     cursor: pointer;
   }
-  tbody tr:hover,
-  tbody tr:has(:global(:checked)) {
+  [data-candidate] {
+    height: 2.6875rem;
+  }
+  tbody:hover,
+  tbody:has(:global(:checked)) {
     background: var(--side);
   }
-  tbody tr:has([aria-current='true']) {
+  tbody:has([aria-current='true']) {
     background: var(--chosen);
+  }
+  .snippet td {
+    padding-inline-start: 2.5rem;
+    font-size: var(--small);
+    overflow-wrap: anywhere;
+    translate: 0 -0.4375rem;
+    white-space: normal;
+  }
+  mark {
+    border-radius: 0.1875rem;
+    background: var(--mark);
+    color: var(--ink);
   }
   .select {
     width: 2rem;
@@ -156,12 +183,12 @@
   }
   /* A name takes the space that is left, and never widens the table. */
   tbody th {
-    width: 32%;
+    width: 28%;
     max-width: 0;
     font-size: inherit;
   }
   a,
-  .round span {
+  .detail span {
     display: block;
     overflow: hidden;
     text-overflow: ellipsis;
@@ -171,8 +198,8 @@
     line-height: 1.5rem;
     text-decoration: none;
   }
-  .round span {
-    max-width: 18cqi;
+  .detail:not(.time) span {
+    max-width: var(--share);
   }
   @container (max-width: 38rem) {
     table,
@@ -182,58 +209,66 @@
     }
     tr {
       display: flex;
+      flex-wrap: wrap;
       align-items: center;
-      border-block-end: 1px solid var(--line);
     }
     th,
     td {
       padding-inline: 0 var(--s2);
-      border: 0;
     }
     /* The headings are no longer above their columns, so they show that they sort. */
     thead span {
       display: flex;
     }
-    thead tr {
-      flex-wrap: wrap;
-    }
     thead th {
       padding-inline-end: var(--s2);
       font-weight: 400;
     }
-    tbody tr {
-      display: grid;
-      grid-template-columns: 2.25rem minmax(0, 1fr) auto;
+    [data-candidate] {
+      position: relative;
       height: auto;
+      min-height: 2.75rem;
       padding-block: var(--s1);
+      padding-inline-start: 2.25rem;
+    }
+    /* Breaks the line after the status. */
+    [data-candidate]::after {
+      width: 100%;
+      content: '';
     }
     .select {
-      grid-row: 1 / 3;
       width: 2.25rem;
     }
+    tbody .select {
+      position: absolute;
+      inset-inline-start: 0;
+    }
     tbody th {
-      width: auto;
+      flex: 1 0 6rem;
+      min-width: 0;
       max-width: none;
     }
-    .round,
-    .time,
-    .age {
+    .detail {
+      order: 1;
       font-size: var(--small);
     }
-    .round span {
-      max-width: none;
+    .detail:not(.time) span {
+      max-width: 50cqi;
     }
-    .stage,
-    .time,
-    .age {
-      justify-self: end;
+    .answer.filled ~ .answer span::before {
+      margin-inline-end: var(--s2);
+      content: '·';
     }
-    .time,
-    .age {
-      grid-area: 2 / 3;
+    .time {
+      margin-inline-start: auto;
     }
-    thead .round,
-    .second {
+    .snippet td {
+      padding-inline-start: 2.25rem;
+      translate: 0 -0.25rem;
+    }
+    .plain,
+    .detail:not(.filled),
+    .time.filled + .time {
       display: none;
     }
   }

@@ -1,16 +1,20 @@
-<!-- A position's candidates, with tabs for its rounds, filters, bulk actions and pages. -->
+<!-- A position's candidates, with tabs for its views, filters, bulk actions and pages. -->
 <script lang="ts">
   import type { Position } from '../../api/hiring.ts';
   import type { PipelinePage } from '../../shared/api/pipeline.ts';
   import { boardText } from '../../shared/strings/board.ts';
   import { pipelineText } from '../strings/pipeline.ts';
   import Button from '../../ui/Button.svelte';
-  import SearchField from '../../ui/SearchField.svelte';
   import Select from '../../ui/Select.svelte';
   import Tabs from '../../ui/Tabs.svelte';
-  import BulkBar from './BulkBar.svelte';
+  import AnswerFilters from './AnswerFilters.svelte';
+  import type { AnswerFilter } from './answerFilters.ts';
+  import { bulkActions } from './bulkActions.ts';
   import CandidateTable from './CandidateTable.svelte';
+  import { columnsOf } from './columns.ts';
   import { type CandidateList, PAGE_SIZE } from './list.svelte.ts';
+  import ListToolbar from './ListToolbar.svelte';
+  import NoCandidates from './NoCandidates.svelte';
   import { roundTitle } from './rules.ts';
   import type { Workflow } from './workflow.svelte.ts';
 
@@ -29,12 +33,25 @@
   let path = $derived(`/positions/${position.id}`);
   const groupUrl = (group: string): string => (group === 'active' ? path : `${path}?view=${group}`);
   const roundUrl = (round: string): string => `${path}?round=${encodeURIComponent(round)}`;
+  let current = $derived.by(() => {
+    if (list.mark) return `${path}?${list.mark}=true`;
+    if (list.round) return roundUrl(list.round);
+    return list.stage === 'new' ? `${path}?stage=new` : groupUrl(list.group);
+  });
+  // A tab that is left out while it is empty.
+  function optional(query: string, title: string, n: number): { href: string; label: string }[] {
+    const href = `${path}?${query}`;
+    return n > 0 || href === current ? [{ href, label: s.tab(title, n) }] : [];
+  }
   let links = $derived([
     { href: path, label: s.tab(s.active, page.active) },
-    ...(position.rounds.length > 1 ? page.rounds : []).map(({ round, count }) => ({
+    ...optional('stage=new', pipelineText.stages.new, list.newCount),
+    ...(position.rounds.length > 1 || list.newCount > 0 || list.round ? page.rounds : []).map(({ round, count }) => ({
       href: roundUrl(round),
       label: s.tab(roundTitle(position, round), count),
     })),
+    ...optional('not_told=true', s.notTold, page.not_told),
+    ...optional('kept=true', s.kept, page.kept),
     { href: groupUrl('archived'), label: s.tab(s.archived, page.archived) },
     { href: groupUrl('all'), label: s.tab(s.all, list.size) },
   ]);
@@ -43,12 +60,25 @@
       .filter(({ stage, count }) => count > 0 || stage === list.stage)
       .map(({ stage, count }) => ({
         value: stage as string,
-        // The counts are of all rounds.
-        label: list.round
+        // The counts are of the whole position.
+        label: list.round || list.mark || list.answers.length > 0
           ? pipelineText.stages[stage]
           : s.option(pipelineText.stages[stage], count),
       })),
   );
+  let selection = $derived(list.selection);
+  let actions = $derived(bulkActions(position, selection.rows, workflow));
+  let offersAll = $derived(
+    page.total > list.rows.length && page.total !== selection.rows.length && list.rows.every((row) => selection.has(row)),
+  );
+  let isSearched = $derived(Object.values(list.screening).some(Boolean));
+  // The view, unless a filter narrows it.
+  let wholeView = $derived.by(() => {
+    if (isSearched || list.round) return null;
+    if (list.stage) return list.stage === 'new' && !list.mark ? 'new' : null;
+    return list.mark || (list.group === 'all' ? null : list.group);
+  });
+  let unfiltered = $derived(isSearched && current !== groupUrl('all') ? current : path);
 
   async function turn(pages: number): Promise<void> {
     await list.turnTo(list.offset + pages * PAGE_SIZE);
@@ -59,26 +89,17 @@
     list.stage = stage;
     void list.turnTo(0);
   }
-  function clearSelection(): void {
-    list.setSelected(list.selected, false);
-    results?.focus({ preventScroll: true });
+  function filterAnswers(answers: AnswerFilter[]): void {
+    list.answers = answers;
+    void list.turnTo(0);
   }
 </script>
 
 <div>
-  <Tabs
-    label={s.views}
-    {links}
-    current={list.round ? roundUrl(list.round) : groupUrl(list.group)}
-  />
-  <div class="row toolbar no-print" class:selecting={list.selected.length > 0}>
-    <div class="filters">
-      <SearchField
-        label={s.search}
-        placeholder={s.searchShort}
-        bind:value={list.search}
-        onsearch={() => list.turnTo(0)}
-      />
+  <Tabs label={s.views} {links} {current} />
+  <ListToolbar bind:search={list.search} onsearch={() => list.turnTo(0)} {selection} actions={{ ...actions, isDue: actions.isDue && !opened }} busy={workflow.busy}
+    all={offersAll ? { label: boardText.bulk.selectAll(page.total), load: () => list.matches() } : null}>
+    {#snippet select()}
       <Select
         name="stage"
         label={s.byStage}
@@ -87,25 +108,15 @@
         value={list.stage}
         onchange={filter}
       />
-    </div>
-    {#if list.selected.length > 0}
-      <BulkBar {position} {list} {workflow} isPrimary={!opened} onclear={clearSelection} />
-    {/if}
-  </div>
+    {/snippet}
+    <AnswerFilters questions={page.questions} value={list.answers} onchange={filterAnswers} />
+  </ListToolbar>
   <p class="hidden-text" role="status">{s.found(page.total)}</p>
   <div class="results" tabindex="-1" bind:this={results}>
     {#if page.items.length > 0}
-      <CandidateTable {position} {list} {opened} {onopen} />
+      <CandidateTable rows={list.rows} columns={columnsOf(position, list)} {selection} order={list} loading={list.loading} {opened} onopen={(row) => onopen(row.person_id)} />
     {:else}
-      <div class="stack none">
-        {#if list.stage || list.search || list.round || list.group === 'all'}
-          <p class="soft">{s.noMatch}</p>
-          <Button href={path}>{s.clearFilters}</Button>
-        {:else}
-          <p class="soft">{s.noneIn[list.group]}</p>
-          <Button href={groupUrl('all')}>{s.showAll}</Button>
-        {/if}
-      </div>
+      <NoCandidates view={wholeView} searched={list.search !== ''} href={wholeView ? groupUrl('all') : unfiltered} />
     {/if}
   </div>
 </div>
@@ -122,34 +133,7 @@
 {/if}
 
 <style>
-  .toolbar {
-    gap: var(--s2);
-    margin-block-start: var(--s1);
-    padding-block: var(--s2);
-  }
-  .selecting {
-    position: sticky;
-    inset-block-start: 0;
-    z-index: 5;
-    background: var(--paper);
-  }
-  .filters {
-    --search-width: 100%;
-    display: grid;
-    flex: 1 1 15rem;
-    grid-template-columns: minmax(0, 14rem) minmax(0, 11rem);
-    gap: var(--s2);
-  }
   .results:focus {
     outline: none;
-  }
-  .none {
-    align-items: center;
-    padding-block: var(--s7);
-  }
-  @media (max-width: 30rem) {
-    .selecting .filters {
-      display: none;
-    }
   }
 </style>

@@ -1,29 +1,132 @@
-<!-- Loads what closing a position affects, then shows the form. -->
+<!-- Closes a position, and tells with one message everyone who is active or not told yet. -->
 <script lang="ts">
+  import { untrack } from 'svelte';
   import type { Position } from '../../api/hiring.ts';
-  import { pipeline } from '../../shared/api/pipeline.ts';
+  import { date } from '../../formats.ts';
   import Modal from '../../parts/Modal.svelte';
-  import { closingText as s } from '../strings/closing.ts';
+  import { goesOn } from '../../positions/position.ts';
+  import type { EmailText } from '../../shared/api/mail.ts';
+  import { type Closing, type ClosingCandidate, pipeline } from '../../shared/api/pipeline.ts';
+  import Composer from '../../shared/mail/Composer.svelte';
+  import { MessageDraft } from '../../shared/mail/draft.svelte.ts';
+  import type { Addressee, OnProgress } from '../../shared/mail/recipients.ts';
+  import { emailText } from '../../shared/mail/strings.ts';
+  import Confirm from '../../ui/Confirm.svelte';
   import Loaded from '../../ui/Loaded.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';
-  import ClosingForm from './ClosingForm.svelte';
+  import { toast } from '../../ui/toast.svelte.ts';
+  import { closingText as s } from '../strings/closing.ts';
+  import { pipelineText } from '../strings/pipeline.ts';
 
   interface Props {
     position: Position;
     ondone: () => Promise<void>;
     onclose: () => void;
   }
-  let { position, ondone, onclose }: Props = $props();
-  const resource = new Resource(() => pipeline.closing(position.id));
-  let isOpen = $derived(position.state === 'open');
-  let title = $derived(isOpen ? s.title(position.title) : s.tellTitle(position.title));
+  let { position: given, ondone, onclose }: Props = $props();
+  // Candidates in one request, so that a long list shows its progress.
+  const BATCH = 250;
+  const position = untrack(() => given);
+  const { id } = position;
+  const closes = position.state === 'open';
+  const title = closes ? s.title(position.title) : s.tellTitle(position.title);
+  const resource = new Resource(() => pipeline.closing(id));
+  const draft = new MessageDraft('closing', id, s.message);
+  const waitingIn = ({ items, not_told }: Closing): ClosingCandidate[] => [...items, ...not_told];
+  // Missing scorecards hide a colleague's offer.
+  const mayHaveOffer = ({ stage }: ClosingCandidate): boolean =>
+    stage === 'offer' || stage === 'awaiting_scorecards';
   let closing = $derived(resource.value);
+  let waiting = $derived(closing ? waitingIn(closing) : []);
+
+  function addressee(one: ClosingCandidate): Addressee {
+    const { obstacle, stage } = one;
+    const listed = { ...one, badge: pipelineText.stages[stage] };
+    if (obstacle) return { ...listed, note: s.notes[obstacle], selectable: 'never' };
+    if (stage === 'offer') return { ...listed, note: s.notes.offer, selectable: 'singly' };
+    return stage === 'awaiting_scorecards' ? { ...listed, note: s.notes.unrated } : listed;
+  }
+  function effects({ interviews, sends_mail }: Closing): string {
+    const { candidates, retention_days: days } = position;
+    const all = [s.stops];
+    if (interviews > 0) all.push(s.cancels(interviews));
+    if (interviews > 0 && !sends_mail) all.push(s.noCancellations);
+    if (candidates > 0) {
+      const day = days === null ? null : date(goesOn(new Date().toISOString(), days));
+      all.push(day ? s.deletesOn(candidates, day) : s.deletesByRule(candidates));
+    }
+    return all.join(' ');
+  }
+  async function finish(result = ''): Promise<void> {
+    await ondone();
+    toast.show(`${closes ? s.closed(position.title) : ''} ${result}`.trim());
+    onclose();
+  }
+  async function close(): Promise<void> {
+    await pipeline.close(id);
+    await finish(waiting.length > 0 ? s.later : '');
+  }
+  // The server skips those who were told, so trying again sends no second email.
+  async function tell(chosen: Addressee[], message: EmailText | null, onprogress: OnProgress): Promise<void> {
+    const people = chosen.map((one) => one.person_id);
+    const ids = new Set(people);
+    const chosenIn = (state: Closing): number =>
+      waitingIn(state).filter((one) => ids.has(one.person_id)).length;
+    // A colleague may have told some since the dialog opened.
+    let left = await pipeline.closing(id);
+    const before = chosenIn(left);
+    for (let n = 0; n < people.length; n += BATCH) {
+      onprogress(n);
+      left = await pipeline.conclude(id, people.slice(n, n + BATCH), message);
+    }
+    if (waitingIn(left).length === 0) draft.forget();
+    const result = emailText[message ? 'queued' : 'marked'](before - chosenIn(left));
+    await finish(before === 0 ? s.alreadyDone : result);
+  }
 </script>
 
-{#if closing && (isOpen || (position.may_decide && closing.items.length > 0))}
-  <ClosingForm {title} {position} {closing} {ondone} {onclose} />
+{#if closing && position.may_decide && waiting.length > 0}
+  {@const state = closing}
+  <Composer
+    {title}
+    context={{ ...state, title: position.title }}
+    people={waiting.map(addressee)}
+    unselected={waiting.filter(mayHaveOffer).map((one) => one.person_id)}
+    {draft}
+    send={{
+      label: closes ? s.actions.email : emailText.send,
+      run: (chosen, onprogress) => tell(chosen, draft.message, onprogress),
+    }}
+    mark={{
+      label: () => (closes ? s.actions.mark : emailText.mark),
+      run: (chosen, onprogress) => tell(chosen, null, onprogress),
+    }}
+    skip={closes ? { label: () => s.actions.later, run: close } : null}
+    danger={closes}
+    {onclose}
+  >
+    {#snippet intro()}
+      <div class="stack tight">
+        {#if closes}<p>{effects(state)}</p>{/if}
+        <p>
+          {#if state.not_told.length > 0}{s.notTold(state.not_told.length)}{/if}
+          {#if state.items.length > 0}{s.active(state.items.length)}{/if}
+        </p>
+      </div>
+    {/snippet}
+  </Composer>
+{:else if closing && closes}
+  <Confirm {title} text={effects(closing)} action={s.actions.close} danger run={close} {onclose}>
+    {#if waiting.length > 0}<p>{s.notDecider} {s.later}</p>{/if}
+  </Confirm>
 {:else if resource.settled}
   <Modal open {title} {onclose}>
-    <Loaded {resource}><p>{position.may_decide ? s.noneActive : s.notDecider}</p></Loaded>
+    <Loaded {resource}><p>{position.may_decide ? s.allTold : s.notDecider}</p></Loaded>
   </Modal>
 {/if}
+
+<style>
+  p {
+    max-width: none;
+  }
+</style>

@@ -5,6 +5,7 @@
   import { pipeline, type PipelineRow, type RoundChange } from '../../shared/api/pipeline.ts';
   import { Form } from '../../parts/form.svelte.ts';
   import Notice from '../../parts/Notice.svelte';
+  import { someNames } from '../../shared/strings/board.ts';
   import { roundText as s } from '../strings/roundChanges.ts';
   import FormDialog from '../../ui/FormDialog.svelte';
   import Select from '../../ui/Select.svelte';
@@ -54,7 +55,7 @@
   {run}
   {onclose}
 >
-  {#if names.length > 1}<p class="soft">{new Intl.ListFormat().format(names)}</p>{/if}
+  {#if names.length > 1}<p class="soft">{someNames(names)}</p>{/if}
   <Select
     name="round"
     label={text.round}

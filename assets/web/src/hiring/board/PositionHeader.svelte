@@ -1,14 +1,16 @@
 <!-- A position's title and its own actions, with their dialogs. -->
 <script lang="ts" module>
-  export type PositionDialog = 'add' | 'cvs' | 'page' | 'scorecards' | 'close' | null;
+  export type PositionDialog = 'add' | 'cvs' | 'page' | 'scorecards' | 'close' | 'tell' | null;
 </script>
 
 <script lang="ts">
   import Plus from '@lucide/svelte/icons/plus';
+  import { MediaQuery } from 'svelte/reactivity';
   import { saying } from '../../api/client.ts';
   import type { Position } from '../../api/hiring.ts';
   import { pipeline } from '../../shared/api/pipeline.ts';
   import { date } from '../../formats.ts';
+  import { pathOf } from '../../lib/api/http.ts';
   import Lazy from '../../ui/Lazy.svelte';
   import Modal from '../../parts/Modal.svelte';
   import Notice from '../../parts/Notice.svelte';
@@ -31,16 +33,23 @@
   interface Props {
     position: Position;
     list: CandidateList;
+    // False while an open candidate or a selection has the page's primary action.
+    isPrimary: boolean;
     dialog: PositionDialog;
     ondone: () => Promise<void>;
   }
-  let { position, list, dialog = $bindable(), ondone }: Props = $props();
+  let { position, list, isPrimary, dialog = $bindable(), ondone }: Props = $props();
   const s = boardText.position;
   const SPREADSHEET = /\.(csv|tsv|xlsx|xlsm|xls|ods)$/i;
+  const narrow = new MediaQuery('max-width: 40rem');
   let files = $state.raw<File[]>([]);
   let problem = $state('');
   let busy = $state(false);
   let isOpen = $derived(position.state === 'open');
+  let variant = $derived<'primary' | 'plain'>(isPrimary ? 'primary' : 'plain');
+  let untold = $derived(list.mark === 'not_told' ? (list.page?.total ?? 0) : 0);
+  let recipients = $state.raw<string[]>([]);
+  let reviewUrl = $derived(pathOf(`/positions/${position.id}/review`, { query: list.screening }));
 
   const opens = (label: string, wanted: PositionDialog, applies: boolean): Action[] =>
     applies ? [{ label, run: () => (dialog = wanted) }] : [];
@@ -74,6 +83,19 @@
     files = dropped;
     dialog = files.length === 1 && SPREADSHEET.test(files[0]?.name ?? '') ? 'add' : 'cvs';
   }
+  // Tells those whom the list shows, so a filter can give some of them another message.
+  async function tell(): Promise<void> {
+    busy = true;
+    problem = '';
+    try {
+      recipients = await pipeline.ids(position.id, list.query);
+      if (recipients.length > 0) dialog = 'tell';
+      else await ondone();
+    } catch (error) {
+      problem = saying(error);
+    }
+    busy = false;
+  }
   async function reopen(): Promise<void> {
     busy = true;
     problem = '';
@@ -88,12 +110,21 @@
   }
 </script>
 
+{#snippet next()}
+  {#if untold > 0}
+    <Button {variant} busy={busy || list.loading} onclick={tell}>{s.tell(untold)}</Button>
+  {:else if isOpen && list.newCount > 0}
+    <Button {variant} href={reviewUrl}>{s.review}</Button>
+  {/if}
+{/snippet}
+
 <div data-position-header>
   <PageHead title={position.title} back={{ href: '/positions', label: positions.title }}>
     <ActionMenu name={s.menu} {actions} />
     {#if isOpen && list.size > 0}
       <Button onclick={() => (dialog = 'add')}><Plus /><span>{positions.people.add}</span></Button>
     {/if}
+    {#if !narrow.current}{@render next()}{/if}
   </PageHead>
   {#key position.id}<PositionOwner {position} {ondone} />{/key}
   {#if position.closed_at}
@@ -103,6 +134,7 @@
     </div>
   {/if}
 </div>
+{#if narrow.current}{@render next()}{/if}
 {#if !isOpen && position.active > 0}
   <Notice kind="warn" text={closingText.untold(position.active)}>
     {#if position.may_decide}<Button onclick={() => (dialog = 'close')}>
@@ -139,6 +171,12 @@
   </Lazy>
 {:else if dialog === 'scorecards'}
   <Modal open title={positions.waiting.title} {onclose}><MissingCards {position} /></Modal>
+{:else if dialog === 'tell'}
+  <Lazy quiet load={() => import('../../shared/mail/EmailDialog.svelte')}>
+    {#snippet children(EmailDialog)}
+      <EmailDialog position={position.id} people={recipients} {ondone} {onclose} />
+    {/snippet}
+  </Lazy>
 {:else if dialog === 'close'}
   <Lazy quiet load={() => import('./CloseDialog.svelte')}>
     {#snippet children(CloseDialog)}<CloseDialog {position} {ondone} {onclose} />{/snippet}

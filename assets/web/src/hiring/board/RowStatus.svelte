@@ -1,5 +1,6 @@
 <!-- A candidate's stage in detail, with marks for what needs attention. -->
 <script lang="ts">
+  import Bookmark from '@lucide/svelte/icons/bookmark';
   import MailWarning from '@lucide/svelte/icons/mail-warning';
   import MessageSquareWarning from '@lucide/svelte/icons/message-square-warning';
   import type { Component } from 'svelte';
@@ -10,6 +11,7 @@
   import { positions } from '../../strings/positions.ts';
   import AdjustmentMark from '../today/AdjustmentMark.svelte';
   import Badge from '../../ui/Badge.svelte';
+  import Opinions from './Opinions.svelte';
   import { currentInterview } from './rules.ts';
   import StageBadge from './StageBadge.svelte';
 
@@ -21,11 +23,11 @@
   let contested = $derived(held.reduce((sum, one) => sum + one.contested, 0));
 </script>
 
-{#snippet mark(Icon: Component, text: string)}
+{#snippet mark(Icon: Component, text: string, tone: 'warn' | 'info' = 'warn')}
   {#if compact}
-    <span class="mark" role="img" aria-label={text} title={text}><Icon /></span>
+    <span class="mark" class:warn={tone === 'warn'} role="img" aria-label={text} title={text}><Icon /></span>
   {:else}
-    <Badge tone="warn">{text}</Badge>
+    <Badge {tone}>{text}</Badge>
   {/if}
 {/snippet}
 
@@ -37,6 +39,9 @@
   {:else}
     <StageBadge stage={row.stage} />
   {/if}
+  {#if row.not_told}<Badge tone="warn">{boardText.list.notTold}</Badge>{/if}
+  {#if row.kept}{@render mark(Bookmark, boardText.list.kept, 'info')}{/if}
+  <Opinions opinions={row.opinions} />
   {#if compact}<AdjustmentMark state={row.adjustment} />{/if}
   {#if row.bounced}{@render mark(MailWarning, boardText.list.bounced)}{/if}
   {#if contested > 0}{@render mark(
@@ -57,6 +62,8 @@
   }
   .mark {
     display: flex;
+  }
+  .warn {
     color: var(--warn);
   }
 </style>

@@ -1,41 +1,86 @@
-<!-- Asks for the reason of a status, and says which interviews it cancels. -->
+<!-- Asks for the reason of a status, and says which interviews it cancels. A rejection leads to
+     its email, and a hire can end applications. -->
 <script lang="ts">
+  import { onMount, untrack } from 'svelte';
+  import { saying } from '../../api/client.ts';
+  import { applications } from '../../shared/api/applications.ts';
   import type { PipelineRow, Status } from '../../shared/api/pipeline.ts';
   import { Form } from '../../parts/form.svelte.ts';
   import FormTrouble from '../../parts/FormTrouble.svelte';
   import Modal from '../../parts/Modal.svelte';
   import Notice from '../../parts/Notice.svelte';
-  import { boardText } from '../../shared/strings/board.ts';
+  import { boardText, someNames } from '../../shared/strings/board.ts';
   import { t } from '../../strings.ts';
   import Button from '../../ui/Button.svelte';
+  import Checkbox from '../../ui/Checkbox.svelte';
   import TextField from '../../ui/TextField.svelte';
+  import { toast } from '../../ui/toast.svelte.ts';
+  import { statusText } from '../strings/closing.ts';
   import { cancelledBy, namesOf } from './rules.ts';
   import { StaleStatus, type Workflow } from './workflow.svelte.ts';
 
   interface Props {
+    position: string;
     workflow: Workflow;
     rows: PipelineRow[];
     status: Status;
     onclose: () => void;
   }
-  let { workflow, rows, status, onclose }: Props = $props();
+  let { position, workflow, rows, status, onclose }: Props = $props();
   const s = boardText.status;
   const form = new Form();
-  let open = $state(true);
+  const id = untrack(() => position);
+  const isHire = untrack(() => status === 'hired');
+  let open = $state(!isHire);
+  let isPublished = $state(false);
+  let unpublishes = $state(true);
+  let isSaved = false;
   let reason = $state('');
   let isStale = $state(false);
   let names = $derived(namesOf(rows));
   let cancelled = $derived(cancelledBy(status, rows).length);
+  let variant: 'danger' | 'primary' = $derived(cancelled > 0 ? 'danger' : 'primary');
 
+  // A hire with nothing to ask is saved at once.
+  onMount(async () => {
+    if (!isHire) return;
+    try {
+      isPublished = (await applications.page(id)).enabled;
+      if (!isPublished && cancelled === 0) return await save().then(onclose);
+    } catch (error) {
+      form.problem = { text: saying(error) };
+    }
+    open = true;
+  });
+
+  async function save(): Promise<void> {
+    try {
+      await workflow.setStatus(rows, status, reason);
+      isSaved = true;
+    } catch (error) {
+      isStale = error instanceof StaleStatus;
+      throw error;
+    }
+  }
+  // Undoing the hire also publishes the page again.
+  async function unpublish(): Promise<void> {
+    const [done, undoHire, { ondone }] = [s.done(status, names), toast.current?.undo, workflow];
+    await applications.savePage(id, { enabled: false }).catch((error: unknown) => {
+      throw new Error(`${done} ${statusText.stillPublished} ${saying(error)}`);
+    });
+    await ondone([]);
+    const undo = async (): Promise<void> => {
+      await undoHire?.();
+      await applications.savePage(id, { enabled: true });
+      await ondone([]);
+    };
+    toast.show(`${done} ${statusText.unpublished}`, undoHire && undo);
+  }
   function submit(event: SubmitEvent): void {
-    const writesEmail = event.submitter?.hasAttribute('data-email');
+    const writesEmail = status === 'rejected' && !event.submitter?.hasAttribute('data-later');
     void form.submit(event, {}, async () => {
-      try {
-        await workflow.setStatus(rows, status, reason);
-      } catch (error) {
-        isStale = error instanceof StaleStatus;
-        throw error;
-      }
+      if (!isSaved) await save();
+      if (isPublished && unpublishes) await unpublish();
       if (writesEmail) workflow.start('email', rows);
       open = false;
     });
@@ -44,8 +89,10 @@
 
 <Modal bind:open title={s.title(status, names)} {onclose}>
   <form class="stack" novalidate onsubmit={submit}>
+    <!-- Enter submits with the form's first button, which must be the primary action. -->
+    <input type="submit" hidden disabled={isStale} />
     <FormTrouble {form} />
-    {#if names.length > 1}<p class="soft">{new Intl.ListFormat().format(names)}</p>{/if}
+    {#if names.length > 1}<p class="soft">{someNames(names)}</p>{/if}
     <TextField
       name="reason"
       label={s.reason}
@@ -55,14 +102,17 @@
       optional
       bind:value={reason}
     />
+    {#if isPublished}
+<Checkbox label={statusText.unpublish} about={statusText.unpublishAbout} bind:checked={unpublishes} />
+{/if}
     {#if cancelled > 0}<Notice kind="warn" text={s.cancels(cancelled)} />{/if}
     <div class="row">
       <Button onclick={() => (open = false)}>{t.cancel}</Button>
       {#if status === 'rejected'}
-        <Button submit data-email busy={form.busy || isStale}>{s.andEmail}</Button>
+        <Button submit data-later busy={form.busy || isStale}>{statusText.later}</Button>
       {/if}
-      <Button submit variant={cancelled > 0 ? 'danger' : 'primary'} busy={form.busy || isStale}>
-        {s.confirm(status, names)}
+      <Button submit {variant} busy={form.busy || isStale}>
+        {status === 'rejected' ? s.andEmail : s.confirm(status, names)}
       </Button>
     </div>
   </form>

@@ -26,11 +26,6 @@
   const onclose = (): void => workflow.close(dialog);
   const ondone = (): Promise<void> => workflow.ondone('rows' in dialog ? dialog.rows : []);
 
-  // The timeline lists what was sent.
-  function closeEmail(): void {
-    onclose();
-    void workflow.ondone([]);
-  }
   function openAppointment(interview: string, name: string): void {
     workflow.open({ kind: 'appointment', interview, name });
     onclose();
@@ -80,24 +75,22 @@
         <MoveDialog {position} {workflow} rows={dialog.rows} {change} {onclose} />
       {/snippet}
     </Lazy>
+  {:else if dialog.kind === 'copy'}
+    {@const rows = dialog.rows.map((row) => ({ ...row, position_id: position.id }))}
+    <Lazy quiet load={() => import('./AddToPositionDialog.svelte')}>
+      {#snippet children(AddToPositionDialog)}<AddToPositionDialog {rows} {ondone} {onclose} />{/snippet}
+    </Lazy>
   {:else if dialog.kind === 'held'}
     <MarkHeld interview={dialog.interview} onheld={ondone} {onclose} />
   {:else if dialog.kind === 'status'}
-    <StatusDialog {workflow} rows={dialog.rows} status={dialog.status} {onclose} />
+    <StatusDialog position={position.id} {workflow} rows={dialog.rows} status={dialog.status} {onclose} />
   {:else if dialog.kind === 'email' || dialog.kind === 'write'}
     {@const blank = dialog.kind === 'write'}
-    <Modal open title={boardText.actions.names[dialog.kind]} onclose={closeEmail}>
-      <Lazy quiet load={() => import('../../shared/schedule/DecisionEmail.svelte')}>
-        {#snippet children(DecisionEmail)}
-          <DecisionEmail
-            position={position.id}
-            people={idsOf(dialog.rows)}
-            {blank}
-            onclose={closeEmail}
-          />
-        {/snippet}
-      </Lazy>
-    </Modal>
+    <Lazy quiet load={() => import('../../shared/mail/EmailDialog.svelte')}>
+      {#snippet children(EmailDialog)}
+        <EmailDialog position={position.id} people={idsOf(dialog.rows)} {blank} ondone={() => workflow.ondone([])} {onclose} />
+      {/snippet}
+    </Lazy>
   {:else if dialog.kind === 'remove'}
     {@const { row } = dialog}
     <Confirm

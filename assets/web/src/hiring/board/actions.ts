@@ -1,5 +1,4 @@
 // The actions on one candidate: the next steps as buttons, and all others in a menu.
-import type { Candidate } from '../../shared/api/candidates.ts';
 import { hiring, type Position } from '../../api/hiring.ts';
 import type { PipelineRow, Stage } from '../../shared/api/pipeline.ts';
 import { dateTime } from '../../formats.ts';
@@ -8,7 +7,7 @@ import { boardText } from '../../shared/strings/board.ts';
 import { heldText } from '../../shared/strings/held.ts';
 import { positions } from '../../strings/positions.ts';
 import type { Action } from '../../ui/ActionMenu.svelte';
-import { allows, currentInterview, isUpcoming, roundTitle, type Step } from './rules.ts';
+import { allows, currentInterview, isArchived, isUpcoming, roundTitle, type Step } from './rules.ts';
 import type { Workflow } from './workflow.svelte.ts';
 
 // A candidate in one position, for a viewer who manages it.
@@ -41,11 +40,11 @@ const BUTTONS: Record<Stage, string[]> = {
   offer: [names.hired, names.email],
   hired: [names.write],
   offer_declined: [names.write],
-  rejected: [names.email, names.reinstate],
+  rejected: [names.keep, names.reinstate],
   withdrawn: [names.reinstate],
   no_show: [names.book, names.schedule],
 };
-const NOTHING_DUE: Stage[] = ['choosing_time', 'hired', 'offer_declined', 'withdrawn'];
+const NOTHING_DUE: Stage[] = ['choosing_time', 'hired', 'offer_declined', 'rejected', 'withdrawn'];
 
 // Joins groups of actions, with a hairline between them.
 export function divided(groups: Action[][]): Action[] {
@@ -89,16 +88,15 @@ function recordActions({ position, row, workflow }: Application): Action[] {
   }));
 }
 
-// Whether an email about the latest decision was sent or is queued.
-function wasNotified({ timeline }: Candidate): boolean {
-  const latest = timeline.find(
-    ({ kind, email }) =>
-      email?.kind === 'decision.email' || ['rejected', 'decision_made'].includes(kind),
-  );
-  return latest?.email?.status === 'sent' || latest?.email?.status === 'waiting';
+function buttonsOf(row: PipelineRow): string[] {
+  if (row.not_told) return [names.email, names.told];
+  if (row.kept && isArchived(row.stage)) return [names.copy, names.write];
+  const current = currentInterview(row);
+  const isLate = current && isOverdue(current.state, current.starts_at, Date.now());
+  return isLate && row.stage === 'scheduled' ? [heldText.mark, names.no_show] : BUTTONS[row.stage];
 }
 
-export function actionsOf(application: Application, candidate: Candidate, edit: Action): Actions {
+export function actionsOf(application: Application, edit: Action): Actions {
   const { position, row, workflow } = application;
   const steps = (...wanted: Step[]): Action[] =>
     wanted
@@ -107,17 +105,14 @@ export function actionsOf(application: Application, candidate: Candidate, edit: 
   const groups = [
     [...interviewActions(application), ...steps('book', 'shortlist', 'schedule', 'log')],
     steps('move', 'skip'),
-    [...steps('email', 'write'), edit],
+    [...steps('email', 'write', 'told'), edit],
+    steps('keep', 'unkeep', 'copy'),
     steps('hired', 'offer_declined', 'reinstate', 'no_show', 'withdrawn', 'rejected'),
     recordActions(application),
   ];
-  const current = currentInterview(row);
-  const isLate = current && isOverdue(current.state, current.starts_at, Date.now());
-  const wanted =
-    isLate && row.stage === 'scheduled' ? [heldText.mark, names.no_show] : BUTTONS[row.stage];
+  const wanted = buttonsOf(row);
   const buttons = wanted.flatMap((label) => groups.flat().filter((one) => one.label === label));
-  const isSettled =
-    NOTHING_DUE.includes(row.stage) || (row.stage === 'rejected' && wasNotified(candidate));
+  const isSettled = NOTHING_DUE.includes(row.stage) && !row.not_told;
   return {
     buttons,
     isDue: !isSettled && buttons[0]?.label === wanted[0],

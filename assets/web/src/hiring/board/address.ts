@@ -1,5 +1,6 @@
 // The query parameters of the position and candidate pages. An empty value removes its parameter.
 import type { Query } from '../../shared/api/pipeline.ts';
+import type { Row } from './rows.ts';
 
 const ID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 
@@ -33,4 +34,9 @@ export function pushParams(params: Query): void {
 
 export function candidateUrl(person: string, position: string): string {
   return `/candidates/${person}?position=${position}`;
+}
+
+// A candidate whom a search found opens on the CV and the answers.
+export function rowUrl({ person_id, position_id, snippet }: Row): string {
+  return candidateUrl(person_id, position_id) + (snippet.length > 0 ? '&tab=cv' : '');
 }

@@ -1,19 +1,20 @@
-// A position's list of candidates: its filter, its current page and the selection. All of them are
-// kept in the URL, so they survive a reload or a visit to a debrief.
+// A position's list of candidates: its filter, its current page and the selection. All of them
+// survive a reload or a visit to a debrief.
 import { saying } from '../../api/client.ts';
 import {
   pipeline,
   type PipelinePage,
-  type PipelineRow,
   type Query,
-  SELECTION_MAX,
 } from '../../shared/api/pipeline.ts';
 import { boardText } from '../../shared/strings/board.ts';
 import { pipelineText } from '../strings/pipeline.ts';
 import { idsIn, param, replaceParams } from './address.ts';
-import { idsOf, isArchived } from './rules.ts';
+import { type AnswerFilter, formatFilters, parseFilters } from './answerFilters.ts';
+import { inPosition, loadRows, type Row } from './rows.ts';
+import { isArchived } from './rules.ts';
+import { Selection } from './selection.svelte.ts';
 
-export type Column = keyof typeof boardText.list.columns;
+export type SortKey = keyof typeof boardText.list.columns;
 
 // One "Select all" then fills one batch of booking links or emails.
 export const PAGE_SIZE = 50;
@@ -24,27 +25,35 @@ export class CandidateList {
   stage = $state('');
   round = $state('');
   search = $state('');
+  answers = $state.raw<AnswerFilter[]>([]);
+  mark = $state<'not_told' | 'kept' | ''>('');
   // Empty for active candidates first, newest first: only archiving then moves a row.
   sort = $state('');
   descending = $state(false);
   offset = $state(0);
   page = $state.raw<PipelinePage | null>(null);
-  selected = $state.raw<PipelineRow[]>([]);
+  rows = $state.raw<Row[]>([]);
+  readonly selection: Selection;
   loading = $state(false);
   problem = $state('');
 
   private view = $state('');
   private readonly position: string;
-  private selectedIds: string[] = [];
   // Counts requests, so that a slow response cannot replace a newer one.
   private requests = 0;
 
   constructor(position: string) {
     this.position = position;
+    this.selection = new Selection(position, () => this.query);
   }
 
-  get rows(): PipelineRow[] {
-    return this.page?.items ?? [];
+  get newCount(): number {
+    return this.page?.stages.find(({ stage }) => stage === 'new')?.count ?? 0;
+  }
+
+  // The filters that Review applicants shares.
+  get screening(): Query {
+    return { q: this.search.trim(), answers: formatFilters(this.answers) ?? '' };
   }
 
   // The number of all candidates, whatever the filter.
@@ -54,7 +63,7 @@ export class CandidateList {
 
   // A search from the first tab also finds archived candidates.
   get group(): 'active' | 'archived' | 'all' {
-    if (this.view === 'all') return 'all';
+    if (this.view === 'all' || this.mark) return 'all';
     if (this.stage) return isArchived(this.stage) ? 'archived' : 'active';
     if (this.view === 'archived') return 'archived';
     return this.search.trim() && !this.round ? 'all' : 'active';
@@ -66,7 +75,8 @@ export class CandidateList {
       group: this.group === 'all' ? '' : this.group,
       stage: this.stage,
       round: this.round,
-      q: this.search.trim(),
+      ...this.screening,
+      ...(this.mark && { [this.mark]: 'true' }),
       sort: this.sort || 'active',
       order: this.descending ? 'desc' : '',
     };
@@ -76,31 +86,32 @@ export class CandidateList {
     this.view = param('view');
     this.stage = known(param('stage'), pipelineText.stages);
     this.round = param('round');
-    this.search = param('find');
+    // Released links use `find`.
+    this.search = param('q') || param('find');
+    this.answers = parseFilters(param('answers'));
+    this.mark = (['not_told', 'kept'] as const).find((name) => param(name) === 'true') ?? '';
     this.sort = known(param('sort'), boardText.list.columns);
     this.descending = param('order') === 'desc';
     this.offset = /^\d{1,6}$/.test(param('from')) ? Number(param('from')) : 0;
-    this.selectedIds = idsIn('people').slice(0, SELECTION_MAX);
+    const linked = idsIn('people');
+    this.selection.restore(linked.length > 0 ? { [this.position]: linked } : undefined);
+    if (linked.length > 0) this.store({ people: '' });
   }
 
   // Reads the page and the selected rows again. A failure is shown, and never thrown.
-  async load(): Promise<void> {
+  async load(withSelection = true): Promise<void> {
     const request = ++this.requests;
     this.loading = true;
     try {
       const query = { ...this.query, limit: String(PAGE_SIZE), cursor: String(this.offset) };
-      const asked = this.selectedIds;
-      const [page, selected] = await Promise.all([
-        pipeline.page(this.position, query),
-        pipeline.rows(this.position, asked),
-      ]);
+      const [page] = await Promise.all([pipeline.page(this.position, query), withSelection && this.selection.load()]);
       if (request !== this.requests) return;
       const lastOffset = Math.max(0, Math.ceil(page.total / PAGE_SIZE) - 1) * PAGE_SIZE;
       // The last page has emptied, for example after a rejection.
       if (page.items.length === 0 && this.offset > lastOffset) return await this.turnTo(lastOffset);
       this.page = page;
       this.problem = '';
-      if (asked === this.selectedIds) this.selected = selected;
+      this.rows = inPosition(this.position, page.items);
     } catch (error) {
       if (request !== this.requests) return;
       this.problem = saying(error);
@@ -113,32 +124,27 @@ export class CandidateList {
     this.offset = Math.max(0, offset);
     this.store({
       stage: this.stage,
-      find: this.search.trim(),
+      ...this.screening,
+      find: '',
       sort: this.sort,
       order: this.descending ? 'desc' : '',
       from: this.offset > 0 ? String(this.offset) : '',
     });
-    return this.load();
+    this.selection.save();
+    return this.load(false);
   }
 
   // Ascending, then descending, then the default order again.
-  sortBy(column: Column): void {
+  sortBy(column: SortKey): void {
     const isSorted = this.sort === column;
     this.sort = isSorted && this.descending ? '' : column;
     this.descending = isSorted && !this.descending;
     void this.turnTo(0);
   }
 
-  isSelected(row: PipelineRow): boolean {
-    return this.selected.some((one) => one.person_id === row.person_id);
-  }
-
-  setSelected(rows: readonly PipelineRow[], wanted: boolean): void {
-    const ids = idsOf(rows);
-    const others = this.selected.filter((one) => !ids.includes(one.person_id));
-    this.selected = wanted ? [...others, ...rows].slice(0, SELECTION_MAX) : others;
-    this.selectedIds = idsOf(this.selected);
-    this.store({ people: this.selectedIds.join(',') });
+  // The rows of all pages.
+  async matches(): Promise<Row[]> {
+    return loadRows({ [this.position]: await pipeline.ids(this.position, this.query) });
   }
 
   // A response may arrive after the person has gone to another page.

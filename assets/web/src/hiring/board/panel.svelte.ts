@@ -1,10 +1,10 @@
 // Which candidate is open beside the list, and the way to their neighbours, across pages.
 import { tick } from 'svelte';
-import type { PipelineRow } from '../../shared/api/pipeline.ts';
 import { announce } from '../../parts/announce.svelte.ts';
 import { idsIn, param, pushParams, replaceParams } from './address.ts';
 import { type CandidateList, PAGE_SIZE } from './list.svelte.ts';
 import { Profile } from './profile.svelte.ts';
+import type { Row } from './rows.ts';
 
 type Direction = 1 | -1;
 
@@ -22,7 +22,7 @@ export class Panel {
     this.list = list;
   }
 
-  get row(): PipelineRow | undefined {
+  get row(): Row | undefined {
     return this.list.rows.find((row) => row.person_id === this.profile?.id);
   }
 

@@ -5,6 +5,7 @@ import type { Meeting } from '../../positions/standing.ts';
 import { boardText } from '../../shared/strings/board.ts';
 
 export type Step = keyof typeof boardText.actions.names;
+export type Mark = keyof typeof boardText.marked;
 
 const ARCHIVED: readonly string[] = ['hired', 'offer_declined', 'rejected', 'withdrawn'];
 const DECISIONS: readonly string[] = ['hired', 'offer_declined', 'rejected'];
@@ -40,6 +41,10 @@ export function roundTitle(position: Position, round: string | null): string {
   return position.rounds.find((one) => one.id === round)?.title ?? boardText.list.removedRound;
 }
 
+export function allowedMarks({ not_told, kept, stage }: PipelineRow): Record<Mark, boolean> {
+  return { told: not_told, keep: !kept && stage !== 'hired', unkeep: kept };
+}
+
 export function allows(position: Position, row: PipelineRow, step: Step): boolean {
   const isIn = (...stages: Stage[]): boolean => stages.includes(row.stage);
   const schedules = position.state === 'open' && position.rounds.length > 0;
@@ -55,6 +60,8 @@ export function allows(position: Position, row: PipelineRow, step: Step): boolea
     skip: moves && !isIn('passed', 'offer'),
     email: isIn('passed', 'on_hold', 'offer', 'rejected'),
     write: true,
+    copy: true,
+    ...allowedMarks(row),
     hired: position.may_decide && isIn('offer', 'passed'),
     offer_declined: position.may_decide && isIn('offer', 'hired'),
     reinstate: mayChange && row.status !== null,

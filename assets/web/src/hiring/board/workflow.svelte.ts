@@ -1,6 +1,7 @@
 // Carries out steps on a position's candidates: opens their dialogs, and changes statuses with undo.
 import { saying } from '../../api/client.ts';
 import {
+  BATCH_MAX,
   pipeline,
   type PipelineRow,
   type Status,
@@ -8,10 +9,12 @@ import {
 } from '../../shared/api/pipeline.ts';
 import { boardText } from '../../shared/strings/board.ts';
 import { toast } from '../../ui/toast.svelte.ts';
-import { cancelledBy, idsOf, namesOf, type Step } from './rules.ts';
+import { applyMark } from './marks.ts';
+import { inPosition } from './rows.ts';
+import { cancelledBy, idsOf, type Mark, namesOf, type Step } from './rules.ts';
 
 export type Dialog =
-  | { kind: 'book' | 'schedule' | 'log' | 'email' | 'write' | 'move' | 'skip'; rows: PipelineRow[] }
+  | { kind: 'book' | 'schedule' | 'log' | 'email' | 'write' | 'move' | 'skip' | 'copy'; rows: PipelineRow[] }
   | { kind: 'status'; rows: PipelineRow[]; status: Status }
   | { kind: 'uncancelled'; rows: PipelineRow[]; waiting: Waiting[] }
   | { kind: 'appointment' | 'held'; interview: string; name: string }
@@ -19,6 +22,9 @@ export type Dialog =
   | { kind: 'failed'; problem: string };
 
 const s = boardText.status;
+
+const isStatus = (step: Step): step is Step & Status =>
+  ['hired', 'offer_declined', 'rejected', 'withdrawn', 'no_show'].includes(step);
 
 export class Workflow {
   // The first is shown, and the others follow it.
@@ -46,10 +52,11 @@ export class Workflow {
   start(step: Step, rows: PipelineRow[]): void {
     if (step === 'shortlist' || step === 'reinstate') {
       void this.setAtOnce(rows, null);
-    } else if (step === 'hired' || step === 'offer_declined') {
-      if (cancelledBy(step, rows).length === 0) void this.setAtOnce(rows, step);
-      else this.open({ kind: 'status', rows, status: step });
-    } else if (step === 'rejected' || step === 'withdrawn' || step === 'no_show') {
+    } else if (step === 'told' || step === 'keep' || step === 'unkeep') {
+      void this.mark(step, rows);
+    } else if (step === 'offer_declined' && cancelledBy(step, rows).length === 0) {
+      void this.setAtOnce(rows, step);
+    } else if (isStatus(step)) {
       this.open({ kind: 'status', rows, status: step });
     } else {
       this.open({ kind: step, rows });
@@ -58,13 +65,24 @@ export class Workflow {
 
   async setStatus(rows: PipelineRow[], status: Status | null, reason = ''): Promise<void> {
     await this.checkUnchanged(rows);
-    const { items, waiting } = await pipeline.setStatus(this.position, idsOf(rows), status, reason);
+    const { items, waiting } = await pipeline.setStatus(this.position, idsOf(rows), status, reason).catch(async (error: unknown) => {
+      // Earlier batches may have been saved.
+      if (rows.length > BATCH_MAX) await this.ondone([]);
+      throw error;
+    });
     await this.ondone(rows);
     const cleared = rows[0]?.stage === 'new' ? s.shortlisted : s.reinstated;
     const text = status ? s.done(status, namesOf(rows)) : cleared(namesOf(rows));
     const isReversible = !status || cancelledBy(status, rows).length === 0;
     toast.show(text, isReversible ? () => this.restore(rows, items) : undefined);
     if (waiting.length > 0) this.open({ kind: 'uncancelled', rows, waiting });
+  }
+
+  private async mark(mark: Mark, rows: PipelineRow[]): Promise<void> {
+    if (this.busy) return;
+    this.busy = true;
+    await applyMark(mark, inPosition(this.position, rows), this.ondone);
+    this.busy = false;
   }
 
   private async setAtOnce(rows: PipelineRow[], status: Status | null): Promise<void> {
@@ -99,9 +117,8 @@ export class Workflow {
   // Otherwise Shortlist in a stale tab would reinstate a candidate whom a colleague has rejected.
   async checkUnchanged(rows: PipelineRow[]): Promise<void> {
     const current = await pipeline.rows(this.position, idsOf(rows));
-    const changed = rows.filter(
-      (row) => current.find((one) => one.person_id === row.person_id)?.stage !== row.stage,
-    );
+    const stages = Object.fromEntries(current.map((row) => [row.person_id, row.stage]));
+    const changed = rows.filter((row) => stages[row.person_id] !== row.stage);
     if (changed.length === 0) return;
     await this.ondone([]);
     throw new StaleStatus(s.stale(namesOf(changed)));

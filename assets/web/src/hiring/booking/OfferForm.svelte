@@ -1,6 +1,6 @@
 <!-- The offer to the candidates of one round. Its defaults can be sent as they are. -->
 <script lang="ts">
-  import { untrack } from 'svelte';
+  import { tick, untrack } from 'svelte';
   import { saying } from '../../api/client.ts';
   import type { Position } from '../../api/hiring.ts';
   import type { Id, Time } from '../../api/types.ts';
@@ -23,6 +23,12 @@
     type Preview,
     type Recipient,
   } from '../../shared/booking/api.ts';
+  import { Draft } from '../../lib/draft.svelte.ts';
+  import { emailText } from '../../shared/mail/strings.ts';
+  import { formatText } from '../../shared/strings/formats.ts';
+  import DaysOffButton from '../availability/DaysOffButton.svelte';
+  import { checkNote, noteBody } from '../mail/note.ts';
+  import FormActions from '../positions/forms/FormActions.svelte';
   import OfferSummary from './OfferSummary.svelte';
   import PickedTimes from './PickedTimes.svelte';
 
@@ -55,11 +61,17 @@
   let send_email = $state(true);
   let showsMore = $state(false);
   let restoredRound = '';
+  let format = $derived(round?.format ?? 'video');
+  const reader = untrack(() => (candidates.length === 1 ? candidates[0]?.id : 'many'));
+  const note = new Draft(`booking.${untrack(() => position.id)}.${reader}`);
+  let noteError = $state<string>();
+  let element = $state<HTMLElement>();
 
   let shown = $state.raw<{ preview: Preview; picked: number } | null>(null);
   let problem = $state('');
   let busy = $state(false);
-  // Counts returns to this tab, in which an interviewer may have set their hours.
+  // Counts returns to this tab, in which an interviewer may have set their hours, and changes
+  // of the days off.
   let visits = $state(0);
 
   let missing = $derived.by(() => {
@@ -123,6 +135,8 @@
 
   async function send(): Promise<void> {
     problem = missing;
+    noteError = emails ? checkNote(note.text) : undefined;
+    if (noteError) return tick().then(() => element?.querySelector('textarea')?.focus());
     if (missing) return;
     busy = true;
     try {
@@ -131,7 +145,9 @@
       show(preview);
       // A link without times is useful only if hours are still to come, and the manager knows.
       if (preview.slots > 0 || (knewOfNone && preview.without_hours.length > 0)) {
-        await onsend({ ...offer, candidates: activeOf(preview), place, send_email });
+        const details = { place: format === 'phone' ? '' : place, ...(emails && noteBody(note.text)) };
+        await onsend({ ...offer, ...details, candidates: activeOf(preview), send_email });
+        note.text = '';
       } else if (knewOfNone) problem = s.noSlots;
     } catch (error) {
       problem = saying(error);
@@ -142,7 +158,7 @@
 
 <svelte:document onvisibilitychange={() => !document.hidden && (visits += 1)} />
 
-<div class="stack">
+<div class="stack" bind:this={element}>
   {#each shown?.preview.candidates ?? [] as { candidate, times_request } (candidate)}
     {#if times_request}<Notice text={s.asked(nameOf(candidate), times_request)} />{/if}
   {/each}
@@ -152,7 +168,7 @@
       label={s.round}
       options={position.rounds.map((one) => ({
         value: one.id,
-        label: s.roundOption(one.title, one.minutes),
+        label: s.roundOption(one.title, one.minutes, formatText.names[one.format ?? 'video']),
       }))}
       bind:value={roundId}
     />
@@ -184,7 +200,10 @@
       <Segmented label={s.attendance} options={s.attendances} bind:value={attendance} />
     {/if}
   </div>
-  <Segmented showLabel label={s.source} options={s.sources} bind:value={source} />
+  <div class="row source">
+<Segmented showLabel label={s.source} options={s.sources} bind:value={source} />
+{#if source === 'hours'}<DaysOffButton quiet onclose={() => (visits += 1)} />{/if}
+</div>
   {#if source === 'picked'}
     <PickedTimes bind:times firstDay={from} minutes={round?.minutes ?? 0} />
   {:else}
@@ -202,21 +221,26 @@
       <p class="soft">{missing || s.counting}</p>
     {/if}
   </div>
-  <div>
+  {#if emails}
+<TextField name="note" label={emailText.note} rows={2} optional error={noteError} bind:value={() => note.text, (text) => ([note.text, noteError] = [text, undefined])} />
+{/if}
     <Disclosure title={s.more} bind:open={showsMore}>
-      <TextField name="place" label={s.place} placeholder={s.placeDefault} bind:value={place} />
+      {#if format === 'on_site'}
+<TextField name="place" label={s.address} placeholder={round?.address ?? ''} bind:value={place} />
+{:else if format === 'video'}
+<TextField name="place" label={s.place} placeholder={s.placeDefault} bind:value={place} />
+{/if}
       {#if source === 'hours'}
         <Select name="notice_hours" label={s.notice} options={NOTICES} bind:value={notice_hours} />
       {/if}
       {#if shown?.preview.sends_email}<Checkbox label={s.byEmail} bind:checked={send_email} />{/if}
     </Disclosure>
-    <div class="row">
+    <FormActions>
       <Button onclick={oncancel}>{t.cancel}</Button>
       <Button variant="primary" busy={busy || count === 0} onclick={send}>
         {emails ? s.send(count) : s.create(count)}
       </Button>
-    </div>
-  </div>
+</FormActions>
 </div>
 
 <style>
@@ -234,7 +258,8 @@
     grid-template-columns: repeat(auto-fit, minmax(8rem, 1fr));
     gap: var(--s3);
   }
-  .row {
-    justify-content: flex-end;
+  .source {
+    align-items: end;
+    justify-content: space-between;
   }
 </style>

@@ -9,6 +9,7 @@
   import TextField from '../../ui/TextField.svelte';
   import { ownZone } from '../../visit/when.ts';
   import { label } from '../../shared/booking/days.ts';
+  import DayOffWarning from '../availability/DayOffWarning.svelte';
 
   interface Props {
     times: Time[];
@@ -57,6 +58,7 @@
       {/each}
     </ul>
   {/if}
+  <DayOffWarning dates={times.map((at) => wallOf(at, zone).date)} />
 </div>
 
 <style>

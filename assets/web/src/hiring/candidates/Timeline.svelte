@@ -1,4 +1,4 @@
-<!-- What happened with a candidate and which emails they were sent, newest first. -->
+<!-- A candidate's events, emails and comments, newest first. -->
 <script lang="ts">
   import Mail from '@lucide/svelte/icons/mail';
   import { tick } from 'svelte';
@@ -9,22 +9,30 @@
   import { emailName } from '../../shared/strings/mail.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
+  import Comment from './Comment.svelte';
 
-  let { events }: { events: Candidate['timeline'] } = $props();
+  let { candidate, onsaved }: { candidate: Candidate; onsaved: (saved: Candidate) => void } = $props();
   const s = candidateText.timeline;
   const FIRST = 30;
   let showsAll = $state(false);
   let list = $state<HTMLElement>();
+  let events = $derived(candidate.timeline);
+  // Older events are folded, but comments never are.
+  let entries = $derived(
+    [...candidate.comments, ...(showsAll ? events : events.slice(0, FIRST))].sort((a, b) => Date.parse(b.at) - Date.parse(a.at)),
+  );
 
   async function showAll(): Promise<void> {
     showsAll = true;
     await tick();
-    (list?.children[FIRST] as HTMLElement | undefined)?.focus();
+    list?.querySelectorAll<HTMLElement>('li[tabindex]')[FIRST]?.focus();
   }
 </script>
 
 <ol bind:this={list}>
-  {#each showsAll ? events : events.slice(0, FIRST) as { kind, subject, by, at, reason, email }, n (n)}
+{#each entries as entry, n ('kind' in entry ? n : entry.id)}
+{#if 'kind' in entry}
+{@const { kind, subject, by, at, reason, email } = entry}
     <li tabindex="-1">
       <span class="marker" class:dot={!email}>
         {#if email}<Mail />{/if}
@@ -55,6 +63,9 @@
         <time datetime={at}>{nearTime(at)}</time>{email && by ? ` · ${by}` : ''}
       </p>
     </li>
+{:else}
+<li><div class="comment"><Comment {candidate} comment={entry} {onsaved} /></div></li>
+{/if}
   {/each}
 </ol>
 {#if !showsAll && events.length > FIRST}
@@ -64,13 +75,16 @@
 <style>
   li {
     position: relative;
-    margin-inline-start: var(--s2);
+    margin-inline-start: var(--s3);
     padding-block-end: var(--s3);
     padding-inline-start: var(--s5);
     border-inline-start: 1px solid var(--line);
   }
   li:last-child {
     border-color: transparent;
+  }
+  .comment {
+    margin-inline-start: -2rem;
   }
   .marker {
     position: absolute;

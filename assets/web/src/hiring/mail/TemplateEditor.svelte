@@ -9,10 +9,10 @@
   import Notice from '../../parts/Notice.svelte';
   import { emailTemplates as s } from '../../shared/strings/emailTemplates.ts';
   import Button from '../../ui/Button.svelte';
-  import TextField from '../../ui/TextField.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
-  import EmailPreview from '../../shared/schedule/EmailPreview.svelte';
-  import { isSame } from '../../shared/schedule/placeholders.ts';
+  import MessageFields from '../../shared/mail/MessageFields.svelte';
+  import { checkPlaceholders, isSame } from '../../shared/mail/placeholders.ts';
+  import TemplatePreview from './TemplatePreview.svelte';
 
   interface Draft {
     edited: EmailText;
@@ -32,7 +32,6 @@
   const slot = ownDrafts('templates').slot<Draft>(name);
   let draft = $state.raw(slot.read());
   let element = $state<HTMLFormElement>();
-  let lastField: HTMLInputElement | HTMLTextAreaElement | undefined;
   let shown = $derived(draft?.edited ?? template.current);
 
   function keep(next: Draft | null): void {
@@ -45,24 +44,6 @@
     keep(
       isSame(edited, template.current) ? null : { edited, base: draft?.base ?? template.current },
     );
-  }
-
-  function remember({ target }: FocusEvent): void {
-    if (target instanceof HTMLInputElement || target instanceof HTMLTextAreaElement)
-      lastField = target;
-  }
-
-  function insert(placeholder: string): void {
-    const field = lastField ?? element?.querySelector('textarea');
-    if (!field) return;
-    field.focus();
-    field.setRangeText(
-      `{${placeholder}}`,
-      field.selectionStart ?? 0,
-      field.selectionEnd ?? 0,
-      'end',
-    );
-    field.dispatchEvent(new Event('input', { bubbles: true }));
   }
 
   async function save(text: EmailText, message: string): Promise<void> {
@@ -84,7 +65,9 @@
   }
 
   function submit(event: SubmitEvent): void {
-    const checks = { subject: needed(shown.subject), text: needed(shown.text) };
+    const check = (text: string): string | undefined =>
+      needed(text) ?? checkPlaceholders(text, template.placeholders);
+    const checks = { subject: check(shown.subject), text: check(shown.text) };
     void form.submit(event, checks, () => save(shown, s.saved));
   }
 
@@ -98,33 +81,12 @@
 </script>
 
 <div class="editor">
-  <form class="stack" novalidate bind:this={element} onsubmit={submit} onfocusin={remember}>
+  <form class="stack" novalidate bind:this={element} onsubmit={submit}>
     <div>
       <h2>{s.templates[name].title}</h2>
       <p class="small soft">{s.templates[name].about}</p>
     </div>
-    <TextField
-      name="subject"
-      label={s.subject}
-      autocomplete="off"
-      error={form.errors['subject']}
-      bind:value={() => shown.subject, (subject) => edit({ subject })}
-    />
-    <TextField
-      name="text"
-      label={s.text}
-      rows={12}
-      error={form.errors['text']}
-      bind:value={() => shown.text, (text) => edit({ text })}
-    />
-    <div class="insert small" role="group" aria-label={s.insert}>
-      <span class="soft" aria-hidden="true">{s.insert}</span>
-      {#each template.placeholders as placeholder (placeholder)}
-        <Button onclick={() => insert(placeholder)}>
-          {s.placeholders[placeholder] ?? placeholder}
-        </Button>
-      {/each}
-    </div>
+    <MessageFields message={shown} placeholders={template.placeholders} errors={form.errors} rows={12} onedit={edit} />
     {#if draft && !isSame(draft.base, template.current)}
       <Notice kind="warn" text={s.stale}>
         <p class="newer">
@@ -141,7 +103,7 @@
       <span class="small soft" role="status">{draft ? s.draft : ''}</span>
     </div>
   </form>
-  <EmailPreview {template} text={shown} {organisation} />
+  <TemplatePreview {template} text={shown} {organisation} />
 </div>
 
 <style>
@@ -150,22 +112,6 @@
     grid-template-columns: repeat(auto-fit, minmax(min(100%, 21rem), 1fr));
     align-items: start;
     gap: var(--s6);
-  }
-  .insert {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--s1);
-  }
-  .insert span {
-    margin-inline-end: var(--s1);
-  }
-  .insert :global(.button) {
-    padding-inline: var(--s2);
-    border-color: transparent;
-    background: var(--sunken);
-    box-shadow: none;
-    font: inherit;
   }
   .actions {
     padding-block-start: var(--s4);

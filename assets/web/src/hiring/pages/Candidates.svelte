@@ -1,162 +1,164 @@
-<!-- The candidates of all positions, with search in their names and CVs. -->
+<!-- The candidates of all positions, with the bulk actions that do not depend on a position's rounds. -->
 <script lang="ts">
-  import Search from '@lucide/svelte/icons/search';
   import Users from '@lucide/svelte/icons/users';
-  import { onMount, untrack } from 'svelte';
-  import { applications, type ListedCandidate } from '../../shared/api/applications.ts';
+  import { untrack } from 'svelte';
   import { hiring } from '../../api/hiring.ts';
   import { allPages } from '../../lib/api/pages.ts';
-  import StageBadge from '../board/StageBadge.svelte';
-  import { nearDay } from '../../shared/rounds/times.ts';
-  import { register } from '../../commands.svelte.ts';
   import Notice from '../../parts/Notice.svelte';
   import PageHead from '../../parts/PageHead.svelte';
-  import { go, queryParam, router, setQueryParam } from '../../router.svelte.ts';
-  import { listText as s } from '../strings/applications.ts';
+  import { go, queryParam, router } from '../../router.svelte.ts';
+  import type { ListedCandidate } from '../../shared/api/pipeline.ts';
+  import { boardText } from '../../shared/strings/board.ts';
+  import { refreshToday } from '../../shared/today/today.svelte.ts';
+  import type { Action } from '../../ui/ActionMenu.svelte';
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
+  import Lazy from '../../ui/Lazy.svelte';
   import Loaded from '../../ui/Loaded.svelte';
-  import { PagedList } from '../../ui/pagedList.svelte.ts';
   import { Resource } from '../../ui/resource.svelte.ts';
-  import SearchField from '../../ui/SearchField.svelte';
   import Select from '../../ui/Select.svelte';
   import ShowMore from '../../ui/ShowMore.svelte';
-  import Table from '../../ui/Table.svelte';
+  import Tabs from '../../ui/Tabs.svelte';
+  import { type Actions, divided } from '../board/actions.ts';
+  import { rowUrl } from '../board/address.ts';
+  import CandidateTable from '../board/CandidateTable.svelte';
+  import { added, type Column } from '../board/columns.ts';
+  import { Directory } from '../board/directory.svelte.ts';
+  import { recoverFocus } from '../board/focus.ts';
+  import ListToolbar from '../board/ListToolbar.svelte';
+  import { applyMark } from '../board/marks.ts';
+  import NoCandidates from '../board/NoCandidates.svelte';
+  import { peopleOf, type Row } from '../board/rows.ts';
+  import { allowedMarks, idsOf, type Mark } from '../board/rules.ts';
+  import { directoryText } from '../strings/table.ts';
 
-  const param = (name: string): string => queryParam(name) ?? '';
-  let text = $derived(param('q'));
-  let position = $derived(param('position'));
-  let field = $state<SearchField>();
-  // Whether the rows on screen, which may lag behind the fields, are filtered.
-  let isFiltered = $state(false);
+  const { list: s, bulk } = boardText;
+  const { names } = boardText.actions;
+  const ALL = '/candidates';
+  const KEPT = '/candidates?kept=true';
+  const columns: Column<ListedCandidate>[] = [
+    { label: s.position, kind: 'text', text: (row) => row.position_title },
+    added,
+  ];
   const positions = new Resource(() => allPages(hiring.positions));
-  const list = new PagedList(async (cursor) => {
-    const filters = [param('q'), param('position')] as const;
-    const page = await applications.candidates(...filters, cursor);
-    isFiltered = filters.some(Boolean);
-    return page;
-  });
+  const directory = new Directory();
+  const { list, selection } = directory;
+
+  let search = $derived(queryParam('q') ?? '');
+  let position = $derived(queryParam('position') ?? '');
+  let view = $derived(queryParam('kept') === 'true' ? KEPT : ALL);
+  let busy = $state(false);
+  let copying = $state.raw<Row[] | null>(null);
+  let writing = $state.raw<{ position: string; rows: Row[] } | null>(null);
   let options = $derived(
     (positions.value?.items ?? []).map(({ id, title, closed_at }) => ({
       value: id,
-      label: closed_at ? s.closed(title) : title,
+      label: closed_at ? directoryText.closed(title) : title,
     })),
+  );
+  let offersAll = $derived(
+    list.value?.next && selection.rows.length === directory.rows.length && directory.rows.every((row) => selection.has(row)),
   );
 
   const firstVisit = router.visit;
   $effect(() => {
-    if (router.visit !== firstVisit) untrack(() => void list.load());
+    const isLater = router.visit !== firstVisit;
+    untrack(() => {
+      directory.restoreSelection();
+      if (isLater) void list.load();
+    });
   });
-  onMount(() =>
-    register([{ id: 'find', label: s.search, keys: ['/'], run: (): void => field?.focus() }]),
-  );
+  $effect(() => (busy || copying || writing ? () => void recoverFocus() : undefined));
 
-  function filter(name: string, value: string): void {
-    setQueryParam(name, value || null);
-    void list.load();
+  async function changed(rows: Row[]): Promise<void> {
+    void refreshToday();
+    await directory.changed(rows);
   }
-  // A page can repeat rows after a candidate was removed.
-  function rowsOf(items: ListedCandidate[]): (ListedCandidate & { id: string })[] {
-    const rows = items.map((item) => ({ ...item, id: `${item.person_id} ${item.position_id}` }));
-    return Object.values(Object.fromEntries(rows.map((row) => [row.id, row])));
+  async function copied(): Promise<void> {
+    selection.replace([]);
+    await list.load();
   }
+  function marking(mark: Mark): Action[] {
+    const rows = selection.rows.filter((row) => allowedMarks(row)[mark]);
+    async function run(): Promise<void> {
+      busy = true;
+      await applyMark(mark, rows, changed);
+      busy = false;
+    }
+    const label = bulk.some(names[mark], rows.length, selection.rows.length);
+    return rows.length > 0 ? [{ label, run: () => void run() }] : [];
+  }
+  // An email is about one position. Of two with the same label, the second follows the first.
+  function emails(): Action[] {
+    const all = Object.keys(peopleOf(selection.rows)).map((id, _, ids) => {
+      const rows = selection.rows.filter((row) => row.position_id === id);
+      const title = options.find(({ value }) => value === id)?.label;
+      const name = ids.length > 1 && title ? directoryText.writeAbout(title) : names.write;
+      const run = (): void => void (writing = { position: id, rows });
+      return { label: bulk.some(name, rows.length, selection.rows.length), run };
+    });
+    return all.filter((one) => one === all.find(({ label }) => label === one.label));
+  }
+  let actions = $derived<Actions>({
+    buttons: [{ label: names.copy, run: () => (copying = selection.rows) }, ...marking('keep')],
+    isDue: true,
+    menu: divided([emails(), [...marking('told'), ...marking('unkeep')]]),
+  });
 </script>
 
 <div class="stack">
   <PageHead title={s.title} />
-  <div class="row">
-    <SearchField
-      bind:this={field}
-      label={s.search}
-      bind:value={text}
-      onsearch={(words) => filter('q', words)}
-    />
-    {#if options.length > 1 || position}
-      <div class="filter">
-        <Select
-          name="position"
-          hideLabel
-          label={s.position}
-          options={[{ value: '', label: s.allPositions }, ...options]}
-          bind:value={position}
-          onchange={(id) => filter('position', id)}
-        />
-      </div>
-    {/if}
-  </div>
   {#if positions.problem && !list.problem}<Notice kind="bad" text={positions.problem} />{/if}
-  <Loaded resource={list}>
-    {#snippet children({ items, next })}
-      <p class="hidden-text" role="status">{s.found(items.length, next !== null)}</p>
-      {#if items.length > 0}
-        <Table showHeader label={s.title} columns={s.columns} rows={rowsOf(items)}>
-          {#snippet cells(row)}
-            {@const tab = row.snippet.length > 0 ? '&tab=cv' : ''}
-            <th scope="row">
-              <a href="/candidates/{row.person_id}?position={row.position_id}{tab}">
-                {row.display_name}
-              </a>
-              {#if row.snippet.length > 0}
-                <p class="snippet small soft">
-                  {#each row.snippet as part, n (n)}
-                    {#if part.matches}<mark>{part.text}</mark>{:else}{part.text}{/if}
-                  {/each}
-                </p>
-              {/if}
-            </th>
-            <td><span class="position" title={row.position_title}>{row.position_title}</span></td>
-            <td><StageBadge stage={row.stage} /></td>
-            <td>{nearDay(row.added_at)}</td>
-          {/snippet}
-        </Table>
-        <ShowMore {list} />
-      {:else if isFiltered}
-        <EmptyState icon={Search} title={s.noMatch} text={s.noMatchText}>
-          <Button onclick={() => go('/candidates')}>{s.clear}</Button>
-        </EmptyState>
-      {:else}
-        <EmptyState icon={Users} title={s.empty} text={s.emptyText}>
-          <Button variant="primary" href="/positions">{s.toPositions}</Button>
-        </EmptyState>
-      {/if}
-    {/snippet}
-  </Loaded>
+  <div>
+    <Tabs label={s.views} links={[{ href: ALL, label: s.all }, { href: KEPT, label: s.kept }]} current={view} />
+    <ListToolbar bind:search onsearch={(q) => directory.filter({ q })} {selection} {actions} {busy}
+      all={offersAll ? { label: bulk.selectMatches, load: () => directory.matches() } : null}>
+      {#snippet select()}
+        {#if options.length > 1 || position}
+          <Select name="position" hideLabel label={s.position} options={[{ value: '', label: directoryText.allPositions }, ...options]} bind:value={position} onchange={(id) => directory.filter({ position: id })} />
+        {/if}
+      {/snippet}
+    </ListToolbar>
+    <Loaded resource={list}>
+      {#snippet children({ next })}
+        {@const { rows, shown } = directory}
+        <p class="hidden-text" role="status">{directoryText.found(rows.length, next !== null)}</p>
+        {#if rows.length > 0 || next}
+          <CandidateTable {rows} {columns} {selection} onopen={(row) => go(rowUrl(row))} />
+        {:else if shown['q'] || shown['position_id']}
+          <NoCandidates view={null} searched={!!shown['q']} href={view} />
+        {:else if shown['kept']}
+          <NoCandidates view="kept" searched={false} href={ALL} />
+        {:else}
+          <EmptyState icon={Users} title={s.emptyTitle} text={directoryText.emptyAbout}>
+            <Button variant="primary" href="/positions">{directoryText.toPositions}</Button>
+          </EmptyState>
+        {/if}
+      {/snippet}
+    </Loaded>
+  </div>
+  <ShowMore {list} />
 </div>
 
+{#if copying}
+  {@const rows = copying}
+  <Lazy quiet load={() => import('../board/AddToPositionDialog.svelte')}>
+    {#snippet children(AddToPositionDialog)}
+      <AddToPositionDialog {rows} ondone={copied} onclose={() => (copying = null)} />
+    {/snippet}
+  </Lazy>
+{/if}
+<!-- Unlike with `if`, the rows are still known while the dialog closes. -->
+{#each writing ? [writing] : [] as email (email)}
+  <Lazy quiet load={() => import('../../shared/mail/EmailDialog.svelte')}>
+    {#snippet children(EmailDialog)}
+      <EmailDialog position={email.position} people={idsOf(email.rows)} blank ondone={() => changed(email.rows)} onclose={() => (writing = null)} />
+    {/snippet}
+  </Lazy>
+{/each}
+
 <style>
-  .row {
-    --search-width: 22rem;
-  }
-  .filter {
-    width: 14rem;
-  }
-  .position {
-    display: block;
-    max-width: clamp(10rem, 18vw, 18rem);
-    overflow: hidden;
-    text-overflow: ellipsis;
-  }
-  .snippet {
-    max-width: none;
-    padding-block-end: var(--s1);
-    font-weight: 400;
-  }
-  mark {
-    border-radius: 0.1875rem;
-    background: var(--mark);
-    color: var(--ink);
-  }
-  @media (max-width: 40rem) {
-    .row {
-      --search-width: 100%;
-    }
-    .filter {
-      width: 100%;
-    }
-    .position {
-      max-width: none;
-      white-space: normal;
-      overflow-wrap: anywhere;
-    }
+  .stack {
+    gap: var(--s3);
   }
 </style>

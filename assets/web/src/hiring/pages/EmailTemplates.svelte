@@ -1,7 +1,7 @@
 <!-- For managers and admins: the list of email templates, and the editor of the chosen one. -->
 <script lang="ts">
   import { mailApi, type Template, type TemplateName } from '../../shared/api/mail.ts';
-  import { isSame } from '../../shared/schedule/placeholders.ts';
+  import { isSame } from '../../shared/mail/placeholders.ts';
   import TemplateEditor from '../mail/TemplateEditor.svelte';
   import PageHead from '../../parts/PageHead.svelte';
   import { go, queryParam } from '../../router.svelte.ts';

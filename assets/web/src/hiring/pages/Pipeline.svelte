@@ -1,14 +1,16 @@
 <!-- One position: its candidates, with the open one beside them, or its settings. -->
 <script lang="ts">
   import Users from '@lucide/svelte/icons/users';
-  import { tick, untrack } from 'svelte';
+  import { untrack } from 'svelte';
   import { ApiError } from '../../api/client.ts';
   import { pipeline, type PipelineRow } from '../../shared/api/pipeline.ts';
   import CandidatePanel from '../board/CandidatePanel.svelte';
   import CandidateViews from '../board/CandidateViews.svelte';
+  import { recoverFocus } from '../board/focus.ts';
   import { CandidateList } from '../board/list.svelte.ts';
   import { Panel } from '../board/panel.svelte.ts';
   import PositionHeader, { type PositionDialog } from '../board/PositionHeader.svelte';
+  import { inPosition } from '../board/rows.ts';
   import StepDialog from '../board/StepDialog.svelte';
   import { Workflow } from '../board/workflow.svelte.ts';
   import { register } from '../../commands.svelte.ts';
@@ -42,6 +44,7 @@
   let problem = $derived(resource.problem || list.problem);
   let showsSettings = $derived(queryParam('view') === 'settings');
   let profile = $derived(position && !showsSettings ? panel.profile : null);
+  let showsCv = $derived(panel.tab ? ['profile', 'cv'].includes(panel.tab) : list.stage === 'new');
 
   // The tabs, Back and Forward change the address without leaving the page.
   $effect(() => {
@@ -62,14 +65,14 @@
   });
 
   function toggleOpened(): void {
-    if (panel.row) list.setSelected([panel.row], !list.isSelected(panel.row));
+    if (panel.row) list.selection.set([panel.row], !list.selection.has(panel.row));
   }
   async function reload(): Promise<void> {
     panel.rememberPlace();
     await Promise.all([resource.load(), list.load(), panel.profile?.load()]);
   }
   async function changed(rows: PipelineRow[] = []): Promise<void> {
-    list.setSelected(rows, false);
+    list.selection.set(inPosition(id, rows), false);
     void refreshToday();
     await reload();
   }
@@ -82,27 +85,21 @@
   // A step often removes the button that started it.
   let isWorking = $derived(workflow.busy || workflow.dialogs.length > 0 || dialog !== null);
   $effect(() => (isWorking ? () => void recoverFocus() : undefined));
-  async function recoverFocus(): Promise<void> {
-    // The dialog first tries to return the focus itself.
-    await tick();
-    await new Promise(requestAnimationFrame);
-    if (document.activeElement !== document.body) return;
-    const target = document.getElementById('candidate-panel') ?? document.querySelector('h1');
-    target?.focus({ preventScroll: true });
-  }
 </script>
 
 <svelte:document onvisibilitychange={resume} />
 
 {#snippet failure()}
   {#if problem}
-    <Notice kind="bad" text={problem}><Button onclick={reload}>{t.retry}</Button></Notice>
+    <Notice kind="bad" text={problem}><Button onclick={reload}>{t.retry}</Button>
+{#if !list.page && (list.search || list.answers.length > 0)}<Button href="/positions/{id}">{s.list.clearFilters}</Button>{/if}
+</Notice>
   {:else if !position || !list.page}
     <p class="soft" role="status">{t.loading}</p>
   {/if}
 {/snippet}
 
-<div class="board" class:split={profile} class:document={panel.tab === 'cv'}>
+<div class="board" class:split={profile} class:document={showsCv}>
   <div class="stack list">
     {#if !position}
       <PageHead title={positions.one} back={{ href: '/positions', label: positions.title }} />
@@ -118,7 +115,7 @@
         {/snippet}
       </Lazy>
     {:else}
-      <PositionHeader {position} {list} bind:dialog ondone={() => changed()} />
+      <PositionHeader {position} {list} isPrimary={!profile && list.selection.rows.length === 0} bind:dialog ondone={() => changed()} />
       {@render failure()}
       {#if list.page && list.size > 0}
         <CandidateViews

@@ -11,6 +11,8 @@ export const appointmentText = {
     zone: 'Time zone or city',
     minutes: 'Minutes',
     place: 'Room or video call link',
+    address: 'Address',
+    byPhone: 'By phone: the lead interviewer calls the candidate.',
     lead: 'Lead interviewer',
     disabled: (name: string): string => `${name} (account disabled)`,
     needInterviewer: 'Choose at least one interviewer.',

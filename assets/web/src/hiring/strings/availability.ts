@@ -51,6 +51,19 @@ export const availability = {
     removed: (dates: string): string => `Removed ${dates}.`,
   },
 
+  daysOff: {
+    title: 'Organisation’s days off',
+    short: 'Days off',
+    one: 'Day off',
+    about: 'Booking links offer no times on these days, with any interviewer.',
+    name: 'Name',
+    none: 'No days off are coming up.',
+    undo: 'Undo',
+    added: (dates: string): string => `Added ${dates}.`,
+    warning: (dates: string, name?: string | null): string =>
+      `Your organisation is off on ${dates}${name ? ` (${name})` : ''}.`,
+  },
+
   week: {
     title: 'Your week',
     previous: 'Previous week',

@@ -3,6 +3,8 @@ import type { Schemas } from '../../lib/api/schemas.ts';
 
 type Sentence = (subject: string, by: string) => string;
 
+const list = new Intl.ListFormat('en');
+const typed = (names: string[]): string => list.format(names.map((name) => `@${name}`));
 const byWhom = (name: string): string => (name ? ` by ${name}` : '');
 
 /** The labels of a candidate's single-line details. The profile and its form show all of them. */
@@ -21,13 +23,12 @@ export const candidateText = {
   former: 'This person is no longer a candidate for any of your positions.',
   tabs: {
     profile: 'Profile',
-    cv: 'CV',
     interviews: 'Interviews',
-    comments: 'Comments',
     activity: 'Activity',
   },
 
   details: {
+    title: 'Details and answers',
     edit: 'Edit details',
     email: 'Email',
     links: 'Links',
@@ -74,7 +75,19 @@ export const candidateText = {
   },
 
   comments: {
-    placeholder: 'Write a comment',
+    placeholder: 'Comment, or @ to ask a colleague',
+    colleagues: 'Colleagues',
+    willAsk: (names: string[]): string => `${list.format(names)} will be asked.`,
+    asked: (names: string[]): string => `Asked ${list.format(names)}`,
+    unknown: (names: string[]): string =>
+      `Nobody will be told for ${typed(names)}: no colleague on this position’s hiring team has ` +
+      'that name. Interviewers cannot see applicants.',
+    ambiguous: (names: string[]): string =>
+      `Nobody will be told for ${typed(names)}: several colleagues have that name. Type @ and ` + 'choose one.',
+    tooMany: (max: number): string => `One comment can ask up to ${max} colleagues. Remove some.`,
+    asksYou: (name: string): string => `${name} asks you`,
+    opinions: { yes: 'Worth a call', no: 'Not a fit' },
+    replied: (opinion: string): string => `You replied “${opinion}”.`,
     label: 'Comment',
     about: (position?: string): string =>
       `Only the hiring team${position ? ` of ${position}` : ''} sees this.`,
@@ -100,6 +113,7 @@ export const candidateText = {
       added: (position, by) => `Added to ${position}${byWhom(by)}`,
       applied: (position) => `Applied for ${position}`,
       marked_new: (position, by) => `Moved back to New for ${position}${byWhom(by)}`,
+      marked_told: (position, by) => `Marked as told about the decision for ${position}${byWhom(by)}`,
       shortlisted: (position, by) => `Shortlisted for ${position}${byWhom(by)}`,
       moved_to_round: (round, by) => `Moved to ${round}${byWhom(by)}`,
       skipped_round: (round, by) => `${round} skipped${byWhom(by)}`,

@@ -44,6 +44,8 @@ export const formText = {
     title: 'Round name',
     minutes: 'Minutes',
     badMinutes: 'Enter a whole number.',
+    format: 'Format',
+    address: 'Address and directions',
     kit: 'Kit',
     noKit: 'No kit',
     competencies: 'Competencies',

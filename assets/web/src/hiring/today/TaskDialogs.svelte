@@ -1,12 +1,10 @@
 <!-- Shows the dialog that a task opened. -->
 <script lang="ts">
   import SendBookingLinks from '../booking/SendBookingLinks.svelte';
-  import Modal from '../../parts/Modal.svelte';
   import AppointmentDialog from '../positions/forms/AppointmentDialog.svelte';
-  import DecisionEmail from '../../shared/schedule/DecisionEmail.svelte';
+  import EmailDialog from '../../shared/mail/EmailDialog.svelte';
   import DeclineDialog from '../../shared/staffing/DeclineDialog.svelte';
   import SubstituteDialog from '../staffing/SubstituteDialog.svelte';
-  import { todayText as s } from '../../shared/strings/today.ts';
   import AddressDialog from './AddressDialog.svelte';
   import type { TaskDialog } from './dialogs.ts';
   import { refreshToday } from '../../shared/today/today.svelte.ts';
@@ -33,6 +31,8 @@
     onedit={() => (dialog = { kind: 'appointment', interviewId: interview.interview_id, name })}
     {onclose}
   />
+{:else if dialog.kind === 'not_told'}
+  <EmailDialog position={dialog.positionId} {onclose} />
 {:else if dialog.alert.position_id}
   {@const { alert } = dialog}
   {@const positionId = dialog.alert.position_id}
@@ -42,8 +42,6 @@
     {@const candidate = { id: alert.person_id, name: alert.display_name, round: alert.round }}
     <SendBookingLinks {positionId} candidates={[candidate]} ondone={refreshToday} {onclose} />
   {:else}
-    <Modal open title={s.bounce.write} {onclose}>
-      <DecisionEmail position={positionId} people={[alert.person_id]} {onclose} />
-    </Modal>
+    <EmailDialog position={positionId} people={[alert.person_id]} {onclose} />
   {/if}
 {/if}

@@ -1,5 +1,6 @@
 <!-- The sections of the Today page. The first row has the page's primary action. -->
 <script lang="ts">
+  import Mail from '@lucide/svelte/icons/mail';
   import ShieldAlert from '@lucide/svelte/icons/shield-alert';
   import UserPlus from '@lucide/svelte/icons/user-plus';
   import Users from '@lucide/svelte/icons/users';
@@ -13,6 +14,7 @@
   import AlertRow from './AlertRow.svelte';
   import type { TaskDialog } from './dialogs.ts';
   import InterviewRow from './InterviewRow.svelte';
+  import MentionRow from './MentionRow.svelte';
   import { sectionsOf } from './sections.ts';
   import { snoozeKey } from '../../shared/today/snooze.ts';
   import TaskRow from './TaskRow.svelte';
@@ -21,14 +23,14 @@
   let root = $state<HTMLElement>();
   let dialog = $state.raw<TaskDialog | null>(null);
   let { soon, understaffed, groups, finished, later } = $derived(sectionsOf(today, today.now));
+  let candidateTasks = $derived([today.mentions, today.closings, groups, today.notTold].flat());
   let first = $derived(
     soon[0] ??
       today.system[0] ??
       today.certificate ??
       today.alerts[0] ??
       understaffed[0] ??
-      today.closings[0] ??
-      groups[0] ??
+      candidateTasks[0] ??
       finished[0],
   );
 
@@ -112,10 +114,13 @@
       </ul>
     </section>
   {/if}
-  {#if groups.length + today.closings.length > 0}
+  {#if candidateTasks.length > 0}
     <section aria-label={s.sections.candidates}>
       <h2>{s.sections.candidates}</h2>
       <ul>
+        {#each today.mentions as mention, n (n)}
+          <MentionRow {mention} primary={mention === first} />
+        {/each}
         {#each today.closings as closing (closing.position_id)}
           <TaskRow
             kind="closing"
@@ -134,6 +139,7 @@
         {#each groups as group (group.position_id + group.stage)}
           {@const { stage, names, count } = group}
           {@const size = group.more ? s.over(number(count)) : number(count)}
+          {@const view = stage === 'new' ? '/review' : `?stage=${stage}`}
           <TaskRow
             kind={stage}
             icon={stage === 'new' ? UserPlus : Users}
@@ -142,11 +148,26 @@
             facts={[group.title, s.people(names, count > names.length)]}
             action={{
               label: s.stageActions[stage] ?? s.review,
-              href: `/positions/${group.position_id}?stage=${stage}`,
+              href: `/positions/${group.position_id}${view}`,
             }}
             since={group.since}
             primary={group === first}
             onsnooze={() => snooze(group)}
+          />
+        {/each}
+        {#each today.notTold as task (task.position_id)}
+          <TaskRow
+            kind="not_told"
+            icon={Mail}
+            title={s.notTold(number(task.count))}
+            href="/positions/{task.position_id}?not_told=true"
+            subject={task.title}
+            facts={[task.title]}
+            action={{
+              label: s.writeEmail,
+              run: () => onopen({ kind: 'not_told', positionId: task.position_id }),
+            }}
+            primary={task === first}
           />
         {/each}
       </ul>

@@ -5,4 +5,5 @@ export type TaskDialog =
   | { kind: 'appointment'; interviewId: string; name: string }
   | { kind: 'decline'; interviewId: string; name: string }
   | { kind: 'substitute'; interview: TodayInterview; name: string }
+  | { kind: 'not_told'; positionId: string }
   | { kind: 'address' | 'link' | 'email'; alert: Alert };

@@ -8,7 +8,6 @@
   import { Form, needed } from '../../parts/form.svelte.ts';
   import FormTrouble from '../../parts/FormTrouble.svelte';
   import Lazy from '../../ui/Lazy.svelte';
-  import Modal from '../../parts/Modal.svelte';
   import Notice from '../../parts/Notice.svelte';
   import { session } from '../../session.svelte.ts';
   import { debrief as text, sentence } from '../../strings/debrief.ts';
@@ -164,18 +163,12 @@
   {/if}
 </section>
 
-{#if position}
-  <Modal bind:open={isEmailing} title={roundsText.email}>
-    <Lazy load={() => import('../../shared/schedule/DecisionEmail.svelte')}>
-      {#snippet children(DecisionEmail)}
-        <DecisionEmail
-          position={position.id}
-          people={candidates}
-          onclose={() => (isEmailing = false)}
-        />
-      {/snippet}
-    </Lazy>
-  </Modal>
+{#if position && isEmailing}
+  <Lazy quiet load={() => import('../../shared/mail/EmailDialog.svelte')}>
+    {#snippet children(EmailDialog)}
+      <EmailDialog position={position.id} people={candidates} onclose={() => (isEmailing = false)} />
+    {/snippet}
+  </Lazy>
 {/if}
 
 <style>

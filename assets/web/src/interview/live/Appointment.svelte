@@ -6,6 +6,7 @@
   import { visit } from '../../strings/visit.ts';
   import { t } from '../../strings.ts';
   import Button from '../../ui/Button.svelte';
+  import Lazy from '../../ui/Lazy.svelte';
   import { clocks, ownZone } from '../../visit/when.ts';
   import type { Meeting } from './meeting.svelte.ts';
 
@@ -37,7 +38,11 @@
     </div>
   </div>
 {/if}
-{#if meeting.place && !meeting.link}
+{#if details?.format === 'phone'}
+<Lazy quiet load={() => import('./PhoneCall.svelte')}>
+{#snippet children(PhoneCall)}<PhoneCall {meeting} />{/snippet}
+</Lazy>
+{:else if meeting.place && !meeting.link}
   <p class="fact">
     <MapPin /><span class="hidden-text">{s.place}:</span><strong><bdi>{meeting.place}</bdi></strong>
   </p>

@@ -90,13 +90,13 @@
             <bdi>{one.display_name}</bdi>
             <span class="small soft">{staffText.panel.parts[one.part]}</span>
           </p>
-          <span class="badge" class:good={where !== 'absent'}>{s.where[where]}</span>
+          {#if !meeting.isOffline}<span class="badge" class:good={where !== 'absent'}>{s.where[where]}</span>{/if}
         </li>
       {/each}
     </ul>
     {#if interviewer}
-      <ConsentStatus {meeting} />
-      {#if room.listening.available}
+      {#if !meeting.isOffline}<ConsentStatus {meeting} />{/if}
+      {#if room.listening.available && !meeting.isOffline}
         <div>
           <label class="choice">
             <input

@@ -35,7 +35,7 @@
   {/snippet}
 </Modal>
 <Modal bind:open={() => interviewer.confirming === 'end', close} title={end.title}>
-  <p>{end.about}</p>
+  <p>{meeting.isOffline ? end.aboutOffline : end.about}</p>
   {#if remaining}<p class="soft">{remaining}</p>{/if}
   {#snippet acts()}
     <Button onclick={close}>{t.cancel}</Button>

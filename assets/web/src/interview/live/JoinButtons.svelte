@@ -11,6 +11,7 @@
 
   let { meeting, more = [] }: { meeting: Meeting; more?: Action[] } = $props();
   let { venue } = $derived(meeting);
+  let site = $derived(meeting.isOffline && meeting.room.view.asks ? s.join.guide : s.join.site);
 
   // After leaving, the button that had the focus is gone.
   onMount(() => {
@@ -26,7 +27,7 @@
   }
   let actions = $derived<Action[]>([
     ...(venue !== 'call' && !meeting.noCall ? [{ label: s.join.useCall, run: useCall }] : []),
-    { label: s.join.withoutCall, run: joinSilently },
+    ...(meeting.isOffline ? [] : [{ label: s.join.withoutCall, run: joinSilently }]),
     ...more,
   ]);
 </script>
@@ -52,7 +53,7 @@
         else if (detail < 2) meeting.preferences.mode = 'lobby';
       }}
     >
-      {meeting.waiting ? t.cancel : venue === 'site' ? s.join.site : s.join.call}
+      {meeting.waiting ? t.cancel : venue === 'site' ? site : s.join.call}
     </Button>
   {/if}
   <ActionMenu name={s.lobby.more} {actions} />

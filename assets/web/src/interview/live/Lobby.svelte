@@ -1,6 +1,7 @@
 <!-- A candidate's one screen before the interview: devices, consent and the way in. -->
 <script lang="ts">
   import { visitApi } from '../api/visit.ts';
+  import Button from '../../ui/Button.svelte';
   import Disclosure from '../../ui/Disclosure.svelte';
   import Lazy from '../../ui/Lazy.svelte';
   import Notice from '../../parts/Notice.svelte';
@@ -38,8 +39,12 @@
       .filter(({ part }) => part !== 'candidate')
       .map((one) => (one.part === 'observer' ? s.observer(one.display_name) : one.display_name)),
   );
+  // By phone or on site there is nothing to join, except for written answers, or for the code pad
+  // once an on-site interview has begun.
+  let joins = $derived(!meeting.isOffline || details?.adjustments.text_only || (!ahead && details?.format === 'on_site'));
   let title = $derived.by(() => {
     if (meeting.waiting) return s.waitingTitle;
+    if (meeting.isOffline) return details?.format === 'phone' ? s.byPhone : s.onSite;
     return meeting.early || venue === 'site' ? s.upcoming : s.ready;
   });
   let status = $derived.by(() => {
@@ -48,9 +53,13 @@
     if (wait.state === 'late' && present.length === 0 && venue === 'call') return s.late;
     if (meeting.waiting) return s.waiting;
     if (wait.state === 'soon') return visit.lobby.in(wait.minutes);
-    return wait.state === 'later' ? s.early : '';
+    return wait.state === 'later' && joins ? s.early : '';
   });
 
+  // An interviewer has switched to the built-in call.
+  $effect(() => {
+    if (meeting.isOffline && calling.length > 0) meeting.prefersCall = true;
+  });
   // On a phone, the heading that explains the wait may have been scrolled away.
   $effect(() => {
     if (meeting.waiting) window.scrollTo(0, 0);
@@ -74,9 +83,13 @@
       <Appointment {meeting} />
     </div>
     {#if venue === 'none'}<Notice text={meeting.noCall} />{/if}
-    <ConsentChoice {meeting} />
+    {#if joins}<ConsentChoice {meeting} />{/if}
   </div>
-  <div class="join"><JoinButtons {meeting} /></div>
+{#if joins}
+<div class="join"><JoinButtons {meeting} /></div>
+{:else if details?.starts_at && ahead}
+<Button big variant="primary" href={visitApi.inviteUrl(room.id)} download>{visit.lobby.calendar}</Button>
+{/if}
   <div class="extras">
     <Folds>
       {#if details && ahead}
@@ -92,14 +105,16 @@
         {#if details.asks_demographics}<Describe id={room.id} />{/if}
       {/if}
       <LobbyChat {meeting} />
+{#if joins}
       <Disclosure heading title={s.test} bind:open={testing}>
         {#if testing}
           <LineTest {room} meeting={venue === 'link'} />
           {#if venue !== 'call' && room.listening.available}<VoiceTest />{/if}
         {/if}
       </Disclosure>
+{/if}
     </Folds>
-    {#if details?.starts_at && ahead}
+    {#if details?.starts_at && ahead && joins}
       <a class="small" href={visitApi.inviteUrl(room.id)} download>{visit.lobby.calendar}</a>
     {/if}
   </div>

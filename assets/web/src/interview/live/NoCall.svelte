@@ -5,6 +5,7 @@
   import { live } from '../strings/live.ts';
   import { visit } from '../../strings/visit.ts';
   import Button from '../../ui/Button.svelte';
+  import Lazy from '../../ui/Lazy.svelte';
   import Avatar from '../../ui/Avatar.svelte';
   import type { Meeting } from './meeting.svelte.ts';
 
@@ -24,6 +25,11 @@
   );
 </script>
 
+{#if meeting.isOffline && meeting.room.view.asks && calling.length === 0 && !meeting.over}
+<Lazy quiet load={() => import('./OfflineStage.svelte')}>
+{#snippet children(OfflineStage)}<OfflineStage {meeting} />{/snippet}
+</Lazy>
+{:else}
 <div class="empty">
   <ul>
     {#each present as name, n (n)}<li><Avatar {name} /><bdi>{name}</bdi></li>{/each}
@@ -40,6 +46,7 @@
     </div>
   {/if}
 </div>
+{/if}
 
 <style>
   .empty {

@@ -118,10 +118,16 @@ export class Meeting {
   }
 
   get link(): string | null {
-    return this.place ? meetingLink(this.place) : null;
+    return this.place && !this.isOffline ? meetingLink(this.place) : null;
+  }
+
+  // By phone or on site, so the candidate has nothing to join.
+  get isOffline(): boolean {
+    return !this.prefersCall && (this.details.value?.format ?? 'video') !== 'video';
   }
 
   get venue(): Venue {
+    if (this.isOffline) return 'site';
     return venueOf(this.prefersCall ? null : this.place, this.noCall === '');
   }
 

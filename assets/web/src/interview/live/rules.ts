@@ -3,7 +3,7 @@ import type { Id, Present, Question, Time } from '../../api/types.ts';
 import type { RoomView } from '../../room/fold.ts';
 import { meetingLink } from '../visit/place.ts';
 
-// The built-in call, a meeting link, a physical place, or none of them.
+// The built-in call, a meeting link, a physical place or phone call, or none of them.
 export type Venue = 'call' | 'link' | 'site' | 'none';
 
 // People join a little ahead of time. Earlier than this, they are probably testing their devices.

@@ -16,6 +16,8 @@
   import { t } from '../../strings.ts';
   import { names, roomOf, visit } from '../../strings/visit.ts';
   import { timeOf } from '../../shared/schedule/agenda.ts';
+  import PhoneNumber from '../../shared/rounds/PhoneNumber.svelte';
+  import { formatText } from '../../shared/strings/formats.ts';
 
   interface Props {
     interview: Interview;
@@ -64,6 +66,10 @@
   <h2 id="overview">{s.title}</h2>
   {#if interview.state === 'finished'}
     <p><a class="button primary" href="/debriefs/{interview.id}">{visit.after.debrief}</a></p>
+  {:else if guide?.format === 'phone'}
+    <p>{formatText.call} {#if guide.phone}· <PhoneNumber phone={guide.phone} />{/if}</p>
+  {:else if guide?.format === 'on_site'}
+    <p>{formatText.names.on_site}</p>
   {:else if !over}
     <p>{s.about}</p>
     {#if trouble}<Notice kind="bad" text={trouble} />{/if}

@@ -89,6 +89,7 @@ export const guide = {
     about:
       'This ends the call for everyone, including the candidate, and cannot be undone. Your ' +
       'scorecard is next.',
+    aboutOffline: 'This cannot be undone. Your scorecard is next.',
     left: (n: number): string =>
       `${many(n, 'planned question was', 'planned questions were')} not opened in the guide.`,
     notFound: (n: number): string =>

@@ -7,6 +7,8 @@ export const live = {
   lobby: {
     ready: 'Ready to join?',
     upcoming: 'Your interview',
+    byPhone: 'Your phone interview',
+    onSite: 'Your on-site interview',
     waitingTitle: 'Waiting for an interviewer',
     waiting: 'You will join automatically when an interviewer does. Keep this page open.',
     early: 'You are early. You can close this page and come back shortly before the start.',
@@ -26,6 +28,7 @@ export const live = {
     useCall: 'Use the built-in call',
     withoutCall: 'Join without audio or video',
     site: 'Open interview page',
+    guide: 'Open guide and scorecard',
     callsOff: 'This server cannot host calls. Questions, chat and the code pad still work.',
   },
 

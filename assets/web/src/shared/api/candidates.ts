@@ -5,6 +5,7 @@ import type { Schemas } from '../../lib/api/schemas.ts';
 export type Candidate = Schemas['CandidateResponse'];
 export type CandidateCv = Schemas['CandidateCv'];
 export type CandidateDetails = Schemas['CandidateDetails'];
+export type Colleague = Schemas['Colleague'];
 export type InterviewCv = Schemas['InterviewCv'];
 type InterviewCvs = Schemas['InterviewCvsResponse'];
 
@@ -21,8 +22,9 @@ const ofApplication = ({ id, position_id }: Shown) => ({ path: { id }, query: { 
 
 export const candidates = {
   show: (shown: Shown): Promise<Candidate> => http.get('/candidates/{id}', ofApplication(shown)),
-  comment: (id: string, text: string, position: string | null): Promise<Candidate> =>
-    http.post('/candidates/{id}/comments', { path: { id }, body: { text, position_id: position } }),
+  comment: (id: string, body: Schemas['CandidateCommentBody']): Promise<Candidate> =>
+    http.post('/candidates/{id}/comments', { path: { id }, body }),
+  colleagues: async (id: string): Promise<Colleague[]> => (await http.get('/positions/{id}/colleagues', { path: { id } })).items,
   deleteComment: (id: string, comment: string): Promise<void> =>
     http.delete('/candidates/{id}/comments/{comment}', { path: { id, comment } }),
   cvUrl: (shown: Shown): string => urlOf('/candidates/{id}/cv', ofApplication(shown)),

@@ -8,6 +8,7 @@ type AlertKind = Exclude<Schemas['AlertKind'], 'declined' | 'vacancy'>;
 export type Alert = Narrow<'AlertResponse', { kind: AlertKind; adjustments: Adjustments | null }>;
 export type Today = Narrow<'TodayResponse', { alerts: Alert[] }>;
 export type InterviewTask = Schemas['InterviewTask'];
+export type MentionTask = Schemas['MentionTask'];
 export type TodayInterview = Schemas['TodayInterview'];
 export type WaitingGroup = Schemas['WaitingGroup'];
 

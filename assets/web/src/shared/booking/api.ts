@@ -1,7 +1,7 @@
 // Calls for booking links: the candidate's, which carry the link's token, and the manager's.
 import { http } from '../../lib/api/http.ts';
 import type { Schemas } from '../../lib/api/schemas.ts';
-import type { Id, Time } from '../../api/types.ts';
+import type { Id } from '../../api/types.ts';
 
 export type BookingPage = Schemas['BookingPageResponse'];
 export type BookingDetails = Schemas['BookingDetails'];
@@ -20,10 +20,8 @@ export interface Recipient {
 
 export const bookingApi = {
   page: (token: string): Promise<BookingPage> => http.post('/booking/slots', { body: { token } }),
-  book: (token: string, starts_at: Time, time_zone: string): Promise<unknown> =>
-    http.post('/booking', { body: { token, starts_at, time_zone } }),
-  reschedule: (token: string, starts_at: Time, time_zone: string): Promise<unknown> =>
-    http.post('/booking/reschedule', { body: { token, starts_at, time_zone } }),
+  book: (body: Schemas['BookingBody']): Promise<unknown> => http.post('/booking', { body }),
+  reschedule: (body: Schemas['BookingBody']): Promise<unknown> => http.post('/booking/reschedule', { body }),
   requestTimes: (token: string, note: string): Promise<void> =>
     http.post('/booking/no-time', { body: { token, note } }),
   withdraw: (token: string, note: string): Promise<void> =>

@@ -3,6 +3,7 @@
   import type { CandidateCv } from '../api/candidates.ts';
   import { cvText as s } from '../strings/cv.ts';
   import CvPhoto from './CvPhoto.svelte';
+  import Highlighted from './Highlighted.svelte';
 
   interface Props {
     name: string;
@@ -10,8 +11,9 @@
     url: string;
     // The address of the PDF, if that is to be shown.
     pdf: string | null;
+    search: string;
   }
-  let { name, cv, url, pdf }: Props = $props();
+  let { name, cv, url, pdf, search }: Props = $props();
   const HEADING_LENGTH_MAX = 40;
   const CAPITALS = /^\p{Lu}[\p{Lu} &]{4,}:?$/u;
   const SECTION =
@@ -37,7 +39,7 @@
   {/key}
 {:else if cv.text}
   <article aria-label={s.of(name)}>
-    {#each lines as line, n (n)}<p class={styleOf(line.trim(), n)} dir="auto">{line}</p>{/each}
+    {#each lines as line, n (n)}<p class={styleOf(line.trim(), n)} dir="auto"><Highlighted text={line} {search} /></p>{/each}
   </article>
 {:else}
   <CvPhoto {name} {cv} {url} />

@@ -11,6 +11,13 @@ export const who = (names: readonly string[]): string =>
 export const whoWas = (names: readonly string[]): string =>
   `${who(names)} ${names.length === 1 ? 'was' : 'were'}`;
 
+// More names would push a dialog's fields out of view.
+const NAMES_MAX = 10;
+export function someNames(names: readonly string[]): string {
+  const rest = names.length > NAMES_MAX ? [many(names.length - NAMES_MAX, 'other', 'others')] : [];
+  return new Intl.ListFormat('en').format([...names.slice(0, NAMES_MAX), ...rest]);
+}
+
 const MARKS: Record<Status, string> = {
   new: 'new',
   hired: 'hired',
@@ -49,6 +56,8 @@ export const boardText = {
     settings: 'Position settings',
     back: 'Back to candidates',
     applicationPage: 'Application page',
+    review: 'Review applicants',
+    tell: (n: number): string => `Tell ${count(n)}`,
     uploadCvs: 'Upload CVs',
     exportAs: { xlsx: 'Export to Excel', csv: 'Export to CSV' },
     close: 'Close position',
@@ -65,10 +74,13 @@ export const boardText = {
     active: 'Active',
     archived: 'Archived',
     all: 'All',
+    notTold: 'Not told',
+    kept: 'Keep in mind',
     // "Round 2 0" would read as one number.
     tab: (title: string, n: number): string =>
       /\d$/.test(title) ? `${title} (${whole(n)})` : `${title} ${whole(n)}`,
-    search: 'Search by name or email',
+    search: 'Search names, CVs and answers',
+    searchAbout: 'Every word must be in the name, email address, CV or answers. Scanned CVs are not searched.',
     searchShort: 'Search',
     byStage: 'Filter by status',
     anyStage: 'Any status',
@@ -82,6 +94,7 @@ export const boardText = {
       added: 'Added',
     },
     round: 'Round',
+    position: 'Position',
     beforeInterview: 'Before interview',
     removedRound: 'Removed round',
     justNow: 'Just now',
@@ -90,7 +103,7 @@ export const boardText = {
     emptyAbout: 'Publish an application page, add people by name, or drop a folder of CVs here.',
     publish: 'Set up the application page',
     noMatch: 'No candidates match these filters.',
-    noneIn: { active: 'No active candidates.', archived: 'No archived candidates.' },
+    noneIn: { active: 'No active candidates.', archived: 'No archived candidates.', new: 'No new applicants.', not_told: 'Every rejected candidate has been told.', kept: 'Choose “Keep in mind” on a runner-up to find them here later.' },
     clearFilters: 'Clear filters',
     showAll: 'Show all candidates',
     pages: 'Pages of candidates',
@@ -105,11 +118,29 @@ export const boardText = {
     menu: 'More bulk actions',
     select: (name: string): string => `Select ${name}`,
     selectPage: 'Select all on this page',
-    selected: (n: number, most: number): string => `${n} selected${n < most ? '' : ' (the limit)'}`,
+    selectAll: (n: number): string => `Select all ${whole(n)}`,
+    selectMatches: 'Select all matches',
+    selected: (n: number, most: number): string => `${whole(n)} selected${n < most ? '' : ' (the limit)'}`,
     some: (action: string, n: number, of: number): string =>
       n < of ? `${action} (${n} of ${of})` : action,
     export: 'Export selected',
+    exportLimit: (most: number): string => `Select up to ${most} candidates, or export the whole list from the menu beside the title.`,
+    scheduleLimit: (most: number): string => `Select up to ${most} candidates to schedule at once.`,
     clear: 'Clear selection',
+  },
+
+  opinions: {
+    yes: (names: readonly string[]): string => `${someNames(names)} said yes`,
+    no: (names: readonly string[]): string => `${someNames(names)} said no`,
+    asked: (names: readonly string[]): string => `Asked ${someNames(names)}`,
+    waiting: 'Asked',
+    short: (names: readonly string[]): string => names.length > 1 ? whole(names.length) : (names[0]?.split(' ')[0] ?? ''),
+  },
+
+  marked: {
+    told: (names: readonly string[]): string => `${whoWas(names)} marked as told.`,
+    keep: (names: readonly string[]): string => `${whoWas(names)} added to Keep in mind.`,
+    unkeep: (names: readonly string[]): string => `${whoWas(names)} removed from Keep in mind.`,
   },
 
   panel: {
@@ -132,6 +163,10 @@ export const boardText = {
       skip: 'Skip round',
       email: 'Email the decision',
       write: 'Write an email',
+      told: 'Mark as told',
+      keep: 'Keep in mind',
+      unkeep: 'Remove from Keep in mind',
+      copy: 'Add to a position',
       hired: 'Mark as hired',
       offer_declined: 'Mark offer as declined',
       reinstate: 'Reinstate',

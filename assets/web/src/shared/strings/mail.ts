@@ -1,4 +1,4 @@
-// The names of the kinds of email, by the event of their delivery, and the email without a template.
+// The names of the kinds of email, by the event of their delivery, and the text about undelivered ones.
 const NAMES: Readonly<Record<string, string>> = {
   appointment: 'Invitation',
   moved: 'Updated invitation',
@@ -22,13 +22,6 @@ const NAMES: Readonly<Record<string, string>> = {
 export function emailName(event: string): string {
   return NAMES[event] ?? 'Email';
 }
-
-export const blankEmail = {
-  label: 'No template',
-  subject: '{position} at {organisation}',
-  text: 'Hello {name},\n\n\n\nKind regards,\n{sender}\n{organisation}',
-  unwritten: 'Write your message.',
-};
 
 export const undeliveredText = {
   interview: (when: string): string => `Interview: ${when}`,

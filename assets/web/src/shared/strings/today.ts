@@ -53,6 +53,9 @@ export const todayText = {
   } satisfies Record<Vacancy['reason'], (name: string) => string>,
   closing: (n: string): string => `${candidates(n)} still active in a closed position`,
   tellCandidates: 'Tell candidates',
+  notTold: (n: string): string => `Tell ${n} rejected ${n === '1' ? 'candidate' : 'candidates'}`,
+  writeEmail: 'Write email',
+  mention: (colleague: string, name: string): string => `${colleague} asked you about ${name}`,
   calendarAbout: 'After a day, candidates are offered no times with you',
   hoursAbout: 'A booking link needs your weekly hours',
   askAdmin: 'Ask an admin to check the address',
@@ -87,7 +90,6 @@ export const todayText = {
     same: 'This is the address that failed. Correct it, or contact them in another way.',
     locked: 'Only an admin can change the address of this account.',
     saved: 'Address saved. Upcoming invitations are sent to it.',
-    write: 'Email the candidate',
   },
 
   stages: {

@@ -24,10 +24,14 @@ class TodayState {
   tasks = $derived(this.withoutSnoozed(this.all?.tasks));
   waiting = $derived(this.withoutSnoozed(this.all?.waiting));
   closings = $derived(this.all?.closings ?? []);
+  notTold = $derived(this.all?.not_told ?? []);
+  mentions = $derived(this.all?.mentions ?? []);
   certificate = $derived(this.all?.certificate ?? null);
   system = $derived(this.all?.system ?? []);
   count = $derived(
     [this.system, this.alerts, this.tasks, this.waiting, this.closings].flat().length +
+      this.notTold.length +
+      this.mentions.length +
       (this.certificate ? 1 : 0),
   );
   canShowMore = $derived(this.limit < ITEMS_MAX);

@@ -1,6 +1,6 @@
 <!-- Changes or cancels an appointment, then shows any emails that have to be sent by hand. -->
 <script lang="ts">
-  import { tick } from 'svelte';
+  import { tick, untrack } from 'svelte';
   import { type Appointment, hiring } from '../../../api/hiring.ts';
   import { Form } from '../../../parts/form.svelte.ts';
   import Modal from '../../../parts/Modal.svelte';
@@ -9,6 +9,11 @@
   import Button from '../../../ui/Button.svelte';
   import Loaded from '../../../ui/Loaded.svelte';
   import { Resource } from '../../../ui/resource.svelte.ts';
+  import TextField from '../../../ui/TextField.svelte';
+  import { Draft } from '../../../lib/draft.svelte.ts';
+  import { emailText } from '../../../shared/mail/strings.ts';
+  import { scheduleApi } from '../../../shared/schedule/api.ts';
+  import { checkNote, noteBody } from '../../mail/note.ts';
   import { toast } from '../../../ui/toast.svelte.ts';
   import { ownZone } from '../../../visit/when.ts';
   import { areSent } from '../../../positions/appointment.ts';
@@ -30,6 +35,7 @@
   const stored = new Resource(() => hiring.appointment(interviewId));
   const staff = loadColleagues();
   const form = new Form();
+  const note = new Draft(`cancellation.${untrack(() => interviewId)}`);
   let isCancelling = $state(false);
   let outcome = $state('');
   let removed = $state.raw<string[]>([]);
@@ -59,7 +65,8 @@
   }
   async function cancel(): Promise<void> {
     const text = s.cancelled(name);
-    await hiring.cancel(interviewId);
+    await scheduleApi.cancel(interviewId, noteBody(note.text));
+    note.text = '';
     await stored.load();
     // The old invitations must not be offered as cancellations.
     if (stored.problem) stored.value = null;
@@ -100,11 +107,14 @@
         </div>
         {#if isCancelling}
           {@const names = people.map(({ display_name }) => display_name)}
-          <form class="stack" onsubmit={(event) => form.submit(event, {}, cancel)}>
+          <form class="stack" onsubmit={(event) => form.submit(event, { note: checkNote(note.text) }, cancel)}>
             <p tabindex="-1" {@attach focus}>
               {s.cancelAsk(span(appointment.starts_at, appointment.minutes, ownZone()))}
               {sendsMail ? s.cancelEmails(names) : s.cancelByHand(names)}
             </p>
+{#if sendsMail}
+<TextField name="note" label={emailText.noteTo(name)} rows={3} optional error={form.errors['note']} bind:value={note.text} />
+{/if}
             <FormActions {form}>
               <Button onclick={keep}>{s.keep}</Button>
               <Button variant="danger" submit busy={form.busy}>{s.cancel}</Button>

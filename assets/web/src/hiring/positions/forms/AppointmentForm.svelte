@@ -14,6 +14,7 @@
   import { type Draft, draftOf, leadOf, readDraft } from '../../../positions/appointment.ts';
   import type { Colleague } from '../../../positions/position.ts';
   import { allZones, city, span } from '../../../positions/zone.ts';
+  import DayOffWarning from '../../availability/DayOffWarning.svelte';
   import { Editor } from './editor.svelte.ts';
   import FormActions from './FormActions.svelte';
   import Invitations from './Invitations.svelte';
@@ -132,6 +133,7 @@
       except={initial.interview_id}
     />
   </div>
+  <DayOffWarning dates={[editor.values.start.date]} />
   <PanelPicker
     name="interviewers"
     {people}
@@ -139,7 +141,7 @@
     bind:interviewers={editor.values.interviewers}
     bind:lead={editor.values.lead}
   />
-  <PlaceFields {form} bind:zone={editor.values.start.zone} bind:place={editor.values.place} />
+  <PlaceFields {form} format={initial.format} bind:zone={editor.values.start.zone} bind:place={editor.values.place} />
   {#if sendsMail && (isMoved || editor.isChanged('interviewers'))}
     <p class="small soft" role="status">{isMoved ? s.change.emailsAll : s.change.emailsPanel}</p>
   {/if}

@@ -3,7 +3,7 @@
   import { type Appointment, hiring, type Letter } from '../../../api/hiring.ts';
   import CopyText from '../../../parts/CopyText.svelte';
   import Notice from '../../../parts/Notice.svelte';
-  import { mailTo } from '../../../shared/schedule/templates.ts';
+  import { mailTo } from '../../../shared/mail/templates.ts';
   import { appointmentText } from '../../strings/appointments.ts';
   import Badge from '../../../ui/Badge.svelte';
   import Button from '../../../ui/Button.svelte';

@@ -1,4 +1,4 @@
-<!-- An appointment's time zone and place. -->
+<!-- An appointment's time zone and place. A phone call has no place. -->
 <script lang="ts">
   import Field from '../../../parts/Field.svelte';
   import type { Form } from '../../../parts/form.svelte.ts';
@@ -6,13 +6,17 @@
   import { appointmentText } from '../../strings/appointments.ts';
   import TextField from '../../../ui/TextField.svelte';
   import { allZones, city } from '../../../positions/zone.ts';
+  import type { Format } from '../../../shared/rounds/format.ts';
 
   interface Props {
     zone: string;
     place: string;
+    format: Format;
+    // The round's address, which applies if the place is empty.
+    address?: string;
     form: Form;
   }
-  let { zone = $bindable(), place = $bindable(), form }: Props = $props();
+  let { zone = $bindable(), place = $bindable(), format, address = '', form }: Props = $props();
   const s = appointmentText.fields;
   const uid = $props.id();
 </script>
@@ -23,13 +27,15 @@
       <input {...wiring} class="input" list={uid} autocomplete="off" bind:value={zone} />
     {/snippet}
   </Field>
+{#if format !== 'phone'}
   <TextField
     name="place"
-    label={s.place}
+    label={format === 'on_site' ? s.address : s.place} placeholder={address}
     optional
     error={form.errors['place']}
     bind:value={place}
   />
+{/if}
 </div>
 <datalist id={uid}>
   {#each allZones() as name (name)}<option value={name}>{city(name)}</option>{/each}

@@ -1,4 +1,4 @@
-<!-- A position's rounds in order, each with its length, kit, competencies and interviewers. -->
+<!-- A position's rounds in order, each with its length, format, kit, competencies and interviewers. -->
 <script lang="ts">
   import Plus from '@lucide/svelte/icons/plus';
   import { tick } from 'svelte';
@@ -10,6 +10,8 @@
   import { roundText } from '../../strings/roundChanges.ts';
   import ActionMenu from '../../../ui/ActionMenu.svelte';
   import Button from '../../../ui/Button.svelte';
+  import { formatText } from '../../../shared/strings/formats.ts';
+  import Segmented from '../../../ui/Segmented.svelte';
   import Select from '../../../ui/Select.svelte';
   import TextField from '../../../ui/TextField.svelte';
   import { type Colleague, newRound } from '../../../positions/position.ts';
@@ -27,6 +29,7 @@
   }
   let { rounds = $bindable(), kits, stored, colleagues, form }: Props = $props();
   const s = formText.rounds;
+  const FORMATS = (['video', 'phone', 'on_site'] as const).map((value) => ({ value, label: formatText.names[value] }));
   let defaultKit = $derived(stored.kit_id ?? '');
   let removed = $derived(stored.rounds.filter((old) => rounds.every(({ id }) => id !== old.id)));
   let list = $state<HTMLElement>();
@@ -65,7 +68,7 @@
     const round = newRound([], s.numbered(rounds.length + 1));
     const competencies = suggested(defaultKit, round.id);
     const added = { ...round, minutes: String(round.minutes), competencies, kit: defaultKit };
-    void replace([...rounds, added], rounds.length);
+    void replace([...rounds, { ...added, format: 'video', address: '' }], rounds.length);
   }
   function actionsOf(round: RoundValues, n: number): { label: string; run: () => void }[] {
     const others = rounds.filter(({ id }) => id !== round.id);
@@ -116,6 +119,10 @@
           </div>
         {/if}
       </div>
+<Segmented showLabel label={s.format} options={FORMATS} bind:value={round.format} />
+{#if round.format === 'on_site'}
+<TextField name="rounds[{n}].address" label={s.address} error={form.errors[`rounds[${n}].address`]} bind:value={round.address} />
+{/if}
       {#if stored.active > 0 && stored.rounds.every(({ id }) => id !== round.id)}
         <p class="small soft">{roundText.added}</p>
       {/if}

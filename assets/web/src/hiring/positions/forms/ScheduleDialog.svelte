@@ -8,6 +8,7 @@
   import Modal from '../../../parts/Modal.svelte';
   import Notice from '../../../parts/Notice.svelte';
   import { scheduleApi } from '../../../shared/schedule/api.ts';
+  import type { Format } from '../../../shared/rounds/format.ts';
   import { markHeld } from '../../../shared/schedule/held.ts';
   import { session } from '../../../session.svelte.ts';
   import LanguageSelect from '../../../realtime/speech/LanguageSelect.svelte';
@@ -75,8 +76,13 @@
     }));
   });
 
-  const read = ({ minutes }: Series, { date, time }: Slot): DraftRead =>
-    readDraft({ date, time, zone, minutes, place }, zones, Date.now());
+  const formatOf = (round: string): Format => rounds.find((one) => one.id === round)?.format ?? 'video';
+  // The place is for the rounds of one format, so that a meeting link never replaces an address.
+  let placed = $derived(rounds.find((one) => one.format !== 'phone' && plan.some(({ round }) => round === one.id)));
+  let format = $derived(placed ? formatOf(placed.id) : 'phone');
+  const placeOf = (round: string): string => (placed && formatOf(round) === format ? place : '');
+  const read = ({ minutes, round }: Series, { date, time }: Slot): DraftRead =>
+    readDraft({ date, time, zone, minutes, place: placeOf(round) }, zones, Date.now());
   let reads = $derived(plan.flatMap((series) => series.slots.map((slot) => read(series, slot))));
   let action = $derived(
     past || reads.every((one) => one.isLogged) ? heldText.log : s.schedule.submit(reads.length),
@@ -183,7 +189,7 @@
             <Notice kind="good" text={s.schedule.done(scheduled)} />
           {/if}
           <SeriesFields {rounds} {people} isBulk={rows.length > 1} {read} {form} bind:plan />
-          <PlaceFields {form} bind:zone bind:place />
+          <PlaceFields {form} {format} address={placed?.address ?? ''} bind:zone bind:place />
           <LanguageSelect
             fallback={transcriptionText.ofPosition(position.spoken_language)}
             bind:value={spoken_language}

@@ -7,6 +7,8 @@
   import TextField from '../../../ui/TextField.svelte';
   import type { DraftRead } from '../../../positions/appointment.ts';
   import { type Colleague, wholeNumber } from '../../../positions/position.ts';
+  import DayOffWarning from '../../availability/DayOffWarning.svelte';
+  import { formatText } from '../../../shared/strings/formats.ts';
   import PanelPicker from './PanelPicker.svelte';
   import {
     BREAK_MINUTES,
@@ -49,6 +51,7 @@
 </script>
 
 {#each plan as series, n (series)}
+  {@const isByPhone = rounds.find(({ id }) => id === series.round)?.format === 'phone'}
   <div class="stack" class:divided={plan.length > 1}>
     <div class="fields">
       <Select
@@ -93,10 +96,12 @@
           {#if overlap}<p class="small warning" role="status">
               {s.time.overlaps(overlap.name)}
             </p>{/if}
+          {#if isByPhone && !slot.phone}<p class="small warning">{formatText.noNumber}</p>{/if}
           {#if slot.hasAdjustment}<p class="small soft">{s.time.adjustment}</p>{/if}
         </div>
       {/each}
     </div>
+    <DayOffWarning dates={series.slots.map(({ date }) => date)} />
     <PanelPicker
       name="interviewers-{n}"
       {people}
@@ -104,6 +109,7 @@
       bind:interviewers={series.interviewers}
       bind:lead={series.lead}
     />
+    {#if isByPhone}<p class="small soft">{s.fields.byPhone}</p>{/if}
   </div>
 {/each}
 

@@ -11,6 +11,7 @@ const MINUTE_MS = 60_000;
 export interface Slot {
   id: string;
   name: string;
+  phone?: string | null;
   hasAdjustment: boolean;
   date: string;
   time: string;
@@ -49,6 +50,7 @@ export function slotsByRound(rows: readonly PipelineRow[], rounds: Round[]): [Ro
   const slotOf = (row: PipelineRow): Slot => ({
     id: row.person_id,
     name: row.display_name,
+    phone: row.phone,
     hasAdjustment: row.adjustment !== null,
     date: '',
     time: '',

@@ -6,9 +6,11 @@ import { accessText } from '../../strings/positionAccess.ts';
 import { formText as s, listed } from '../../strings/positionForms.ts';
 import { languageName, transcriptionText } from '../../../realtime/strings/transcription.ts';
 import { kitIdOf, wholeNumber } from '../../../positions/position.ts';
+import type { Format } from '../../../shared/rounds/format.ts';
+import { formatText } from '../../../shared/strings/formats.ts';
 import type { Fact } from './merge.ts';
 
-export type RoundValues = Omit<Round, 'minutes'> & { minutes: string; kit: string };
+export type RoundValues = Omit<Round, 'minutes' | 'format' | 'address'> & { minutes: string; kit: string; format: Format; address: string };
 
 type Plain = 'title' | 'description' | 'asks_demographics';
 type Access = 'restricted' | 'team' | 'deciders_only' | 'deciders';
@@ -28,8 +30,10 @@ export function settingsOf(position: Position): Settings {
   const { title, description, asks_demographics } = position;
   const { restricted, team, deciders_only, deciders } = position;
   const access = { restricted, team, deciders_only, deciders };
-  const rounds = position.rounds.map((round) => ({
+  const rounds = position.rounds.map(({ format, address, ...round }) => ({
     ...round,
+    format: format ?? 'video',
+    address: address ?? '',
     minutes: String(round.minutes),
     kit: kitIdOf(position, round.id),
   }));
@@ -40,18 +44,20 @@ export function settingsOf(position: Position): Settings {
 
 export function bodyOf(settings: Settings, position: Position): Schemas['PositionBody'] {
   const { rounds, days, spoken_language, ...rest } = settings;
+  const hasFormats = [...rounds, ...position.rounds].some(({ format }) => format && format !== 'video');
   return {
     ...rest,
-    // During an upgrade, the leader may not know this field yet.
+    // During an upgrade, the leader may not know the language or formats yet.
     ...(spoken_language !== (position.spoken_language ?? '') && { spoken_language }),
     kit_id: position.kit_id,
     retention_days: wholeNumber(days),
-    rounds: rounds.map(({ id, title, minutes, competencies, interviewers }) => ({
+    rounds: rounds.map(({ id, title, minutes, competencies, interviewers, format, address }) => ({
       id,
       title,
       minutes: Number(minutes),
       competencies,
       interviewers,
+      ...(hasFormats && { format, address }),
     })),
     round_kits: Object.fromEntries(rounds.filter(({ kit }) => kit).map(({ id, kit }) => [id, kit])),
   };
@@ -93,6 +99,8 @@ export function describe(settings: Settings, position: Position): Fact[] {
     const assessed = kit?.competencies.filter(({ id }) => round.competencies.includes(id)) ?? [];
     return [
       fact(s.rounds.minutes, round.minutes),
+      fact(s.rounds.format, formatText.names[round.format]),
+      fact(s.rounds.address, round.address),
       fact(s.rounds.kit, kit?.title ?? round.kit),
       fact(s.rounds.competencies, listed(assessed.map(({ name }) => name))),
       fact(s.people.interviewers, names(round.interviewers)),

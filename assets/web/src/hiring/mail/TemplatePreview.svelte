@@ -1,10 +1,10 @@
 <!-- A template with sample data, laid out like the email. The CSP forbids the email's own styles. -->
 <script lang="ts">
-  import type { EmailText, Template } from '../api/mail.ts';
+  import type { EmailText, Template } from '../../shared/api/mail.ts';
   import { dateTime } from '../../formats.ts';
   import { session } from '../../session.svelte.ts';
-  import { emailTemplates as s } from '../strings/emailTemplates.ts';
-  import { fill } from './placeholders.ts';
+  import { emailTemplates as s } from '../../shared/strings/emailTemplates.ts';
+  import { fill } from '../../shared/mail/placeholders.ts';
 
   interface Props {
     template: Template;

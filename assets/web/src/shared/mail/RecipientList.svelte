@@ -1,66 +1,60 @@
-<!-- The active candidates of a position that closes, and which of them are told. -->
+<!-- Who gets an email. -->
 <script lang="ts">
   import type { SvelteSet } from 'svelte/reactivity';
-  import type { ClosingCandidate } from '../../shared/api/pipeline.ts';
-  import { closingText as s } from '../strings/closing.ts';
+  import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
   import Checkbox from '../../ui/Checkbox.svelte';
-  import StageBadge from './StageBadge.svelte';
+  import type { Addressee } from './recipients.ts';
+  import { emailText as s } from './strings.ts';
 
   interface Props {
-    people: readonly ClosingCandidate[];
-    canTell: (person: ClosingCandidate) => boolean;
+    people: readonly Addressee[];
     // The ids of those who are not selected.
     omitted: SvelteSet<string>;
   }
-  let { people, canTell, omitted }: Props = $props();
+  let { people, omitted }: Props = $props();
   const PAGE = 200;
+  const note = (one: Addressee): string => one.note || (one.email ? '' : s.noAddress);
   let shown = $state(PAGE);
-  let eligible = $derived(people.filter(canTell));
+  let eligible = $derived(people.filter((one) => one.selectable !== 'never'));
   let selected = $derived(eligible.filter((one) => !omitted.has(one.person_id)).length);
   // Exceptions come first, so that a long list does not hide them.
   let ordered = $derived([...people.filter(note), ...people.filter((one) => !note(one))]);
 
-  function note({ obstacle, stage, email }: ClosingCandidate): string {
-    if (obstacle) return s.notes[obstacle];
-    if (stage === 'offer') return s.notes.offer;
-    if (!email) return s.notes.noAddress;
-    return stage === 'awaiting_scorecards' ? s.notes.unrated : '';
-  }
-  function select(some: readonly ClosingCandidate[], isSelected: boolean): void {
+  function select(some: readonly Addressee[], isSelected: boolean): void {
     for (const { person_id: id } of some) {
       if (isSelected) omitted.delete(id);
       else omitted.add(id);
     }
   }
-  // An offer is withdrawn only by its own checkbox.
   function selectAll(isSelected: boolean): void {
-    select(isSelected ? eligible.filter((one) => one.stage !== 'offer') : eligible, isSelected);
+    select(isSelected ? eligible.filter((one) => !one.selectable) : eligible, isSelected);
   }
 </script>
 
-<div role="group" aria-label={s.active(people.length)}>
-  <div class="all">
+<div role="group" aria-label={s.recipients}>
+  {#if people.length > 1}
     <Checkbox
-      label={s.active(people.length)}
+      label={s.selectAll}
       disabled={eligible.length === 0}
       indeterminate={selected > 0 && selected < eligible.length}
       bind:checked={() => selected > 0, selectAll}
     />
-  </div>
+  {/if}
   <ul>
     {#each ordered.slice(0, shown) as one (one.person_id)}
+      {@const disabled = one.selectable === 'never'}
       <li>
         <Checkbox
           label={one.display_name}
           about={note(one)}
-          disabled={!canTell(one)}
+          {disabled}
           bind:checked={
-            () => canTell(one) && !omitted.has(one.person_id),
+            () => !disabled && !omitted.has(one.person_id),
             (isSelected) => select([one], isSelected)
           }
         />
-        <StageBadge stage={one.stage} />
+        {#if one.badge}<Badge>{one.badge}</Badge>{/if}
       </li>
     {/each}
     {#if people.length > shown}
@@ -70,19 +64,15 @@
 </div>
 
 <style>
-  .all {
-    padding: 0 var(--s1) var(--s1);
-    font-weight: 600;
-  }
   ul {
     position: relative;
-    max-height: min(22rem, 44vh);
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 20rem), 1fr));
+    column-gap: var(--s5);
+    max-height: 9.5rem;
+    margin-inline: calc(-1 * var(--s1));
     padding: var(--s1);
     overflow-y: auto;
-    border-block: 1px solid var(--line);
-  }
-  li > :global(.badge) {
-    margin-block-start: var(--s1);
   }
   li {
     display: grid;
@@ -90,5 +80,8 @@
     align-items: start;
     gap: var(--s2);
     overflow-wrap: anywhere;
+  }
+  li > :global(.badge) {
+    margin-block-start: var(--s1);
   }
 </style>

@@ -1,7 +1,7 @@
 // Chooses the template and the recipients of the email after a decision.
 import type { Outcome } from '../../api/hiring.ts';
 import type { EmailText, TemplateName } from '../api/mail.ts';
-import type { Recipient } from './api.ts';
+import type { Recipient } from './mailing.ts';
 
 export const OUTCOMES: readonly Outcome[] = ['decline', 'advance', 'offer', 'hold'];
 

@@ -11,25 +11,32 @@
   import { toast } from '../../ui/toast.svelte.ts';
   import CvDocument from '../../shared/cv/CvDocument.svelte';
   import CvUpload from '../../shared/cv/CvUpload.svelte';
+  import { hasPdfViewer } from '../../shared/cv/pdfViewer.ts';
+  import { param } from '../board/address.ts';
 
-  let { candidate, onsaved }: { candidate: Candidate; onsaved: (saved: Candidate) => void } =
-    $props();
+  interface Props {
+    candidate: Candidate;
+    // Whether there is room to read a PDF.
+    wide: boolean;
+    onsaved: (saved: Candidate) => void;
+  }
+  let { candidate, wide, onsaved }: Props = $props();
+  const search = param('q');
   const s = candidateText.cv;
   let deleting = $state(false);
   let replacing = $state(false);
-  let asText = $state(false);
+  let asText = $derived(!wide || search !== '');
   let root = $state<HTMLElement>();
 
   let cv = $derived(candidate.cv);
   let manages = $derived(candidate.details !== null);
-  // Phones show no PDF in a frame, or only its first page.
-  const hasViewer = navigator.pdfViewerEnabled && matchMedia('(any-pointer: fine)').matches;
+  let hasViewer = $derived(hasPdfViewer(cv));
   let pdf = $derived(
     cv?.media_type === 'application/pdf' ? candidates.inlineCvUrl(candidate) : null,
   );
   let actions = $derived.by(() => {
     const all: Action[] = pdf ? [{ label: s.newTab, href: pdf, newTab: true }] : [];
-    if (pdf && hasViewer && cv?.text) {
+    if (hasViewer && cv?.text) {
       all.push({ label: asText ? s.asPdf : s.asText, run: () => (asText = !asText) });
     }
     if (manages) {
@@ -75,7 +82,7 @@
   {#if manages && (replacing || !cv)}<CvUpload replaces={cv !== null} {upload} />{/if}
   {#if cv}
     {@const url = candidates.cvUrl(candidate)}
-    <CvDocument name={candidate.display_name} {cv} {url} pdf={hasViewer && !asText ? pdf : null} />
+    <CvDocument name={candidate.display_name} {cv} {url} {search} pdf={hasViewer && !(asText && cv.text) ? pdf : null} />
   {/if}
 </div>
 {#if deleting}

@@ -1,0 +1,25 @@
+<!-- Opens the organisation's days off. -->
+<script lang="ts">
+  import CalendarOff from '@lucide/svelte/icons/calendar-off';
+  import Button from '../../ui/Button.svelte';
+  import Lazy from '../../ui/Lazy.svelte';
+  import { availability } from '../strings/availability.ts';
+
+  // `onclose`: the days may have changed.
+  let { quiet = false, onclose }: { quiet?: boolean; onclose: () => void } = $props();
+  let isOpen = $state(false);
+
+  function close(): void {
+    isOpen = false;
+    onclose();
+  }
+</script>
+
+<Button variant={quiet ? 'quiet' : 'plain'} onclick={() => (isOpen = true)}>
+  <CalendarOff />{quiet ? availability.daysOff.short : availability.daysOff.title}
+</Button>
+{#if isOpen}
+  <Lazy quiet load={() => import('./DaysOffDialog.svelte')}>
+    {#snippet children(DaysOffDialog)}<DaysOffDialog onclose={close} />{/snippet}
+  </Lazy>
+{/if}

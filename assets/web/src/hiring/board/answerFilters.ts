@@ -1,0 +1,66 @@
+// Filters on the answers of an application form. The URL and the API hold them as the same JSON.
+import type { Schemas } from '../../lib/api/schemas.ts';
+import { filterText } from '../strings/table.ts';
+
+export type Question = Schemas['ApplicationQuestion'];
+
+export interface AnswerFilter {
+  question: string;
+  any_of?: string[];
+  min?: number;
+  max?: number;
+}
+
+// The server's limit: a form has at most five questions.
+export const FILTERS_MAX = 5;
+// Longer numbers would be rounded.
+const DECIMAL = /^(?=.{1,15}$)-?\d+(\.\d+)?$/;
+
+export const isTyped = ({ kind }: Question): boolean => (kind ?? 'text') !== 'text';
+
+export const optionsOf = ({ kind, options }: Question): readonly string[] =>
+  kind === 'yes_no' ? ['Yes', 'No'] : (options ?? []);
+
+// The valid parts of a filter, or null if it has no condition.
+export function filterOf(value: unknown): AnswerFilter | null {
+  const { question, any_of, min, max } = (value ?? {}) as Record<string, unknown>;
+  const options = Array.isArray(any_of) ? any_of.filter((one) => typeof one === 'string') : [];
+  const conditions = {
+    ...(options.length > 0 && { any_of: options }),
+    ...(Number.isFinite(min) && { min: Number(min) }),
+    ...(Number.isFinite(max) && { max: Number(max) }),
+  };
+  const isValid = typeof question === 'string' && Object.keys(conditions).length > 0;
+  return isValid ? { question, ...conditions } : null;
+}
+
+// Leaves out what is damaged. The chips show which filters apply.
+export function parseFilters(text: string | null): AnswerFilter[] {
+  try {
+    const parsed: unknown = JSON.parse(text ?? '');
+    if (!Array.isArray(parsed)) return [];
+    return parsed.slice(0, FILTERS_MAX).flatMap((one) => filterOf(one) ?? []);
+  } catch {
+    return [];
+  }
+}
+
+export function formatFilters(filters: readonly AnswerFilter[]): string | undefined {
+  return filters.length > 0 ? JSON.stringify(filters) : undefined;
+}
+
+// Four digits are not grouped, because they may be a year.
+function numberText(value: number | undefined): string {
+  if (value === undefined) return '';
+  const useGrouping = Math.abs(value) >= 10_000;
+  return value.toLocaleString(undefined, { useGrouping, maximumFractionDigits: 15 });
+}
+
+export function conditionText({ any_of, min, max }: AnswerFilter): string {
+  return any_of ? filterText.anyOf(any_of) : filterText.range(numberText(min), numberText(max));
+}
+
+export function answerText(answer: string, question?: Question): string {
+  if (question?.kind === 'number' && DECIMAL.test(answer)) return numberText(Number(answer));
+  return question?.kind === 'multiple_choice' ? answer.replaceAll('\n', ', ') : answer;
+}

@@ -1,0 +1,25 @@
+<!-- A candidate's details on one line above their CV. Once opened, they stay open in this tab. -->
+<script lang="ts">
+  import { tabStore } from '../../lib/storage.ts';
+  import type { Candidate, CandidateDetails } from '../../shared/api/candidates.ts';
+  import Disclosure from '../../ui/Disclosure.svelte';
+  import { candidateText } from '../strings/candidates.ts';
+  import { tel } from './contact.ts';
+  import Details from './Details.svelte';
+
+  let { candidate, details }: { candidate: Candidate; details: CandidateDetails } = $props();
+  const stored = tabStore.slot<boolean>('greenroom.candidate-details');
+  let open = $state(stored.read() === true);
+  $effect(() => void stored.write(open));
+</script>
+
+<div class:row={!open} class="apart">
+  <Disclosure title={candidateText.details.title} bind:open><Details {candidate} {details} /></Disclosure>
+  {#if details.phone && !open}<a href={tel(details.phone)}><bdi>{details.phone}</bdi></a>{/if}
+</div>
+
+<style>
+  div {
+    margin-block: calc(-1 * var(--s2));
+  }
+</style>

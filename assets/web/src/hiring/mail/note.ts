@@ -1,0 +1,17 @@
+// The personal note that a booking link or a cancellation can carry.
+import { checkPlaceholders } from '../../shared/mail/placeholders.ts';
+import { PLACEHOLDERS } from '../../shared/mail/recipients.ts';
+import { emailText } from '../../shared/mail/strings.ts';
+
+// The server's limit.
+const BYTES_MAX = 2000;
+
+export function checkNote(note: string): string | undefined {
+  if (new Blob([note]).size > BYTES_MAX) return emailText.tooLong;
+  return checkPlaceholders(note, [...PLACEHOLDERS, 'round', 'interview']);
+}
+
+// An empty note is omitted, because during an upgrade the leader may not know the field.
+export function noteBody(note: string): { note?: string } {
+  return note.trim() ? { note } : {};
+}

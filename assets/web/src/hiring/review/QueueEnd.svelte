@@ -1,0 +1,82 @@
+<!-- After the last applicant: those who are left, the invitations and the rejection emails. -->
+<script lang="ts">
+  import ListChecks from '@lucide/svelte/icons/list-checks';
+  import type { Position } from '../../api/hiring.ts';
+  import { pipeline, type PipelinePage } from '../../shared/api/pipeline.ts';
+  import Button from '../../ui/Button.svelte';
+  import EmptyState from '../../ui/EmptyState.svelte';
+  import Lazy from '../../ui/Lazy.svelte';
+  import Loaded from '../../ui/Loaded.svelte';
+  import { Resource } from '../../ui/resource.svelte.ts';
+  import { go } from '../../router.svelte.ts';
+  import { reviewText } from '../strings/review.ts';
+  import { NO_FILTER, type Queue } from './queue.svelte.ts';
+
+  let { position, queue, onsent }: { position: Position; queue: Queue; onsent: () => void } = $props();
+  const s = reviewText.end;
+  // One batch of booking links. More candidates are invited from the list.
+  const INVITED_MAX = 50;
+  let dialog = $state<'invite' | 'tell' | null>(null);
+  let isFiltered = $derived(queue.filter.q !== '' || queue.filter.answers !== '');
+
+  const shortlist = new Resource(async () => {
+    const query = { stage: 'to_schedule', round: position.rounds[0]?.id ?? '' };
+    const [page] = await Promise.all([
+      pipeline.page(position.id, { ...query, limit: String(INVITED_MAX) }),
+      queue.dropDecided(),
+    ]);
+    return page;
+  });
+
+  const newIn = (page: PipelinePage): number => page.stages.find(({ stage }) => stage === 'new')?.count ?? 0;
+
+  function titleOf(page: PipelinePage): string {
+    if (queue.people.length === 0) return isFiltered ? s.noMatch : s.none;
+    return newIn(page) > 0 ? s.partly : s.title;
+  }
+  function stepsOf(page: PipelinePage) {
+    const skipped = queue.undecided.size;
+    const invite = (): void => {
+      if (page.total <= INVITED_MAX && position.rounds.length > 0) dialog = 'invite';
+      else go(`/positions/${position.id}?stage=to_schedule`);
+    };
+    return [
+      { count: skipped, label: s.skipped, run: () => queue.load(queue.filter) },
+      { count: newIn(page) - skipped, label: isFiltered ? s.outside : s.arrived, run: () => queue.load(NO_FILTER) },
+      { count: position.state === 'open' ? page.total : 0, label: s.invite, run: invite },
+      { count: page.not_told, label: s.tell, run: () => (dialog = 'tell') },
+    ].filter(({ count }) => count > 0);
+  }
+  function ondone(): Promise<void> {
+    onsent();
+    return shortlist.load();
+  }
+  const onclose = (): void => void (dialog = null);
+</script>
+
+<div aria-live="polite">
+  <Loaded resource={shortlist}>
+    {#snippet children(page)}
+      {@const steps = stepsOf(page)}
+      <EmptyState icon={ListChecks} title={titleOf(page)} text={steps.length > 0 ? s.nextSteps : s.nothingLeft}>
+        <div class="stack tight">
+          {#each steps as { count, label, run }, n (n)}
+            <Button big variant={n === 0 ? 'primary' : 'plain'} onclick={run}>{label(count)}</Button>
+          {:else}
+            <Button big variant="primary" href="/positions/{position.id}">{reviewText.back}</Button>
+          {/each}
+        </div>
+      </EmptyState>
+    {/snippet}
+  </Loaded>
+</div>
+{#if dialog === 'invite'}
+  {@const candidates = (shortlist.value?.items ?? []).map((row) => ({ id: row.person_id, name: row.display_name, round: row.round }))}
+  <Lazy quiet load={() => import('../booking/SendBookingLinks.svelte')}>
+    {#snippet children(SendBookingLinks)}<SendBookingLinks positionId={position.id} {candidates} {ondone} {onclose} />{/snippet}
+  </Lazy>
+{:else if dialog === 'tell'}
+  <Lazy quiet load={() => import('../../shared/mail/EmailDialog.svelte')}>
+    {#snippet children(EmailDialog)}<EmailDialog position={position.id} {ondone} {onclose} />{/snippet}
+  </Lazy>
+{/if}

@@ -1,0 +1,132 @@
+// Shortlists, rejects or skips the applicant on screen, with undo. The queue moves on only after
+// the server has confirmed, and a key that is pressed until then is dropped.
+import { ApiError, saying } from '../../api/client.ts';
+import type { Position } from '../../api/hiring.ts';
+import { type Slot, tabStore } from '../../lib/storage.ts';
+import { announce } from '../../parts/announce.svelte.ts';
+import { pipeline, type PipelineRow, type Status } from '../../shared/api/pipeline.ts';
+import { param } from '../board/address.ts';
+import { allows } from '../board/rules.ts';
+import { pipelineText } from '../strings/pipeline.ts';
+import { reviewText } from '../strings/review.ts';
+import type { Queue } from './queue.svelte.ts';
+
+type Choice = 'shortlist' | 'reject';
+// An applicant as this tab last saw them.
+interface Seen {
+  id: string;
+  name: string;
+  version: string;
+}
+type Step = Seen & { choice: Choice | 'later' };
+
+const s = reviewText.decision;
+// The steps are stored after each key. Older decisions can be moved back to New from the menu.
+const UNDO_MAX = 100;
+
+function seen(row: PipelineRow): Seen {
+  const version = [row.stage, row.round, row.status?.at, row.not_told].join();
+  return { id: row.person_id, name: row.display_name, version };
+}
+
+export class Decisions {
+  busy = $state(false);
+  problem = $state('');
+  private steps = $state.raw<Step[]>([]);
+  private readonly queue: Queue;
+  private readonly position: () => Position | undefined;
+  private readonly stored: Slot<Step[]>;
+
+  constructor(queue: Queue, position: () => Position | undefined) {
+    this.queue = queue;
+    this.position = position;
+    this.stored = tabStore.slot(`greenroom.review.${queue.position}.steps`);
+    this.remember((param('candidate') && this.stored.read()) || []);
+  }
+
+  // What Undo would take back.
+  get last(): string {
+    const step = this.steps.at(-1);
+    return step ? s.done[step.choice](step.name) : '';
+  }
+
+  get row(): PipelineRow | undefined {
+    return this.queue.isReady ? this.queue.current?.value?.row : undefined;
+  }
+
+  allows(choice: Choice): boolean {
+    const [position, row] = [this.position(), this.row];
+    if (!position || row?.stage !== 'new') return false;
+    return allows(position, row, choice === 'reject' ? 'rejected' : choice);
+  }
+
+  async decide(choice: Choice): Promise<void> {
+    const { row, queue } = this;
+    if (!row || this.busy || !this.allows(choice)) return;
+    const saved = await this.save(seen(row), choice === 'reject' ? 'rejected' : null);
+    if (typeof saved === 'string') return;
+    this.remember([...this.steps, { ...seen(saved), choice }]);
+    announce(this.last);
+    if (queue.current?.id === row.person_id) queue.advance();
+  }
+
+  skip(): void {
+    const { row, queue } = this;
+    if (this.busy || !queue.isReady || !queue.current?.settled) return;
+    this.problem = '';
+    if (row?.stage === 'new') this.remember([...this.steps, { ...seen(row), choice: 'later' }]);
+    queue.advance();
+  }
+
+  async undo(): Promise<void> {
+    const step = this.steps.at(-1);
+    if (!step || this.busy || !this.queue.isReady) return;
+    this.problem = '';
+    const saved = step.choice === 'later' ? null : await this.save(step, 'new');
+    if (saved === 'failed') return;
+    this.remember(this.steps.slice(0, -1));
+    this.queue.show(step.id);
+    if (saved && saved !== 'changed') announce(s.undone(step.name));
+  }
+
+  async reopen(): Promise<void> {
+    const { row } = this;
+    if (!row || this.busy || typeof (await this.save(seen(row), 'new')) === 'string') return;
+    this.remember(this.steps.filter((step) => step.id !== row.person_id));
+    announce(s.undone(row.display_name));
+  }
+
+  // Once applicants have been invited or told, there is nothing left to undo.
+  forget(): void {
+    this.remember([]);
+  }
+
+  private remember(steps: Step[]): void {
+    this.steps = steps.slice(-UNDO_MAX);
+    this.stored.write(this.steps);
+  }
+
+  // Reads the row first, because a colleague may have decided while the CV was being read.
+  private async save({ id, name, version }: Seen, status: Status | null): Promise<PipelineRow | 'changed' | 'failed'> {
+    const { queue } = this;
+    [this.busy, this.problem] = [true, ''];
+    try {
+      const row = await pipeline.row(queue.position, id);
+      if (seen(row).version !== version) {
+        const isTold = status === 'new' && row.stage === 'rejected' && !row.not_told;
+        this.problem = isTold ? s.told(name) : s.changed(name, pipelineText.stages[row.stage]);
+        queue.update(row);
+        void queue.dropDecided();
+        return 'changed';
+      }
+      const [saved = row] = (await pipeline.setStatus(queue.position, [id], status)).items;
+      queue.update(saved);
+      return saved;
+    } catch (error) {
+      this.problem = s.failed(name, saying(error));
+      return error instanceof ApiError && error.status === 404 ? 'changed' : 'failed';
+    } finally {
+      this.busy = false;
+    }
+  }
+}

@@ -1,0 +1,204 @@
+<!-- The dialog in which every email to candidates is written: recipients, text and preview. -->
+<script lang="ts">
+  import { type Snippet, untrack } from 'svelte';
+  import { SvelteSet } from 'svelte/reactivity';
+  import CopyText from '../../parts/CopyText.svelte';
+  import { type Checks, Form, needed } from '../../parts/form.svelte.ts';
+  import FormTrouble from '../../parts/FormTrouble.svelte';
+  import Modal from '../../parts/Modal.svelte';
+  import Notice from '../../parts/Notice.svelte';
+  import { t } from '../../strings.ts';
+  import Button from '../../ui/Button.svelte';
+  import Disclosure from '../../ui/Disclosure.svelte';
+  import ProgressBar from '../../ui/ProgressBar.svelte';
+  import type { MessageDraft } from './draft.svelte.ts';
+  import MessageFields from './MessageFields.svelte';
+  import { checkPlaceholders } from './placeholders.ts';
+  import RecipientList from './RecipientList.svelte';
+  import RecipientPreview from './RecipientPreview.svelte';
+  import { type Addressee, type MailContext, type OnProgress, PLACEHOLDERS } from './recipients.ts';
+  import { emailText as s } from './strings.ts';
+
+  interface Action {
+    label: (recipients: number) => string;
+    run: (recipients: Addressee[], onprogress: OnProgress) => Promise<void>;
+  }
+  interface Props {
+    title: string;
+    context: MailContext;
+    people: readonly Addressee[];
+    // The ids of those who are not selected at first.
+    unselected: readonly string[];
+    draft: MessageDraft;
+    send: Action;
+    // Records that they were told in another way.
+    mark: Action | null;
+    // Continues without telling anyone.
+    skip: Action | null;
+    danger?: boolean;
+    onclose: () => void;
+    intro?: Snippet;
+    template?: Snippet;
+  }
+  let { title, context, people, unselected, draft, send, mark, skip, danger = false, onclose, intro, template }: Props = $props();
+  // The server's limits in bytes, less room for what the placeholders become.
+  const SUBJECT_MAX = 400;
+  const TEXT_MAX = 9000;
+  const form = new Form();
+  const omitted = new SvelteSet(untrack(() => unselected));
+  const hasExceptions = untrack(() => people.some((one) => one.note || !one.email));
+  let open = $state(true);
+  let progress = $state({ done: 0, all: 0, isSending: false });
+
+  let { message } = $derived(draft);
+  let sendsMail = $derived(context.sends_mail);
+  let chosen = $derived(
+    people.filter((one) => one.selectable !== 'never' && !omitted.has(one.person_id)),
+  );
+  let reachable = $derived(chosen.filter((one) => one.email));
+  let misspelt = $derived({
+    subject: checkPlaceholders(message.subject, PLACEHOLDERS),
+    text: checkPlaceholders(message.text, PLACEHOLDERS),
+  });
+  let primary: 'danger' | 'primary' = $derived(danger ? 'danger' : 'primary');
+  // Another template replaces the text that the errors were about.
+  $effect(() => {
+    if (!draft.isEdited) form.errors = {};
+  });
+
+  function checks(): Checks {
+    const check = (text: string, bytesMax: number): string | undefined =>
+      needed(text) ?? (new Blob([text]).size > bytesMax ? s.tooLong : undefined);
+    const unwritten = message.text === s.blank.text ? s.unwritten : undefined;
+    return {
+      subject: misspelt.subject ?? check(message.subject, SUBJECT_MAX),
+      text: misspelt.text ?? unwritten ?? check(message.text, TEXT_MAX),
+    };
+  }
+  function submit(event: SubmitEvent): void {
+    const name = event.submitter?.getAttribute('name');
+    const isSending = name === 'send';
+    const action = isSending ? send : name === 'mark' ? mark : skip;
+    const recipients = isSending ? reachable : chosen;
+    void form.submit(event, isSending ? checks() : {}, async () => {
+      progress = { done: 0, all: name === 'skip' ? 0 : recipients.length, isSending };
+      if (name !== 'skip' && recipients.length === 0)
+        throw new Error(chosen.length > 0 ? s.needAddress : s.needRecipient);
+      await action?.run(recipients, (done) => (progress.done = done));
+    });
+  }
+  function discard({ currentTarget }: { currentTarget: HTMLElement }): void {
+    currentTarget.closest('form')?.querySelector('textarea')?.focus();
+    draft.discard();
+  }
+  // Enter in a field would send the emails before they have been read.
+  function onkeydown(event: KeyboardEvent): void {
+    if (event.key === 'Enter' && event.target instanceof HTMLInputElement) event.preventDefault();
+  }
+</script>
+
+<Modal bind:open wide firm {title} {onclose}>
+  <form class="stack" novalidate data-composer onsubmit={submit} onkeydowncapture={onkeydown}>
+    {@render intro?.()}
+    {#if !sendsMail}<Notice text={s.noMail} />{/if}
+    {#if people.length > 1}
+      <div class="recipients">
+        <Disclosure title={s.to(chosen.length, people.length)} open={hasExceptions}>
+          <RecipientList {people} {omitted} />
+        </Disclosure>
+      </div>
+    {:else if hasExceptions}
+      <RecipientList {people} {omitted} />
+    {/if}
+    <div class="columns">
+      <div class="stack tight">
+        {@render template?.()}
+        <MessageFields
+          {message}
+          placeholders={PLACEHOLDERS.slice(0, 3)}
+          errors={sendsMail ? form.errors : misspelt}
+          rows={10}
+          onedit={(change) => draft.edit(change)}
+        />
+      </div>
+      <RecipientPreview
+        people={chosen.length > 0 ? chosen : people.slice(0, 1)}
+        {message}
+        {context}
+        offersCopy={!sendsMail && !misspelt.subject && !misspelt.text}
+      />
+    </div>
+    {#if !sendsMail && reachable.length > 1}
+      <Disclosure title={s.allAddresses}>
+        <CopyText label={s.addresses} value={reachable.map((one) => one.email).join(', ')} />
+      </Disclosure>
+    {/if}
+    <div class="stack tight footer">
+      {#if form.problem}<FormTrouble {form} />{/if}
+      {#if progress.all > 1 && (form.busy || form.problem)}
+        {@const { done, all, isSending } = progress}
+        <ProgressBar label={s.progress(done, all)} share={done / all} />
+        {#if form.problem && isSending}<p class="small">{s.retry}</p>{/if}
+      {/if}
+      <div class="row">
+        <div class="aside">
+          {#if draft.isEdited}
+            <Button variant="quiet" busy={form.busy} onclick={discard}>{s.discard}</Button>
+          {:else if sendsMail}<span class="small soft">{s.replies}</span>{/if}
+        </div>
+        {#if skip}
+          <Button submit name="skip" busy={form.busy}>{skip.label(0)}</Button>
+        {:else}
+          <Button onclick={() => (open = false)}>{sendsMail || mark ? t.cancel : s.done}</Button>
+        {/if}
+        {#if mark}
+          <Button submit name="mark" variant={sendsMail ? 'plain' : primary} busy={form.busy}>
+            {mark.label(chosen.length)}
+          </Button>
+        {/if}
+        {#if sendsMail}
+          <Button submit name="send" variant={primary} busy={form.busy}>
+            {send.label(reachable.length)}
+          </Button>
+        {/if}
+      </div>
+    </div>
+  </form>
+</Modal>
+
+<style>
+  .recipients {
+    border-block-end: 1px solid var(--line);
+  }
+  .columns {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 19rem), 1fr));
+    gap: var(--s5);
+  }
+  .footer {
+    position: sticky;
+    inset-block-end: 0;
+    margin-block-end: calc(-1 * var(--s3));
+    padding-block: var(--s3);
+    border-block-start: 1px solid var(--line);
+    background: var(--card);
+  }
+  .row {
+    justify-content: flex-end;
+    gap: var(--s2);
+  }
+  .aside {
+    margin-inline-end: auto;
+  }
+  :global(dialog:has([data-composer])) {
+    scroll-padding-block-end: 8rem;
+  }
+  @media (max-width: 36rem) {
+    .aside:not(:has(:global(button))) {
+      display: none;
+    }
+    .row > :global(.button) {
+      flex: auto;
+    }
+  }
+</style>

@@ -1,0 +1,73 @@
+<!-- Emails candidates of a position, with one message for each kind of decision. Mount it with `{#if}`. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import Modal from '../../parts/Modal.svelte';
+  import Loaded from '../../ui/Loaded.svelte';
+  import { Resource } from '../../ui/resource.svelte.ts';
+  import { toast } from '../../ui/toast.svelte.ts';
+  import { mailApi } from '../api/mail.ts';
+  import GroupEmail from './GroupEmail.svelte';
+  import { Mailing } from './mailing.ts';
+  import { emailText as s } from './strings.ts';
+  import { byOutcome, type Group } from './templates.ts';
+
+  interface Props {
+    position: string;
+    // If omitted, everyone who is rejected and not told.
+    people?: readonly string[] | undefined;
+    // Starts with an empty message, whatever was decided.
+    blank?: boolean;
+    // Called if anyone was emailed or marked as told.
+    ondone?: () => unknown;
+    onclose: () => void;
+  }
+  const props: Props = $props();
+  // Undo outlives the dialog.
+  const { position, people, blank, ondone, onclose } = untrack(() => ({ ...props }));
+  const mailing = new Mailing(position);
+  const data = new Resource(async () => {
+    const [templates, context] = await Promise.all([mailApi.templates(), mailing.load(people)]);
+    const { items } = context;
+    const groups: Group[] = blank ? [{ outcome: 'blank', people: items }] : byOutcome(items);
+    return { templates: templates.items, context, groups };
+  });
+  let step = $state(0);
+
+  async function undo(): Promise<void> {
+    await mailing.unmark().finally(() => ondone?.());
+  }
+  async function close(): Promise<void> {
+    await mailing.stop();
+    const kinds = (['queued', 'marked', 'skipped'] as const).filter((one) => mailing[one].size > 0);
+    onclose();
+    if (kinds.length === 0) return;
+    const text = kinds.map((kind) => s[kind](mailing[kind].size)).join(' ');
+    toast.show(text, kinds[0] === 'marked' ? undo : undefined);
+    ondone?.();
+  }
+  async function next(): Promise<void> {
+    if (step + 1 === data.value?.groups.length) await close();
+    else step += 1;
+  }
+</script>
+
+{#if data.value?.groups.length}
+  {@const { templates, context, groups } = data.value}
+  {#each groups.slice(step, step + 1) as group (group)}
+    <GroupEmail
+      {position}
+      {mailing}
+      {context}
+      {templates}
+      {group}
+      step={step + 1}
+      steps={groups.length}
+      onnext={next}
+      onclose={close}
+    />
+  {/each}
+{:else}
+  <Modal open wide={!data.settled} title={s.untitled} {onclose}>
+    <Loaded resource={data}><p>{s.allTold}</p></Loaded>
+  </Modal>
+{/if}

@@ -1,0 +1,114 @@
+// Emails a position's candidates, or marks them as told, in batches that are safe to repeat.
+import { freshId } from '../../api/id.ts';
+import { http } from '../../lib/api/http.ts';
+import type { Schemas } from '../../lib/api/schemas.ts';
+import type { EmailText } from '../api/mail.ts';
+import { type Addressee, emailTo, type OnProgress } from './recipients.ts';
+
+export type Recipient = Schemas['DecisionRecipient'];
+type Recipients = Schemas['DecisionRecipientsResponse'];
+
+// The server's limit for one request.
+const BATCH_SIZE = 50;
+
+function batches<T>(items: readonly T[]): T[][] {
+  const count = Math.ceil(items.length / BATCH_SIZE);
+  return Array.from({ length: count }, (_, n) => items.slice(n * BATCH_SIZE, (n + 1) * BATCH_SIZE));
+}
+
+export class Mailing {
+  readonly queued = new Set<string>();
+  readonly marked = new Set<string>();
+  // Those who got another email or decision after the dialog opened.
+  readonly skipped = new Set<string>();
+  isStopped = false;
+  private readonly path: { id: string };
+  private readonly loaded = new Map<string, Recipient>();
+  // A request without a response, which the server may have applied.
+  private unconfirmed: { key: string; body: string; people: string[] } | null = null;
+  private running: Promise<unknown> = Promise.resolve();
+
+  constructor(position: string) {
+    this.path = { id: position };
+  }
+
+  // Without `people`, it loads everyone who is rejected and not told.
+  async load(people?: readonly string[]): Promise<Recipients> {
+    const options = { path: this.path, query: { not_told: true } };
+    const ids = people ?? (await http.get('/positions/{id}/pipeline/ids', options)).people;
+    const [first = [], ...others] = batches(ids);
+    const all = await this.read(first);
+    for (const batch of others) all.items.push(...(await this.read(batch)).items);
+    for (const one of all.items) this.loaded.set(one.person_id, one);
+    return all;
+  }
+
+  send(people: Addressee[], message: EmailText, onprogress: OnProgress): Promise<void> {
+    return this.inBatches(people, onprogress, (ids) => this.sendBatch(ids, message));
+  }
+
+  mark(people: Addressee[], onprogress: OnProgress): Promise<void> {
+    return this.inBatches(people, onprogress, async (ids) => {
+      await this.setTold(ids, true);
+      for (const id of ids) this.marked.add(id);
+    });
+  }
+
+  async unmark(): Promise<void> {
+    for (const ids of batches([...this.marked])) await this.setTold(ids, false);
+  }
+
+  // Resolves once the current batch has ended.
+  async stop(): Promise<void> {
+    this.isStopped = true;
+    await this.running.catch(() => undefined);
+  }
+
+  private async inBatches(
+    people: Addressee[],
+    onprogress: OnProgress,
+    run: (ids: string[]) => Promise<void>,
+  ): Promise<void> {
+    const left = people.map((one) => one.person_id).filter((id) => !this.queued.has(id));
+    let done = people.length - left.length;
+    for (const ids of batches(left)) {
+      if (this.isStopped) return;
+      onprogress(done);
+      await (this.running = run(ids));
+      done += ids.length;
+    }
+  }
+
+  // Reads the recipients again, because a colleague, another tab or a request whose response was
+  // lost may have emailed them.
+  private async sendBatch(ids: string[], message: EmailText): Promise<void> {
+    const current = await this.read(ids);
+    const emails = [];
+    for (const one of current.items) {
+      const { person_id } = one;
+      const before = this.loaded.get(person_id);
+      const wasEmailed = one.sent[0]?.at !== before?.sent[0]?.at;
+      if (wasEmailed && this.unconfirmed?.people.includes(person_id)) this.queued.add(person_id);
+      else if (wasEmailed || one.outcome !== before?.outcome) this.skipped.add(person_id);
+      else emails.push({ person_id, ...emailTo(one, message, current) });
+    }
+    if (emails.length === 0) return;
+    const body = JSON.stringify(emails);
+    const key = this.unconfirmed?.body === body ? this.unconfirmed.key : freshId();
+    const people = emails.map((one) => one.person_id);
+    this.unconfirmed = { key, body, people };
+    const options = { path: this.path, body: { emails }, headers: { 'Idempotency-Key': key } };
+    await http.post('/positions/{id}/decision-emails', options);
+    this.unconfirmed = null;
+    for (const id of people) this.queued.add(id);
+  }
+
+  private read(ids: readonly string[]): Promise<Recipients> {
+    const query = { people: ids.join(',') };
+    return http.get('/positions/{id}/decision-emails', { path: this.path, query });
+  }
+
+  private setTold(people: string[], told: boolean): Promise<unknown> {
+    return http.put('/positions/{id}/pipeline/marks', { path: this.path, body: { people, told } });
+  }
+}

@@ -1,0 +1,30 @@
+// Fills, checks and compares the texts of email templates.
+import type { EmailText } from '../api/mail.ts';
+import { emailText } from './strings.ts';
+
+// Placeholders without a value, and those inside a value, stay as they are.
+export function fill({ subject, text }: EmailText, values: Record<string, string>): EmailText {
+  const known = new Map(Object.entries(values));
+  const replace = (template: string): string =>
+    template.replace(/\{(\w+)\}/g, (whole, name: string) => known.get(name) ?? whole);
+  return { subject: replace(subject), text: replace(text) };
+}
+
+export function isSame(a: EmailText, b: EmailText): boolean {
+  return a.subject === b.subject && a.text === b.text;
+}
+
+// Braces around a few words, a brace without its partner, or words in square brackets.
+const SUSPECT = /\{+[\p{L}\d_ .-]{1,40}\}+|\{\w{1,40}|\w{1,40}\}|\[[\w -]{1,40}\]/gu;
+const letters = (text: string): string => text.toLowerCase().replace(/[^a-z]/g, '');
+
+// The error for the first would-be placeholder that `fill` would leave in the email.
+export function checkPlaceholders(text: string, known: readonly string[]): string | undefined {
+  for (const [typed] of text.matchAll(SUSPECT)) {
+    if (known.some((name) => typed === `{${name}}`)) continue;
+    const meant = known.find((name) => letters(name) === letters(typed));
+    if (meant) return emailText.unknown(typed, [meant]);
+    if (typed.startsWith('{') && typed.endsWith('}')) return emailText.unknown(typed, known);
+  }
+  return undefined;
+}

@@ -1,0 +1,188 @@
+// Review applicants: one key for each, Undo, a colleague's opinion, and the steps that follow.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { after, before } from 'node:test';
+import { Browser } from './browser.mjs';
+import { button, PASSWORD, PHONE, see, story } from './hiring.mjs';
+import { MailServer } from './mail-server.mjs';
+import { Server } from './server.mjs';
+import { signIn } from './visit.mjs';
+
+const PDF = readFileSync(new URL('../documents/two-columns.pdf', import.meta.url));
+const NAMES = ['Ada', 'Bo', 'Cy', 'Dee', 'Eli'];
+const QUESTION = 'Can you work nights?';
+const pages = {};
+const ids = {};
+const step = story(pages);
+const mail = new MailServer();
+let server;
+let browser;
+let page;
+let bearer;
+let position;
+
+async function api(method, path, body) {
+  const isForm = body instanceof FormData;
+  const headers = { ...(!isForm && { 'Content-Type': 'application/json' }), ...bearer };
+  const init = { method, headers, body: isForm ? body : JSON.stringify(body) };
+  const response = await fetch(`${server.url}/api/v1${path}`, init);
+  const text = await response.text();
+  assert.ok(response.ok, `${path}: ${text}`);
+  return text && JSON.parse(text);
+}
+
+async function apply(position_id, name) {
+  const email = `${name.toLowerCase()}@example.org`;
+  await api('POST', '/applications', { position_id, name, email });
+  const { plain } = await mail.read(email, /Complete your application/);
+  const form = new FormData();
+  form.append('token', /http\S+#(\S+)/.exec(plain)[1]);
+  form.append('answers', JSON.stringify([{ question: QUESTION, answer: name === 'Eli' ? 'No' : 'Yes' }]));
+  if (name === 'Ada') form.append('file', new Blob([PDF]), 'cv.pdf');
+  else form.append('file', new Blob([`${name}\nExperience\nForklift driver <b>on nights</b>.`]), 'cv.txt');
+  await api('POST', '/applications/confirm', form);
+}
+
+const rows = async () => (await api('GET', `${position}/pipeline?sort=name`)).items;
+const stages = async () => (await rows()).map((row) => row.stage).join(' ');
+const shows = (name) => page.getByRole('heading', { name, exact: true, level: 2 }).waitFor();
+
+async function press(key, next) {
+  await page.keyboard.press(key);
+  await shows(next);
+}
+
+before(async () => {
+  await mail.start();
+  server = new Server({
+    GREENROOM_MAIL_HOST: '127.0.0.1',
+    GREENROOM_MAIL_PORT: mail.port,
+    GREENROOM_MAIL_SECURITY: 'none',
+    GREENROOM_MAIL_FROM: 'jobs@example.org',
+  });
+  await server.start();
+  const { access_token, person } = await api('POST', '/setup', {
+    token: server.setupLink().split('#')[1],
+    organisation: 'Pennine Foods',
+    email: 'amara@example.org',
+    display_name: 'Amara Okafor',
+    password: PASSWORD,
+  });
+  bearer = { Authorization: `Bearer ${access_token}` };
+  for (const [email, display_name] of [['martin@example.org', 'Martin Voss'], ['mara@example.org', 'Mara Ruiz']]) {
+    await api('POST', '/people', { email, display_name, role: 'manager', password: PASSWORD });
+  }
+  const rounds = [{ id: 'first', title: 'Phone screen', minutes: 30, interviewers: [person.id] }];
+  const { id } = await api('POST', '/positions', { title: 'Warehouse supervisor', rounds });
+  position = `/positions/${id}`;
+  const questions = [{ text: QUESTION, kind: 'yes_no' }];
+  await api('PUT', `${position}/application-page`, { enabled: true, description: 'Lead a shift.', questions });
+  for (const name of NAMES) await apply(id, name);
+  for (const row of await rows()) ids[row.display_name] = row.person_id;
+  browser = await Browser.open(server.url, { full: true });
+  page = pages.recruiter = await browser.person();
+  await signIn(page, server.url, '/positions');
+});
+
+after(async () => {
+  await browser?.close();
+  await server?.remove();
+  mail.stop();
+});
+
+step('one key decides and moves on, also after a click in a PDF, and a held key counts once', async () => {
+  const answers = JSON.stringify([{ question: QUESTION, any_of: ['Yes'] }]);
+  await page.goto(`${server.url}${position}/review?${new URLSearchParams({ answers })}`);
+  await button(page, 'Show the original').click();
+  const lists = [];
+  page.on('request', (request) => /\/pipeline(\/ids)?\?/.test(request.url()) && lists.push(request.url()));
+  await page.locator('iframe').click();
+  await page.locator('#review-cv:focus').waitFor();
+  await press('s', 'Bo');
+  await page.keyboard.down('r');
+  await shows('Cy');
+  await page.keyboard.down('r');
+  await page.keyboard.up('r');
+  await press('j', 'Dee');
+  assert.equal(await stages(), 'to_schedule rejected new new new');
+  assert.deepEqual(lists, []);
+});
+
+step('the place, the filter and the steps to undo survive a reload', async () => {
+  await page.reload();
+  await shows('Dee');
+  await page.getByText('4 of 4').waitFor();
+  for (const name of ['Cy', 'Bo', 'Ada']) await press('u', name);
+  assert.equal(await stages(), 'new new new new new');
+});
+
+step('a search is highlighted, and typing a mention decides nothing', async () => {
+  await page.getByRole('searchbox').pressSequentially('forklift');
+  await press('Enter', 'Bo');
+  await page.locator('mark').getByText('Forklift').waitFor();
+  await page.keyboard.type('@Mar');
+  await page.getByRole('option', { name: 'Martin Voss' }).waitFor();
+  await browser.accessible(page, 'colleague picker');
+  await page.keyboard.type('a\n');
+  await page.keyboard.type('or @Martin, @Josh: worth a call?');
+  await page.getByText('Mara Ruiz and Martin Voss will be asked.').waitFor();
+  await page.keyboard.press('Enter');
+  await page.getByText(/Asked Mar/).waitFor();
+  await page.getByText('Nobody will be told for @Josh').waitFor();
+  await see(browser, page, 'review-applicants', { dark: true });
+  await page.keyboard.press('Escape');
+  assert.equal(await stages(), 'new new new new new');
+});
+
+step('a failed request stays on the applicant, and keys are dropped while one is under way', async () => {
+  await page.route('**/pipeline/status', (route) => route.abort());
+  await page.keyboard.type('rjs');
+  await page.getByRole('alert').getByText('The change to Bo was not confirmed.').waitFor();
+  await page.unrouteAll();
+  await shows('Bo');
+  await press('s', 'Cy');
+  assert.equal(await stages(), 'new to_schedule new new new');
+});
+
+step('neither a key nor Undo overwrites a newer decision', async () => {
+  await api('PUT', `${position}/pipeline/status`, { people: [ids.Bo, ids.Cy], status: 'rejected' });
+  await page.keyboard.press('s');
+  await page.getByText('Cy was changed elsewhere').waitFor();
+  await page.keyboard.press('s');
+  await press('u', 'Bo');
+  await page.getByText('Bo was changed elsewhere').waitFor();
+  await press('j', 'Dee');
+  assert.equal(await stages(), 'new rejected rejected new new');
+});
+
+step('the colleague replies with one tap, although the applicant is no longer new', async () => {
+  const { plain } = await mail.read('martin@example.org', /Amara|Bo/);
+  const martin = (pages.martin = await browser.person({ viewport: PHONE, hasTouch: true }));
+  await martin.goto(/http\S+review\?candidate=[\w-]+/.exec(plain)[0]);
+  await martin.getByLabel('Email').fill('martin@example.org');
+  await martin.getByLabel('Password', { exact: true }).fill(PASSWORD);
+  await button(martin, 'Sign in').tap();
+  await button(martin, 'Worth a call').tap();
+  await martin.getByText('Amara Okafor asks you').waitFor({ state: 'detached' });
+  await button(martin, 'More actions').tap();
+  await button(martin, 'Keep in mind').tap();
+  await martin.locator('.badge', { hasText: 'Keep in mind' }).waitFor();
+  const { opinions } = (await rows())[1];
+  assert.equal(opinions.find((one) => one.display_name === 'Martin Voss').opinion, 'yes');
+});
+
+step('the end leads to those who are left, the rejection emails and the invitations', async () => {
+  await press('j', 'End of the list');
+  await button(page, 'Review 1 left for later').click();
+  await shows('Dee');
+  await press('s', 'End of the list');
+  await button(page, 'Review 2 outside this filter').click();
+  await shows('Ada');
+  await press('s', 'Eli');
+  await press('r', 'All applicants are reviewed');
+  await button(page, 'Tell 3 rejected').click();
+  await button(page, 'Send 3 emails').click();
+  await button(page, 'Tell 3 rejected').waitFor({ state: 'detached' });
+  await button(page, 'Invite 2 shortlisted').click();
+  await page.getByRole('dialog').getByText('Ada and Dee').waitFor();
+});
