@@ -164,7 +164,7 @@ test('finishing sends the last try, and the report has its code and the solution
 test('a copy of the coding kit keeps its code, and publishes an edit of it', async () => {
   await page.goto(`${server.url}/kits/coding`);
   await page.getByRole('button', { name: /^Duplicate/ }).click();
-  await page.getByRole('button', { name: /^1\. A customer wants/ }).click();
+  await page.getByRole('button', { name: /^(1\. )?A customer wants/ }).click();
   await page.getByText('Code in JavaScript, Python and TypeScript').first().click();
   await page.getByRole('combobox', { name: 'Language' }).selectOption('go');
   await write(page.getByRole('textbox', { name: 'Starter code in Go' }), 'package main\n');

@@ -41,7 +41,7 @@ step('an essential point survives a copy and a rewording, and can be removed', a
   const page = await enter('Recruiter', '/kits/nurse-or-carer');
   const point = 'A suspected stroke needs an ambulance.';
   const open = async (title) => {
-    await page.getByRole('button', { name: /^\d+\. What are the main signs of a stroke/ }).click();
+    await page.getByRole('button', { name: /^(\d+\. )?What are the main signs of a stroke/ }).click();
     await page.getByText(title, { exact: true }).click();
   };
   const publish = async (version) => {

@@ -87,20 +87,22 @@ step('a built-in kit is duplicated, changed and published twice, and compared', 
   await look('marta', 'kit-built-in');
   await button(marta, 'Duplicate to edit').click();
   await heading(marta, 'Customer success manager (copy)').waitFor();
+  await marta.getByText('Title and settings').click();
   await marta.getByLabel('Title', { exact: true }).fill('Patient relations');
   await marta.locator('[data-save="saved"]').waitFor();
   await look('marta', 'kit-draft');
   await button(marta, 'Publish').click();
   await button(dialogOf('marta'), 'Publish version 1').click();
   await marta.getByText('Version 1 is published.').first().waitFor();
-  await button(marta, 'Add a question').click();
+  await marta.getByLabel('Type a question').fill(PHONE_QUESTION);
   await look('marta', 'kit-question');
-  await marta.getByLabel('Question text').last().fill(PHONE_QUESTION);
+  await button(marta, 'Add question').click();
+  await button(marta, 'Add a competency').click();
   await button(marta, 'Publish').click();
   // What is missing is named, and the focus is on it.
-  await marta.waitForFunction(() => document.activeElement?.name === 'questions[7].competency');
+  await marta.waitForFunction(() => document.activeElement?.name === 'competencies[5].name');
   await look('marta', 'kit-lacks');
-  await marta.getByLabel('Competency', { exact: true }).last().selectOption('Retention and renewals');
+  await marta.getByLabel('Name', { exact: true }).fill('Persistence');
   await marta.locator('[data-save="saved"]').waitFor();
   await button(marta, 'Publish').click();
   await dialogOf('marta').getByText('Changes since version 1:').waitFor();
@@ -214,9 +216,6 @@ step('the candidate comes by the letter, asks for more time and agrees', async (
   guestScripts = watchScripts(noor);
   await noor.setViewportSize(PHONE);
   await noor.goto(/https?:\/\/\S+/.exec(letter.slice(letter.indexOf('Open the interview:')))[0]);
-  await noor.getByText('You do not need an account or password.').waitFor();
-  await look('noor', 'invited');
-  await button(noor, 'Go to the interview').click();
   await inLobby(noor);
   room = new URL(noor.url()).pathname.split('/').at(-1);
   await noor.getByText('Test your connection').click();

@@ -89,10 +89,12 @@ step('undoing the removal of a competency also restores its questions', async ()
   const { admin } = pages;
   await admin.goto(`${server.url}/kits`);
   await chooseAction(admin, 'Customer success manager', 'Duplicate');
-  const uses = admin.getByRole('button', { name: /^\d+\. .*Retention and renewals/ });
+  const group = admin.getByRole('group', { name: 'Retention and renewals' });
+  const uses = group.getByRole('listitem');
   await uses.nth(1).waitFor();
   const listed = await uses.allInnerTexts();
-  await chooseAction(admin, 'Retention and renewals', 'Remove');
+  await group.getByRole('button', { name: /Edit$/ }).click();
+  await button(group, 'Remove competency').click();
   await admin.locator('[data-save="saved"]').waitFor();
   assert.equal(await uses.count(), 0);
   await button(admin, 'Undo').click();

@@ -19,7 +19,7 @@ const LEGACY = {
     'parts/Career.svelte',
   ],
   hiring: [
-    'kits/', 'positions/', 'pages/KitEditor.svelte', 'strings/kits.ts',
+    'kits/', 'positions/', 'strings/kits.ts',
   ],
   interview: [
     'debrief/', 'rating/', 'visit/', 'report/Interviewer.svelte', 'room/Asking.svelte',

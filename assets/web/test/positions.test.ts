@@ -3,14 +3,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Applicant, Cards, Competency, Round, WholeKit } from '../src/api/hiring.ts';
+import { defaultRounds } from '../src/hiring/kits/position/rounds.ts';
 import { draftOf, readDraft } from '../src/positions/appointment.ts';
 import { cellsOf, chosen, type Column, competenciesOf, versionsOf } from '../src/positions/compare.ts';
-import {
-  deciding,
-  minutesOf,
-  newPosition,
-  newRound,
-} from '../src/positions/position.ts';
+import { deciding, newRound } from '../src/positions/position.ts';
 import { type Meeting, standings } from '../src/positions/standing.ts';
 import { momentOf, sameClock, wallOf, zoneNamed } from '../src/positions/zone.ts';
 
@@ -144,10 +140,8 @@ const kit = (version: number, minutes: (number | null)[] = []): WholeKit => ({
 });
 
 test('a new position has one round on everything, as long as its questions', () => {
-  assert.equal(minutesOf(kit(1, [7, 8, null, 1])), 25);
-  const made = newPosition(' Engineer ', kit(1, [12]), 'Interview', 'me');
-  assert.equal(made.title, 'Engineer');
-  assert.deepEqual(made.rounds, [
+  assert.equal(defaultRounds(kit(1, [7, 8, null, 1]), [])[0]?.minutes, 25);
+  assert.deepEqual(defaultRounds(kit(1, [12]), []), [
     { id: 'round-1', title: 'Interview', minutes: 15, competencies: ['care', 'craft'], interviewers: [] },
   ]);
   assert.notEqual(newRound(ROUNDS, 'R').id, newRound(ROUNDS, 'R').id);

@@ -44,7 +44,7 @@ const STAFF = {
   agenda: () => import('../hiring/pages/Agenda.svelte'),
   agreement: () => import('../hiring/pages/AgreementPage.svelte'),
   availability: () => import('../hiring/pages/Availability.svelte'),
-  kit: () => import('../pages/KitEditor.svelte'),
+  kit: () => import('../hiring/pages/KitPage.svelte'),
   kits: () => import('../hiring/pages/KitsPage.svelte'),
 };
 
@@ -58,6 +58,7 @@ const MANAGERS = {
   insights: () => import('../hiring/pages/Insights.svelte'),
   position: () => import('../hiring/pages/Pipeline.svelte'),
   positions: () => import('../hiring/pages/PositionList.svelte'),
+  'review-applicants': () => import('../hiring/pages/ReviewApplicants.svelte'),
 };
 
 const ADMINS = {

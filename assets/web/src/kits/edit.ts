@@ -42,6 +42,7 @@ export interface QuestionEdit {
 export interface KitEdit {
   id: string;
   title: string;
+  // Empty while it follows the title.
   role: string;
   description: string;
   practice: boolean;
@@ -102,7 +103,7 @@ export function opened(kit: LooseKit): KitEdit {
   return {
     id: kit.id ?? '',
     title: kit.title ?? '',
-    role: kit.role ?? '',
+    role: kit.role === kit.title ? '' : (kit.role ?? ''),
     description: kit.description ?? '',
     practice: kit.practice ?? false,
     competencies,
@@ -135,7 +136,7 @@ export function closed(kit: KitEdit): KitText {
   return {
     id: kit.id,
     title: kit.title.trim(),
-    role: kit.role.trim(),
+    role: kit.role.trim() || kit.title.trim(),
     description: kit.description,
     practice: kit.practice,
     competencies: kit.competencies.map((one, at) => ({

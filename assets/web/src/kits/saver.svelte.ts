@@ -18,6 +18,9 @@ export interface Conflict extends Stored {
   base: KitText;
 }
 
+// Edits on this device, with the ETag of the text that they began from.
+type Unsaved = KitDraft & { tag?: Expected };
+
 export class Saver {
   saving = $state<Saving>('clean');
   trouble = $state('');
@@ -31,6 +34,9 @@ export class Saver {
   tag: Expected;
   // Whether the draft went while it was written.
   gone = $state(false);
+
+  // Edits that a reload interrupted, if the stored text has not changed since.
+  readonly resumed: KitDraft['kit'] | null = null;
 
   private text: KitText;
   private kept: string;
@@ -50,6 +56,13 @@ export class Saver {
     const own = stored(device.read(key));
     // Where only the server's answer was lost, there is nothing to choose.
     if (own && JSON.stringify(closed(opened(own.kit))) !== this.kept) this.other = own;
+    if (own && tag && own.tag === tag) this.resumed = own.kit;
+    if (this.resumed || !this.other) this.settle();
+  }
+
+  // Keeps unsaved edits on this device when the page is reloaded or closed.
+  suspend(): void {
+    this.keep(this.text);
   }
 
   // Begins anew with a text that needs no saving: after publishing, or without the draft.
@@ -156,7 +169,7 @@ export class Saver {
 
   // For the next visit; then its writer chooses.
   private keep(kit: KitText): false {
-    const own: KitDraft = { kit, at: new Date().toISOString(), by: '', wrong: [] };
+    const own: Unsaved = { kit, at: new Date().toISOString(), by: '', wrong: [], tag: this.tag };
     this.device.write(this.key, JSON.stringify(own));
     this.saving = this.conflict ? 'conflict' : 'failed';
     return false;
@@ -177,9 +190,9 @@ export class Saver {
 }
 
 // What a browser gives back may be anything.
-function stored(text: string): KitDraft | null {
+function stored(text: string): Unsaved | null {
   try {
-    const own = JSON.parse(text || 'null') as KitDraft | null;
+    const own = JSON.parse(text || 'null') as Unsaved | null;
     return own?.kit ? own : null;
   } catch {
     return null;

@@ -1,14 +1,9 @@
 // What is sent of a position: a new one with its defaults, and an old one without what the server
 // added.
-import type { Position, PositionText, Round, WholeKit } from '../api/hiring.ts';
+import type { Position, Round } from '../api/hiring.ts';
 import { freshId } from '../api/id.ts';
 import type { Id, Time } from '../api/types.ts';
 
-// For a question that names no minutes of its own: an answer, and something asked back.
-const QUESTION_MINUTES = 5;
-const STEP_MINUTES = 5;
-// The server takes no longer round.
-const ROUND_MINUTES_MAX = 720;
 // Where there is no round before it to go by; whoever adds it can write another number.
 const ROUND_MINUTES = 45;
 const DAY_MS = 86_400_000;
@@ -19,30 +14,6 @@ export interface Colleague {
   display_name: string;
   // Null for somebody who could not be chosen any more.
   role: string | null;
-}
-
-export function minutesOf(kit: WholeKit): number {
-  const sum = kit.questions.reduce((all, one) => all + (one.minutes ?? QUESTION_MINUTES), 0);
-  return Math.min(ROUND_MINUTES_MAX, Math.ceil(sum / STEP_MINUTES) * STEP_MINUTES);
-}
-
-// One round that looks at everything; more are a decision of the manager.
-export function newPosition(
-  title: string,
-  kit: WholeKit,
-  round: string,
-  decider: Id | undefined,
-): PositionText {
-  const competencies = kit.competencies.map((one) => one.id);
-  const first = { ...newRound([], round), id: 'round-1', minutes: minutesOf(kit), competencies };
-  return {
-    title: title.trim(),
-    kit_id: kit.id,
-    rounds: [first],
-    deciders: decider ? [decider] : [],
-    retention_days: null,
-    asks_demographics: false,
-  };
 }
 
 // The id is random: with that of a removed round, the new one would inherit its interviews.

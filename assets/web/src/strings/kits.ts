@@ -78,7 +78,7 @@ export const kits = {
     drafts: 'Drafts',
     own: 'Your organisation’s kits',
     ownEmptyTitle: 'No custom kits yet',
-    ownEmpty: 'Duplicate a built-in kit below and edit it, or start from scratch.',
+    ownEmpty: 'A new position drafts one from its ad. You can also duplicate a kit below, or write your own.',
     builtIn: 'Built-in kits',
     find: 'Find a kit',
     foundNone: 'No results. Try a different title or role.',
@@ -96,15 +96,11 @@ export const kits = {
   copied: (title: string): string => `${title} was created as a draft.`,
 
   edit: {
-    neverPublished: 'Publish this draft to use it in interviews.',
-    version: (n: number): string => `Version ${n} is published.`,
+    version: (n: number): string => `Version ${n}`,
     versionAndDraft: (n: number): string => `Version ${n}, with unpublished changes`,
     practiceAbout:
       'Anyone who practises can see the questions. Leave this off for kits used in hiring.',
-    competenciesEmpty: 'Start here: what must a candidate be able to do?',
     addCompetency: 'Add a competency',
-    questionsEmpty: 'No questions yet.',
-    addQuestion: 'Add a question',
     choose: 'Choose one',
     levelExample: 'What an interviewer sees or hears at this level',
     essential: (n: number): string => (n > 0 ? `Essential points (${n})` : 'Essential points'),
@@ -123,23 +119,17 @@ export const kits = {
     },
     asked: (n: number): string => n === 0 ? 'No questions' : questions(n),
     readAsks: 'Detect automatically',
-    total: (minutes: number, without: number): string =>
-      `${many(minutes, 'minute', 'minutes')} in all` +
-      (without > 0 && minutes > 0 ? `, ${questions(without)} not counted` : ''),
     up: 'Move up',
     down: 'Move down',
     moved: (name: string, at: number, of: number): string => `${name} is now ${at} of ${of}.`,
     remove: 'Remove',
-    removed: (name: string, orphans: number): string =>
-      `“${name}” was removed.` +
-      (orphans > 0 ? ` ${questions(orphans)} will need a different competency.` : ''),
   },
 
   saving: {
     clean: 'Saved',
-    unsaved: 'Not saved yet',
+    unsaved: 'Saving…',
     saving: 'Saving…',
-    saved: 'Draft saved',
+    saved: 'Saved',
     failed: 'Not saved',
     conflict: 'Saving is paused',
   },

@@ -30,12 +30,16 @@
     { href: '/account', label: s.calendar },
   ];
 
-  let adding = $state(queryParam('new') !== null);
-  // Back from the new position must not open the dialog again.
-  setQueryParam('new', null);
+  // Null while the dialog is closed, otherwise empty or the id of a kit.
+  let adding = $state(queryParam('new'));
   let isClosed = $derived(queryParam('state') === 'closed');
   let list = $derived(pages(isClosed ? 'closed' : 'open'));
   let isEmpty = $derived(!isClosed && list.value?.items.length === 0);
+
+  function setAdding(value: string | null): void {
+    adding = value;
+    setQueryParam('new', value);
+  }
 
   // Each load appends the next page.
   function pages(wanted: PositionLine['state']): Resource<Page<PositionLine>> {
@@ -84,7 +88,7 @@
 {/snippet}
 
 {#snippet add()}
-  <Button variant="primary" onclick={() => (adding = true)}><Plus />{positions.add}</Button>
+  <Button variant="primary" onclick={() => setAdding('')}><Plus />{positions.add}</Button>
 {/snippet}
 
 <div class="stack">
@@ -109,7 +113,7 @@
     {/snippet}
   </Loaded>
 </div>
-{#if adding}<NewPositionDialog onclose={() => (adding = false)} />{/if}
+{#if adding !== null}<NewPositionDialog kitId={adding} onclose={() => setAdding(null)} />{/if}
 
 <style>
   .row {

@@ -1,103 +1,100 @@
-<!-- Creates a position with one round, and opens it. -->
+<!-- Starts a position from its ad: drafts a kit to review, or creates it with an existing kit. -->
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { hiring } from '../../../api/hiring.ts';
+  import { ownDrafts } from '../../../lib/draft.svelte.ts';
   import { Form, needed } from '../../../parts/form.svelte.ts';
-  import Modal from '../../../parts/Modal.svelte';
-  import { go } from '../../../router.svelte.ts';
-  import { session } from '../../../session.svelte.ts';
   import LanguageSelect from '../../../realtime/speech/LanguageSelect.svelte';
-  import { t } from '../../../strings.ts';
-  import { accessText } from '../../strings/positionAccess.ts';
-  import { formText as s } from '../../strings/positionForms.ts';
-  import Button from '../../../ui/Button.svelte';
+  import { go } from '../../../router.svelte.ts';
   import Checkbox from '../../../ui/Checkbox.svelte';
+  import FormDialog from '../../../ui/FormDialog.svelte';
   import Loaded from '../../../ui/Loaded.svelte';
   import { Resource } from '../../../ui/resource.svelte.ts';
   import Select from '../../../ui/Select.svelte';
   import TextField from '../../../ui/TextField.svelte';
-  import { newPosition } from '../../../positions/position.ts';
+  import { suggestKit } from '../../kits/library.ts';
+  import { createPosition } from '../../kits/position/create.ts';
+  import { draftKit, type PositionInput } from '../../kits/position/plan.ts';
+  import { defaultRounds } from '../../kits/position/rounds.ts';
+  import { openingText } from '../../strings/kitEditor.ts';
+  import { accessText } from '../../strings/positionAccess.ts';
+  import { formText as s } from '../../strings/positionForms.ts';
   import { loadColleagues } from './colleagues.ts';
-  import FormActions from './FormActions.svelte';
   import PeoplePicker from './PeoplePicker.svelte';
 
-  let { onclose }: { onclose: () => void } = $props();
+  // `kitId` is the kit to begin with, or empty.
+  let { kitId, onclose }: { kitId: string; onclose: () => void } = $props();
+  // The ad is read once the user stops typing.
+  const PAUSE_MS = 300;
   const form = new Form();
   const staff = loadColleagues();
-  let title = $state('');
-  let kitId = $state('');
-  let interviewers = $state<string[]>([]);
-  let spoken_language = $state('');
-  let restricted = $state(false);
+  const slot = ownDrafts('position').slot<PositionInput & { kitId: string; suggested: string }>('new');
+  let input = $state({
+    title: '',
+    suggested: '',
+    ad: '',
+    kitId: '',
+    interviewers: [] as string[],
+    language: '',
+    restricted: false,
+    ...slot.read(),
+    ...untrack(() => (kitId ? { kitId } : {})),
+  });
 
   const kits = new Resource(async () => {
     const { items } = await hiring.kits();
-    const custom = items.filter((one) => !one.practice);
-    if (custom.length === 1) kitId = custom[0]?.id ?? '';
+    if (!items.some(({ id }) => id === input.kitId)) input.kitId = '';
     return items.sort((a, b) => +a.practice - +b.practice || a.title.localeCompare(b.title));
   });
-  let kit = $derived(kits.value?.find((one) => one.id === kitId));
+  let kit = $derived(kits.value?.find(({ id }) => id === input.kitId));
 
-  async function create(): Promise<void> {
-    if (!kit) return;
-    const body = newPosition(title, kit, s.create.round, session.me?.id);
-    const rounds = body.rounds.map((round) => ({ ...round, interviewers }));
-    const language = spoken_language ? { spoken_language } : {};
-    const created = await hiring.addPosition({ ...body, rounds, restricted, ...language });
-    go(`/positions/${created.id}`);
+  $effect(() => void slot.write(input));
+  $effect(() => {
+    const { ad } = input;
+    const timer = setTimeout(() => void suggestTitle(ad), PAUSE_MS);
+    return () => clearTimeout(timer);
+  });
+
+  // A title that the user typed stays. If the request fails, they type one.
+  async function suggestTitle(ad: string): Promise<void> {
+    const isWanted = (): boolean => ad === input.ad && ['', input.suggested].includes(input.title);
+    if (!ad.trim() || !isWanted()) return;
+    const found = await suggestKit('', ad).catch(() => null);
+    if (!found || !isWanted()) return;
+    input.title = input.suggested = found.kit.title;
+    if (input.title) delete form.errors['title'];
   }
-  function submit(event: SubmitEvent): void {
-    void form.submit(event, { title: needed(title), kit_id: needed(kitId) }, create);
+
+  async function create(): Promise<string> {
+    if (!input.kitId) return `/kits/${await draftKit(input)}`;
+    const rounds = defaultRounds(kit ?? (await hiring.kit(input.kitId)), input.interviewers);
+    return `/positions/${await createPosition(input, input.kitId, rounds)}`;
   }
-  const focusTitle = (element: HTMLElement): void => element.querySelector('input')?.focus();
+
+  async function run(): Promise<void> {
+    const next = await create();
+    slot.write(null);
+    onclose();
+    go(next);
+  }
 </script>
 
-<Modal open title={s.create.title} {onclose}>
+<FormDialog title={s.create.title} action={input.kitId ? s.create.submit : openingText.submit} focus="textarea" checks={{ title: needed(input.title) }} {form} {run} {onclose}>
+  <TextField name="ad" label={openingText.ad} placeholder={openingText.adExample} optional rows={5} error={form.errors['ad']} bind:value={input.ad} />
+  <TextField name="title" label={s.position.title} autocomplete="off" error={form.errors['title']} bind:value={input.title} />
   <Loaded resource={kits}>
     {#snippet children(all)}
-      {#if all.length === 0}
-        <p>{s.create.noKits}</p>
-        <FormActions><Button variant="primary" href="/kits">{s.create.toKits}</Button></FormActions>
-      {:else}
-        <form class="stack" novalidate onsubmit={submit} {@attach focusTitle}>
-          <TextField
-            name="title"
-            label={s.position.title}
-            autocomplete="off"
-            error={form.errors['title']}
-            bind:value={title}
-          />
-          <div class="stack tight">
-            <Select
-              name="kit_id"
-              label={s.rounds.kit}
-              options={[
-                { value: '', label: s.create.chooseKit },
-                ...all.map((one) => ({ value: one.id, label: one.title })),
-              ]}
-              error={form.errors['kit_id']}
-              bind:value={kitId}
-            />
-            {#if kit?.practice}<p class="small soft" role="status">{s.create.practice}</p>{/if}
-          </div>
-          <Loaded resource={staff}>
-            {#snippet children(people)}
-              <PeoplePicker
-                name="rounds[0].interviewers"
-                legend={s.people.interviewers}
-                {people}
-                error={form.errors['rounds[0].interviewers']}
-                bind:chosen={interviewers}
-              />
-            {/snippet}
-          </Loaded>
-          <LanguageSelect bind:value={spoken_language} />
-          <Checkbox label={accessText.restrict} bind:checked={restricted} />
-          <FormActions {form}>
-            <Button onclick={onclose}>{t.cancel}</Button>
-            <Button variant="primary" submit busy={form.busy}>{s.create.submit}</Button>
-          </FormActions>
-        </form>
-      {/if}
+      <div class="stack tight">
+        <Select name="kit_id" label={s.rounds.kit} options={[{ value: '', label: openingText.newKit }, ...all.map((one) => ({ value: one.id, label: one.title }))]} error={form.errors['kit_id']} bind:value={input.kitId} />
+        {#if kit?.practice}<p class="small soft" role="status">{s.create.practice}</p>{/if}
+      </div>
     {/snippet}
   </Loaded>
-</Modal>
+  <Loaded resource={staff}>
+    {#snippet children(people)}
+      <PeoplePicker name="rounds[0].interviewers" legend={s.people.interviewers} {people} error={form.errors['rounds[0].interviewers']} bind:chosen={input.interviewers} />
+    {/snippet}
+  </Loaded>
+  <LanguageSelect bind:value={input.language} />
+  <Checkbox label={accessText.restrict} bind:checked={input.restricted} />
+</FormDialog>

@@ -1,8 +1,8 @@
 <!-- A competency's name, definition and five rating levels. -->
 <script lang="ts">
-  import { kits as s } from '../../strings/kits.ts';
-  import TextField from '../../ui/TextField.svelte';
-  import { type CompetencyEdit, LEVELS } from '../../kits/edit.ts';
+  import { kits as s } from '../../../strings/kits.ts';
+  import TextField from '../../../ui/TextField.svelte';
+  import { type CompetencyEdit, LEVELS } from '../../../kits/edit.ts';
 
   interface Props {
     competency: CompetencyEdit;

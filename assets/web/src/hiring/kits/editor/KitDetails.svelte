@@ -1,9 +1,9 @@
 <!-- A kit's title, role and description, and whether it is offered for practice. -->
 <script lang="ts">
-  import { kits as s } from '../../strings/kits.ts';
-  import Checkbox from '../../ui/Checkbox.svelte';
-  import TextField from '../../ui/TextField.svelte';
-  import type { KitEdit } from '../../kits/edit.ts';
+  import { kits as s } from '../../../strings/kits.ts';
+  import Checkbox from '../../../ui/Checkbox.svelte';
+  import TextField from '../../../ui/TextField.svelte';
+  import type { KitEdit } from '../../../kits/edit.ts';
 
   interface Props {
     kit: KitEdit;
@@ -20,7 +20,7 @@
 <div class="stack">
   <div class="pair">
     <TextField {...field('title')} autocomplete="off" bind:value={kit.title} />
-    <TextField {...field('role')} autocomplete="off" bind:value={kit.role} />
+    <TextField {...field('role')} optional placeholder={kit.title} autocomplete="off" bind:value={kit.role} />
   </div>
   <TextField {...field('description')} optional rows={2} bind:value={kit.description} />
   <Checkbox

@@ -1,9 +1,9 @@
 <!-- Marks the key points without which an answer is not Good. -->
 <script lang="ts">
-  import { kits as s } from '../../strings/kits.ts';
-  import Checkbox from '../../ui/Checkbox.svelte';
-  import Disclosure from '../../ui/Disclosure.svelte';
-  import { markable, POINTS_MAX } from './essential.ts';
+  import { kits as s } from '../../../strings/kits.ts';
+  import Checkbox from '../../../ui/Checkbox.svelte';
+  import Disclosure from '../../../ui/Disclosure.svelte';
+  import { markable, POINTS_MAX } from '../essential.ts';
 
   let { keyPoints, marks = $bindable() }: { keyPoints: string; marks: string[] } = $props();
   let points = $derived(markable(keyPoints));

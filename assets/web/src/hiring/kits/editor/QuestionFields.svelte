@@ -1,22 +1,23 @@
 <!-- A question's fields. Those that most kits leave empty are folded. -->
 <script lang="ts">
-  import Field from '../../parts/Field.svelte';
-  import { kits as s } from '../../strings/kits.ts';
-  import Disclosure from '../../ui/Disclosure.svelte';
-  import Select from '../../ui/Select.svelte';
-  import TextField from '../../ui/TextField.svelte';
-  import type { QuestionEdit } from '../../kits/edit.ts';
-  import { carried } from './essential.ts';
+  import Field from '../../../parts/Field.svelte';
+  import { kits as s } from '../../../strings/kits.ts';
+  import Disclosure from '../../../ui/Disclosure.svelte';
+  import Select from '../../../ui/Select.svelte';
+  import TextField from '../../../ui/TextField.svelte';
+  import type { QuestionEdit } from '../../../kits/edit.ts';
+  import { carried } from '../essential.ts';
   import EssentialPoints from './EssentialPoints.svelte';
-  import QuestionCode from './QuestionCode.svelte';
+  import QuestionCode from '../QuestionCode.svelte';
 
   interface Props {
     question: QuestionEdit;
     competencies: readonly { value: string; label: string }[];
     path: string;
     errors: Readonly<Record<string, string>>;
+    onassign: (competency: string) => void;
   }
-  let { question = $bindable(), competencies, path, errors }: Props = $props();
+  let { question = $bindable(), competencies, path, errors, onassign }: Props = $props();
   const FOLDED = ['red_flags', 'follow_ups', 'example', 'reference'] as const;
   const TYPES = Object.entries({ '': s.edit.readAsks, ...s.asks }).map(([value, label]) => ({
     value: value as QuestionEdit['asks'],
@@ -47,8 +48,8 @@
 <div class="pair">
   <Select
     {...field('competency')}
-    options={[{ value: '', label: s.edit.choose }, ...competencies]}
-    bind:value={question.competency}
+    options={question.competency ? competencies : [{ value: '', label: s.edit.choose }, ...competencies]}
+    bind:value={() => question.competency, onassign}
   />
   <Field {...field('minutes')}>
     {#snippet children(wiring)}

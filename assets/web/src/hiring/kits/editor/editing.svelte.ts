@@ -1,0 +1,90 @@
+// The state that the editor's parts share, and their actions with Undo.
+import { tick } from 'svelte';
+import { type KitEdit, type QuestionEdit, short } from '../../../kits/edit.ts';
+import { Resource } from '../../../ui/resource.svelte.ts';
+import { toast, type Toast } from '../../../ui/toast.svelte.ts';
+import { editorText as s } from '../../strings/kitEditor.ts';
+import { type LibraryQuestion, searchLibrary, suggestKit } from '../library.ts';
+import * as structure from './structure.ts';
+
+// Characters of a question that name it in a toast.
+const NAME_CHARS = 60;
+
+export async function focusField(name: string): Promise<void> {
+  await tick();
+  document.getElementsByName(name)[0]?.focus();
+}
+
+export class Editing {
+  kit: KitEdit;
+  // The key of the question that the next choice in the library replaces.
+  replacing = $state('');
+  // Where a dragged question would land: before the question `before`, or else at the end.
+  drop = $state.raw<{ competency: string; before: string } | null>(null);
+  readonly suggestions: Resource<LibraryQuestion[]>;
+  // The texts that were swapped out, oldest first.
+  private readonly swapped: string[] = [];
+  private undoToast: Toast | null = null;
+
+  constructor(kit: KitEdit, ad: string) {
+    this.kit = $state(kit);
+    this.suggestions = new Resource(async () => {
+      return (await suggestKit(this.kit.role || this.kit.title, ad)).questions;
+    });
+  }
+
+  // After publishing, discarding or merging, an earlier Undo no longer applies.
+  load(kit: KitEdit): void {
+    this.kit = kit;
+    if (this.undoToast) toast.dismiss(this.undoToast);
+  }
+
+  // False if they do not fit.
+  add(additions: readonly structure.Addition[]): boolean {
+    const problem = structure.overflow(this.kit, additions);
+    if (problem) {
+      toast.fail(problem);
+      return false;
+    }
+    const name = additions[0]?.competency.name ?? '';
+    const shared = additions.every(({ competency }) => competency.name === name) ? name : '';
+    this.confirm(s.added(additions.length, shared), structure.add(this.kit, additions));
+    return true;
+  }
+
+  remove(key: string, name: string): void {
+    const text = s.removed(short(name, NAME_CHARS), structure.questionsOf(this.kit, key).length);
+    this.confirm(text, structure.remove(this.kit, key));
+  }
+
+  replace(old: QuestionEdit, { question }: LibraryQuestion): void {
+    this.replacing = '';
+    this.swapped.push(old.text);
+    const text = s.swapped(short(question.text, NAME_CHARS));
+    this.confirm(text, structure.replace(this.kit, old, question));
+  }
+
+  // Takes the next library question of the same competency. If there is none, the user chooses.
+  async swap(old: QuestionEdit): Promise<void> {
+    const own = this.kit.competencies.find(({ key }) => key === old.competency);
+    let all = (this.suggestions.value ?? []).filter((one) => one.competency.name === own?.name);
+    if (all.length === 0 && own?.about) {
+      // Trades share names such as "Reliability", but not their definitions.
+      const found = await searchLibrary(own.name);
+      all = found.questions.filter(({ competency }) => competency.about === own.about);
+    }
+    const lines = all.find(({ question }) => question.text === old.text)?.ad_lines ?? [];
+    const age = (one: LibraryQuestion): number => this.swapped.lastIndexOf(one.question.text);
+    const fit = (one: LibraryQuestion): number => +one.ad_lines.some((line) => lines.includes(line));
+    const [next] = all
+      .filter(({ question }) => !structure.hasQuestion(this.kit, question))
+      .sort((a, b) => age(a) - age(b) || fit(b) - fit(a));
+    if (next) this.replace(old, next);
+    else this.replacing = old.key;
+  }
+
+  private confirm(text: string, undo: structure.Undo): void {
+    toast.show(text, async () => undo());
+    this.undoToast = toast.current;
+  }
+}

@@ -1,0 +1,63 @@
+<!-- Publishes a drafted kit, its position and the application page. After a failure, another
+     attempt continues with the step that failed. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { KitText } from '../../../api/hiring.ts';
+  import { Form } from '../../../parts/form.svelte.ts';
+  import { go } from '../../../router.svelte.ts';
+  import { session } from '../../../session.svelte.ts';
+  import { applications } from '../../../shared/api/applications.ts';
+  import Checkbox from '../../../ui/Checkbox.svelte';
+  import FormDialog from '../../../ui/FormDialog.svelte';
+  import { toast } from '../../../ui/toast.svelte.ts';
+  import { openingText as s } from '../../strings/kitEditor.ts';
+  import { createPosition } from './create.ts';
+  import { planOf, type PositionPlan } from './plan.ts';
+  import { defaultRounds } from './rounds.ts';
+
+  interface Props {
+    kit: KitText;
+    plan: PositionPlan;
+    publishKit: () => Promise<void>;
+    onclose: () => void;
+  }
+  let { kit, plan, publishKit, onclose }: Props = $props();
+  const form = new Form();
+  let hasAd = $derived(plan.ad.trim() !== '');
+  let isPublic = $state(untrack(() => hasAd && !plan.restricted));
+  let rounds = $derived(defaultRounds(kit, plan.interviewers, plan.screen, session.me?.id));
+
+  async function run(): Promise<void> {
+    const slot = planOf(kit.id);
+    await publishKit();
+    const current = slot.read();
+    // Another tab has created the position.
+    if (!current) return go('/positions', { replace: true });
+    const positionId = current.positionId ?? (await createPosition(plan, kit.id, rounds));
+    slot.write({ ...plan, positionId });
+    const outcome = isPublic ? await publishPage(positionId) : s.created;
+    slot.write(null);
+    go(`/positions/${positionId}`, { replace: true });
+    toast.show(outcome);
+  }
+
+  async function publishPage(positionId: string): Promise<string> {
+    if (!(await applications.page(positionId)).has_email) return s.needsEmail;
+    await applications.savePage(positionId, { enabled: true });
+    return s.published;
+  }
+</script>
+
+<FormDialog title={s.title(plan.title)} action={s.publish} {form} checks={{}} {run} {onclose}>
+  <ol class="stack tight">
+    {#each rounds as round, index (round.id)}
+      {@const assessed = kit.competencies.filter(({ id }) => round.competencies.includes(id))}
+      <li>
+        <strong>{index + 1}. {s.round(round.title, round.minutes)}</strong>
+        <p class="soft">{assessed.map(({ name }) => name).join(' · ')}</p>
+      </li>
+    {/each}
+  </ol>
+  <p class="small soft">{s.later}</p>
+  {#if hasAd}<Checkbox label={s.page} about={s.pageAbout} bind:checked={isPublic} />{/if}
+</FormDialog>

@@ -1,0 +1,47 @@
+// A position that waits for its kit. This device keeps it until the kit is published.
+import { hiring } from '../../../api/hiring.ts';
+import { closed, opened } from '../../../kits/edit.ts';
+import { free, slug, taken } from '../../../kits/ids.ts';
+import { ownDrafts } from '../../../lib/draft.svelte.ts';
+import type { Slot } from '../../../lib/storage.ts';
+import { saveDraft } from '../api.ts';
+import { suggestKit } from '../library.ts';
+
+export interface PositionInput {
+  title: string;
+  ad: string;
+  interviewers: string[];
+  language: string;
+  restricted: boolean;
+}
+
+export interface PositionPlan extends PositionInput {
+  // The id of the competency that the phone screen assesses.
+  screen: string;
+  // Set once the position exists, so that another attempt does not create a second one.
+  positionId?: string;
+}
+
+// The plans that the browser refused to store. They last until the next reload.
+const unstored = new Map<string, PositionPlan | null>();
+
+export function planOf(kitId: string): Slot<PositionPlan> {
+  const slot = ownDrafts('position').slot<PositionPlan>(`kit.${kitId}`);
+  return {
+    read: () => unstored.get(kitId) ?? slot.read(),
+    write(plan) {
+      const isStored = slot.write(plan);
+      unstored.set(kitId, isStored ? null : plan);
+      return isStored;
+    },
+  };
+}
+
+// Saves a drafted kit for the position, and returns its id.
+export async function draftKit(input: PositionInput): Promise<string> {
+  const [{ kit }, list] = await Promise.all([suggestKit(input.title, input.ad), hiring.kits()]);
+  const id = free(slug(input.title) || 'kit', taken(list));
+  await saveDraft(closed(opened({ ...kit, id })), null);
+  planOf(id).write({ ...input, screen: kit.competencies[0]?.id ?? '' });
+  return id;
+}
