@@ -17,7 +17,7 @@ use crate::http::delivery::smtp_server::SmtpServer;
 use crate::org::Org;
 
 /// A multipart request with these fields and a text file.
-fn form(api: &Api, path: &str, fields: &[(&str, &str)], cv: &str) -> Call {
+pub(super) fn form(api: &Api, path: &str, fields: &[(&str, &str)], cv: &str) -> Call {
     file_form(api, path, fields, ("cv.txt", cv.as_bytes()))
 }
 
@@ -37,7 +37,7 @@ fn import(api: &Api, position: &Value, (name, email): (&str, &str), cv: &str) ->
     form(api, &at(position, "/cvs"), &[("options", &options)], cv)
 }
 
-async fn set_page(api: &Api, position: &Value, page: Value) -> Reply {
+pub(super) async fn set_page(api: &Api, position: &Value, page: Value) -> Reply {
     api.put(&at(position, "/application-page"), page).await
 }
 
@@ -47,12 +47,21 @@ pub(super) async fn publish(org: &Org, position: &Value, enabled: bool) {
     set_page(&org.admin.api, position, page).await.ok(200);
 }
 
-/// Applies on that page, with an answer and a CV.
-pub(super) async fn apply((org, smtp): (&Org, &SmtpServer), position: &Value, email: &str) {
+/// Requests an application link, and returns its token.
+pub(super) async fn link(
+    (org, smtp): (&Org, &SmtpServer),
+    position: &Value,
+    email: &str,
+) -> String {
     let body = json!({"position_id": position["id"], "name": "Cleo", "email": email});
     org.node.api().post("/api/v1/applications", body).await.ok(202);
     let emails = smtp.emails_to(email);
-    let token = super::mail::token(emails.iter().rfind(|one| one.contains("/apply/")).unwrap());
+    super::mail::token(emails.iter().rfind(|one| one.contains("/apply/")).unwrap())
+}
+
+/// Applies on the page of `publish`, with an answer and a CV.
+pub(super) async fn apply((org, smtp): (&Org, &SmtpServer), position: &Value, email: &str) {
+    let token = link((org, smtp), position, email).await;
     let fields = [("token", &*token), ("answers", r#"[{"question": "Why?", "answer": "Bread"}]"#)];
     form(&org.node.api(), "/api/v1/applications/confirm", &fields, "Baker").send().await.ok(201);
 }

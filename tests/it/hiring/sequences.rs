@@ -1,10 +1,11 @@
-//! Seeded random sequences of every hiring action, with four invariants checked after each step.
+//! Seeded random sequences of every hiring action, with five invariants checked after each step.
 //!
 //! `HIRING_SEEDS=10..60` runs other seeds. A failure prints its seed and its steps.
 
 mod actions;
 mod invariants;
 mod notices;
+mod rejections;
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -35,6 +36,8 @@ struct World {
     copies: Vec<String>,
     /// The records of each person under a legal hold.
     held: BTreeMap<String, BTreeSet<String>>,
+    /// The rejected people whom staff emailed or marked as told.
+    told: RefCell<BTreeSet<String>>,
 }
 
 impl World {
@@ -52,7 +55,8 @@ impl World {
         staff[0].api.post(&at(&position, "/candidates"), list).await.ok(200);
         let db = open_state(&org);
         let rng = RefCell::new(Rng::seeded(seed));
-        World { org, smtp, db, rng, staff, position, copies: Vec::new(), held: BTreeMap::new() }
+        let (copies, held, told) = Default::default();
+        World { org, smtp, db, rng, staff, position, copies, held, told }
     }
 
     /// The cleanup after an erasure replaces the state's file, so it is opened again afterwards.
@@ -123,6 +127,7 @@ async fn play(seed: u64) -> BTreeSet<Action> {
                 deck.swap_remove(card);
             }
             invariants::candidates_have_an_owned_next_step(&world).await;
+            rejections::are_told_or_one_task(&world).await;
             invariants::links_work_or_explain(&world).await;
         }
         let after = Appointments::of(&world);
@@ -131,6 +136,7 @@ async fn play(seed: u64) -> BTreeSet<Action> {
         invariants::held_records_remain(&mut world);
     }
     notices::assert_told_or_reported(&world).await;
+    rejections::are_told_or_one_task(&world).await;
     invariants::links_work_or_explain(&world).await;
     succeeded
 }

@@ -41,11 +41,18 @@ async fn an_erased_id_stays_only_where_the_classification_says_so() {
         upload_cv(&manager.api, &id, "Words").await.ok(200);
         manager.api.patch(&page(&id, ""), json!({"phone": "555"})).await.ok(200);
         comment(&manager, &id, "Fine").await;
+        for (author, asked) in [(&manager, &org.admin), (&org.admin, &manager)] {
+            let body = json!({"text": "And you?", "opinion": "yes", "mentions": [asked.id],
+                "position_id": opening["id"]});
+            author.api.post(&page(&id, "/comments"), body).await.ok(201);
+        }
         let live = interview(&appoint(&manager, &opening, &id).await);
         hold_interview(&manager, &live).await;
         rate(&manager, &live).await;
         decide(&manager.api, &live, "decline").await.ok(200);
         set_status(&manager.api, &opening, &id, Some("rejected")).await.ok(200);
+        let marks = json!({"people": [id], "told": true, "kept": true});
+        manager.api.put(&at(&opening, "/pipeline/marks"), marks).await.ok(200);
         let emails = json!({"emails": [{"person_id": id, "subject": "Sorry", "text": "No."}]});
         manager.api.post(&at(&opening, "/decision-emails"), emails).await.ok(201);
         class.join(candidate).await.ok(200);

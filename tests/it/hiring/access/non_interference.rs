@@ -83,6 +83,7 @@ impl World {
         let cv = page(cleo, &format!("/cv{only}"));
         put_file(&manager.api, &cv, "cv.txt", b"Baker").await.ok(200);
         comment(manager, cleo, "Strong").await;
+        self.recommend_cleo(opening, &self.org.admin).await;
         let needs = json!({"more_time": 100, "note": "An interpreter"});
         self.people["Cleo"].api.put(&fixtures::path(&live, "/adjustments"), needs).await.ok(200);
         hold_interview(manager, &live).await;
@@ -93,6 +94,16 @@ impl World {
         self.write_to_cleo(opening).await;
         self.send_booking_link(opening).await;
         self.schedule(opening).await;
+    }
+
+    /// Chief keeps Cleo in mind, gives an opinion, and asks a colleague for theirs.
+    async fn recommend_cleo(&self, opening: &Value, colleague: &Person) {
+        let (chief, cleo) = (&self.people["Chief"].api, &self.people["Cleo"].id);
+        let mark = json!({"people": [cleo], "kept": true});
+        chief.put(&at(opening, "/pipeline/marks"), mark).await.ok(200);
+        let body = json!({"text": "And you?", "opinion": "yes", "mentions": [colleague.id],
+            "position_id": opening["id"]});
+        chief.post(&page(cleo, "/comments"), body).await.ok(201);
     }
 
     /// Sends Cleo a link, with which she asks for other times.
@@ -195,6 +206,7 @@ async fn a_hidden_decision_and_rejection() {
             decide(manager, &live, "decline").await.ok(200);
             set_status(manager, &opening, cleo, Some("rejected")).await.ok(200);
             world.write_to_cleo(&opening).await;
+            world.recommend_cleo(&opening, &world.people["Mona"]).await;
         }
     };
     check(build, &["Ivan", "Mona", "Adam"], "Chief").await;

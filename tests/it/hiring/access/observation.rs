@@ -118,7 +118,8 @@ impl Subjects {
             let name = text(&parameter["name"]);
             let values = match (name.as_str(), parameter["schema"]["enum"].as_array()) {
                 (_, Some(choices)) => choices.iter().map(text).collect(),
-                ("q", _) => ["example.org", "555", "baker"].map(str::to_owned).to_vec(),
+                ("q", _) => ["example.org", "555", "baker", "bread"].map(str::to_owned).to_vec(),
+                ("not_told" | "kept", _) => vec!["true".to_owned()],
                 ("people", _) => people.iter().map(|id| (*id).to_owned()).collect(),
                 ("starts_at", _) => vec![format!("{}&people={}", self.slot, people.join(","))],
                 ("position_id", _) => self.positions.clone(),

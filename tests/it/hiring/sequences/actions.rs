@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use self::Action::*;
 use super::World;
-use crate::api::{Api, Reply, items};
+use crate::api::{Api, Reply, items, text};
 use crate::deadline::until;
 use crate::hiring::access::{decide, set_status};
 use crate::hiring::{at, card, in_days, intake};
@@ -20,6 +20,9 @@ pub(super) enum Action {
     CloseAndTell,
     Reopen,
     SetStatus,
+    Reject,
+    Tell,
+    MarkTold,
     Reinstate,
     Move,
     Skip,
@@ -51,7 +54,7 @@ pub(super) enum Action {
 }
 
 /// How often each action is to succeed in one sequence.
-pub(super) const DECK: [(Action, usize); 36] = [
+pub(super) const DECK: [(Action, usize); 39] = [
     (Add, 3),
     (Apply, 1),
     (EditRounds, 2),
@@ -60,7 +63,10 @@ pub(super) const DECK: [(Action, usize); 36] = [
     (CloseAndTell, 1),
     (Reopen, 2),
     (SetStatus, 3),
-    (Reinstate, 3),
+    (Reject, 2),
+    (Tell, 1),
+    (MarkTold, 1),
+    (Reinstate, 4),
     (Move, 2),
     (Skip, 1),
     (Schedule, 5),
@@ -103,9 +109,10 @@ impl World {
             Add | EditRounds | SetOwner | Close | CloseAndTell | Reopen => {
                 self.on_position(&api, action).await
             }
-            SetStatus | Reinstate | Move | Skip | Schedule | SendLink | Write => {
+            SetStatus | Reject | Reinstate | Move | Skip | Schedule | SendLink => {
                 self.on_application(&api, action).await
             }
+            Write | Tell | MarkTold => self.tell(&api, action).await,
             Erase => Some(self.erase(&self.any_candidate()?).await),
             Comment | ChangeAddress | Remove | Hold | Release => {
                 self.on_records(&api, action).await
@@ -168,10 +175,13 @@ impl World {
             }
             Close => api.post(&path("/close"), json!({})).await,
             CloseAndTell => {
-                let active = items(&api.get(&path("/closing")).await.ok(200));
-                let people = [self.pick(&active)?["person_id"].take()];
+                let preview = api.get(&path("/closing")).await.ok(200);
+                let rejected = preview["not_told"].as_array()?;
+                let chosen = [self.pick(&items(&preview))?].into_iter().chain(self.pick(rejected));
+                let people: Vec<String> = chosen.map(|one| text(&one["person_id"])).collect();
                 let message = json!({"subject": "Closed", "text": "The position is filled."});
-                api.post(&path("/closing"), json!({"people": people, "message": message})).await
+                let body = json!({"people": people, "message": message});
+                self.record_told(people, api.post(&path("/closing"), body).await)
             }
             _ => api.post(&path("/reopen"), json!({})).await,
         })
@@ -187,6 +197,7 @@ impl World {
                 let all = ["rejected", "withdrawn", "no_show", "new", "hired", "offer_declined"];
                 set_status(api, &self.position, &person, self.pick(&all)).await
             }
+            Reject => set_status(api, &self.position, &person, Some("rejected")).await,
             Reinstate => {
                 let person = self.any("SELECT person FROM applicant_status ORDER BY at")?;
                 set_status(api, &self.position, &person, None).await
@@ -198,17 +209,37 @@ impl World {
                     "starts_at": self.any_time(), "interviewers": self.any_panel()});
                 api.post(&path("/interviews"), body).await
             }
-            SendLink => {
+            _ => {
                 let times: Vec<String> = (0..8).map(|_| self.any_time()).collect();
                 let body = json!({"candidate": person, "round": round, "times": times,
                     "interviewers": self.any_panel(), "pool": self.below(2) == 0});
                 api.post(&path("/booking-links"), body).await
             }
-            _ => {
-                let email = json!({"person_id": person, "subject": "News", "text": "Hello"});
-                api.post(&path("/decision-emails"), json!({"emails": [email]})).await
-            }
         })
+    }
+
+    async fn tell(&self, api: &Api, action: Action) -> Option<Reply> {
+        let path = |rest| at(&self.position, rest);
+        let person = if action == Write {
+            self.any_candidate()?
+        } else {
+            let waiting = api.get(&path("/pipeline/ids?not_told=true")).await.ok(200);
+            text(&self.pick(waiting["people"].as_array()?)?)
+        };
+        let reply = if action == MarkTold {
+            api.put(&path("/pipeline/marks"), json!({"people": [person], "told": true})).await
+        } else {
+            let email = json!({"person_id": person, "subject": "News", "text": "Hello"});
+            api.post(&path("/decision-emails"), json!({"emails": [email]})).await
+        };
+        Some(self.record_told(vec![person], reply))
+    }
+
+    fn record_told(&self, people: Vec<String>, reply: Reply) -> Reply {
+        if reply.status < 300 {
+            self.told.borrow_mut().extend(people);
+        }
+        reply
     }
 
     async fn on_records(&self, api: &Api, action: Action) -> Option<Reply> {

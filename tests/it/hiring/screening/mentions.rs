@@ -1,0 +1,91 @@
+//! A mention asks a colleague by task and email, if they may read the comment.
+
+use serde_json::{Value, json};
+
+use super::{Team, restrict, tasks};
+use crate::api::{Reply, text};
+use crate::hiring::access::{named, rate};
+use crate::hiring::candidate_page::{column, enter, page};
+use crate::org::Person;
+
+async fn ask(team: &Team, colleague: &Person, candidate: &str) -> Reply {
+    let body = json!({"text": "Worth a call?", "mentions": [colleague.id]});
+    team.comment(&team.owner, candidate, body).await
+}
+
+#[tokio::test]
+async fn a_mention_is_a_task_and_an_email_and_the_reply_shows_in_the_row() {
+    let team = Team::new().await;
+    let (martin, cleo) = (&team.colleague, team.add("Cleo").await);
+    let opinions = async || team.row(&team.owner, &cleo).await["opinions"].take();
+    let of_martin = |opinion: Value| json!([{"person_id": martin.id, "display_name": "Martin", "opinion": opinion}]);
+    assert_eq!(ask(&team, martin, &cleo).await.ok(201)["mentions"], json!(["Martin"]));
+    assert_eq!(opinions().await, of_martin(Value::Null));
+    let task = tasks(martin, "mentions").await.remove(0);
+    let shown = ["asked_by", "display_name", "text"].map(|field| text(&task[field]));
+    assert_eq!(shown, ["Mona", "Cleo", "Worth a call?"]);
+    let emails = team.review_emails(martin).await;
+    assert!(emails.len() == 1 && emails[0].contains(&format!("?candidate={cleo}")), "{emails:?}");
+
+    for opinion in ["yes", "no"] {
+        team.comment(martin, &cleo, json!({"text": "", "opinion": opinion})).await.ok(201);
+        assert_eq!(opinions().await, of_martin(json!(opinion)));
+        assert!(tasks(martin, "mentions").await.is_empty());
+    }
+    for _ in 0..2 {
+        ask(&team, martin, &cleo).await.ok(201);
+        assert_eq!(tasks(martin, "mentions").await.len(), 1);
+    }
+    team.comment(martin, &cleo, json!({"text": "As I said"})).await.ok(201);
+    assert!(tasks(martin, "mentions").await.is_empty());
+
+    let mistake = text(&ask(&team, martin, &cleo).await.ok(201)["id"]);
+    team.owner.api.delete(&page(&cleo, &format!("/comments/{mistake}"))).await.ok(204);
+    assert!(tasks(martin, "mentions").await.is_empty());
+}
+
+#[tokio::test]
+async fn a_mention_never_reaches_a_person_who_may_not_see_the_candidate() {
+    let team = Team::new().await;
+    let cleo = team.add("Cleo").await;
+    let rival = named(&team.org, "Rita", "manager").await;
+    let interviewer = named(&team.org, "Ivan", "interviewer").await;
+    let assert_excluded = async |person: &Person| {
+        assert!(tasks(person, "mentions").await.is_empty(), "{}", person.email);
+        assert!(!column(&team.get("/colleagues").await["items"], "person_id").contains(&person.id));
+        assert_eq!(ask(&team, person, &cleo).await.wrong_fields("input.invalid"), ["mentions"]);
+    };
+    for manager in [&rival, &team.colleague] {
+        ask(&team, manager, &cleo).await.ok(201);
+        assert_eq!(tasks(manager, "mentions").await.len(), 1);
+    }
+    assert_eq!(team.review_emails(&rival).await.len(), 1);
+
+    assert_excluded(&interviewer).await;
+    enter(&team.owner, &team.job, "", &rival.email).await;
+    assert_excluded(&rival).await;
+    restrict(&team.owner, &team.job).await;
+    assert_excluded(&team.colleague).await;
+    assert_eq!(column(&team.get("/colleagues").await["items"], "person_id"), team.org.admin.id);
+    for (person, earlier) in [(&interviewer, 0), (&rival, 1), (&team.colleague, 1)] {
+        assert_eq!(team.review_emails(person).await.len(), earlier, "{}", person.email);
+    }
+}
+
+#[tokio::test]
+async fn a_colleague_who_owes_a_scorecard_gets_no_task_email_or_opinion() {
+    let team = Team::new().await;
+    let (martin, cleo) = (&team.colleague, team.add("Cleo").await);
+    let live = team.interview(&cleo).await;
+    rate(&team.owner, &live).await;
+    let before = team.row(martin, &cleo).await;
+    let body = json!({"text": "Weak, I think", "opinion": "no", "mentions": [martin.id]});
+    team.comment(&team.owner, &cleo, body).await.ok(201);
+    assert_eq!(team.row(martin, &cleo).await, before);
+    assert!(tasks(martin, "mentions").await.is_empty());
+    assert!(team.review_emails(martin).await.is_empty());
+
+    rate(martin, &live).await;
+    assert_eq!(tasks(martin, "mentions").await[0]["text"], "Weak, I think");
+    assert!(team.row(martin, &cleo).await["opinions"].to_string().contains("\"no\""));
+}

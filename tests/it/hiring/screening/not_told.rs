@@ -1,0 +1,105 @@
+//! A rejected person is Not told until an email is sent or staff mark them as told.
+
+use serde_json::{Value, json};
+
+use super::{Team, tasks};
+use crate::api::items;
+use crate::deadline::until;
+use crate::hiring::access::{decide, rate};
+use crate::hiring::at;
+use crate::hiring::candidate_page::{column, page};
+
+/// The names of those who are Not told, after checking that every view agrees.
+async fn waiting(team: &Team) -> String {
+    let all = team.get("/pipeline?sort=name").await;
+    let rows: Vec<Value> = items(&all).into_iter().filter(|row| row["not_told"] == true).collect();
+    assert_eq!(all["not_told"], rows.len());
+    assert_eq!(items(&team.get("/pipeline?sort=name&not_told=true").await), rows);
+    assert_eq!(team.get("/closing").await["not_told"].as_array().unwrap().len(), rows.len());
+    let task = json!({"position_id": team.job["id"], "title": "Night baker", "count": rows.len()});
+    let expected = if rows.is_empty() { Vec::new() } else { vec![task] };
+    assert_eq!(tasks(&team.owner, "not_told").await, expected);
+    assert!(tasks(&team.colleague, "not_told").await.is_empty());
+    column(&json!(rows), "display_name")
+}
+
+async fn write(team: &Team, person: &str) {
+    let body = json!({"emails": [{"person_id": person, "subject": "News", "text": "Hello"}]});
+    team.owner.api.post(&at(&team.job, "/decision-emails"), body).await.ok(201);
+}
+
+#[tokio::test]
+async fn only_a_delivered_email_or_a_mark_after_the_rejection_tells_a_person() {
+    let team = Team::new().await;
+    // The mail server refuses addresses that start with "gone".
+    let (cleo, gone) = (team.add("Cleo").await, team.add("Gone").await);
+    write(&team, &cleo).await;
+    team.set_status(&cleo, "rejected").await;
+    team.set_status(&gone, "withdrawn").await;
+    assert_eq!(waiting(&team).await, "Cleo");
+    write(&team, &cleo).await;
+    assert_eq!(waiting(&team).await, "");
+
+    team.set_status(&gone, "rejected").await;
+    write(&team, &gone).await;
+    until("the bounce", async || tasks(&team.owner, "alerts").await.pop()).await;
+    assert_eq!(waiting(&team).await, "Gone");
+    for (is_told, names) in [(true, ""), (false, "Gone"), (true, "")] {
+        assert_eq!(team.mark(&gone, "told", is_told).await["not_told"], !is_told);
+        assert_eq!(waiting(&team).await, names);
+    }
+    let profile = team.owner.api.get(&page(&gone, "")).await.ok(200);
+    assert!(column(&profile["timeline"], "kind").contains("marked_told"), "{profile}");
+
+    for (status, names) in [("rejected", ""), ("new", ""), ("rejected", "Cleo Gone")] {
+        team.set_status(&cleo, status).await;
+        team.set_status(&gone, status).await;
+        assert_eq!(waiting(&team).await, names, "{status}");
+    }
+    let body = json!({"people": [cleo, team.colleague.id], "told": true});
+    let reply = team.owner.api.put(&at(&team.job, "/pipeline/marks"), body).await;
+    assert_eq!(reply.wrong_fields("input.invalid"), ["people"]);
+    assert_eq!(waiting(&team).await, "Cleo Gone", "a refused request marks nobody");
+}
+
+#[tokio::test]
+async fn a_decision_to_decline_counts_once_the_owner_may_know_it() {
+    let team = Team::new().await;
+    let cleo = team.add("Cleo").await;
+    let live = team.interview(&cleo).await;
+    rate(&team.colleague, &live).await;
+    decide(&team.colleague.api, &live, "decline").await.ok(200);
+    assert_eq!(team.row(&team.colleague, &cleo).await["not_told"], true);
+    assert_eq!(waiting(&team).await, "");
+    rate(&team.owner, &live).await;
+    assert_eq!(waiting(&team).await, "Cleo");
+    write(&team, &cleo).await;
+    assert_eq!(waiting(&team).await, "");
+    for (outcome, names) in [("hold", ""), ("decline", "Cleo")] {
+        decide(&team.owner.api, &live, outcome).await.ok(200);
+        assert_eq!(waiting(&team).await, names);
+    }
+}
+
+#[tokio::test]
+async fn closing_tells_the_rejected_once_and_those_left_out_stay_a_task() {
+    let team = Team::new().await;
+    let (active, ben) = (team.add("Ann").await, team.add("Ben").await);
+    let (cem, told) = (team.add("Cem").await, team.add("Dev").await);
+    for person in [&ben, &cem, &told] {
+        team.set_status(person, "rejected").await;
+    }
+    team.mark(&told, "told", true).await;
+    let (api, path) = (&team.owner.api, at(&team.job, "/closing"));
+    let message = json!({"subject": "Closed", "text": "Filled"});
+    for _ in 0..2 {
+        api.post(&path, json!({"people": [active, ben, told], "message": message})).await.ok(200);
+        assert_eq!(waiting(&team).await, "Cem");
+    }
+    api.post(&path, json!({"people": [cem], "message": null})).await.ok(200);
+    assert_eq!(waiting(&team).await, "");
+    for (person, expected) in [(active, "Filled"), (ben, "Filled"), (cem, ""), (told, "")] {
+        let emails = team.get(&format!("/decision-emails?people={person}")).await;
+        assert_eq!(column(&emails["items"][0]["sent"], "text"), expected);
+    }
+}
