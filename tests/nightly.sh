@@ -161,7 +161,10 @@ step_class() {
   python3 tests/bench/class_checks.py "$binary" "$folder/$(node -p "require('./$folder/model.json').folder")"
 }
 
-step_pages() { python3 tests/bench/pages.py "$binary" --allow-known; }
+step_pages() {
+  python3 tests/bench/pages.py "$binary" --allow-known
+  python3 tests/bench/screening.py "$binary"
+}
 
 step_etcd() {
   install_commands wrk:wrk etcd:etcd-server

@@ -79,12 +79,17 @@ class Node:
         return time.clock_gettime(~self.process.pid << 3 | 2) * 1_000
 
 
-def seed(node):
-    """Returns the ids of the positions, and of an interviewed candidate for the first."""
+def set_up(node):
+    """Creates the organisation, and returns the id of its signed-in admin."""
     token = Path(node.data, "setup-token").read_text().strip()
     names = {"organisation": "Lighthouse", "display_name": "Ada"}
     node.call("POST", "/setup", {"token": token, **names, **LOGIN})
-    plan = {"minutes": 45, "interviewers": [node.sign_in()]}
+    return node.sign_in()
+
+
+def seed(node):
+    """Returns the ids of the positions, and of an interviewed candidate for the first."""
+    plan = {"minutes": 45, "interviewers": [set_up(node)]}
     rounds = [{"id": name, "title": name, **plan} for name in ("first", "second")]
     body = {"title": "Baker", "rounds": rounds}
     positions = [node.call("POST", "/positions", body)["id"] for _ in range(POSITIONS)]
