@@ -14,6 +14,12 @@ import { signIn } from './visit.mjs';
 const NAME = 'María de los Ángeles Wolfeschlegelsteinhausen-Bergerdorff';
 const EMAIL = 'maria@example.org';
 const QUESTION = 'When could you start?';
+const TYPED = {
+  'Yes or no': 'May you work in the EU?',
+  'One choice': 'What is your notice period?',
+  'Several choices': 'Which of these have you run in production?',
+  Number: 'Which yearly salary do you expect, in euros?',
+};
 const DESCRIPTION = `We move freight for 400 small shops, and you keep the bookings flowing.
 
 What you will do
@@ -93,6 +99,16 @@ step("publishing keeps a closed dialog's text and a colleague's change", async (
   await positionAction(page, 'Application page');
   await button(page, 'Add a question').click();
   await page.getByRole('textbox', { name: 'Question 1' }).fill(QUESTION);
+  for (const [n, [kind, text]] of Object.entries(TYPED).entries()) {
+    await button(page, 'Add a question').click();
+    await page.getByRole('textbox', { name: `Question ${n + 2}` }).fill(text);
+    await page.getByLabel(`Answer type ${n + 2}`).selectOption(kind);
+  }
+  await page.getByLabel('Required').nth(1).check();
+  await page.getByLabel('Options 3').fill('None\nOne month\n\nLonger\n');
+  await button(page, 'Publish').click();
+  await page.getByText('Enter 2 to 20 different options').waitFor();
+  await page.getByLabel('Options 4').fill('Rust\nPostgres\nKafka');
   await page.getByLabel('Country', { exact: true }).selectOption('Portugal');
   await page.getByLabel('Can be fully remote').check();
   await page.getByLabel('Remote country 2').selectOption('Spain');
@@ -140,6 +156,15 @@ step('an application survives a typo, a reload, a wrong file and a lost network'
   const { plain } = await mail.read(EMAIL, /Complete your application/);
   await page.goto(/http\S+#\S+/.exec(plain)[0]);
   await page.getByLabel(QUESTION).fill('In March');
+  await page.getByLabel('Phone number').fill('+351 21 000 0000');
+  await page.getByLabel(TYPED.Number).fill('60-65k');
+  await button(page, 'Send application').click();
+  for (const text of ['Choose an answer.', 'Enter one number']) await page.getByText(text).waitFor();
+  for (const label of ['Yes', 'Longer', 'Kafka', 'Rust', 'Also consider me']) await page.getByLabel(label).check();
+  await page.getByLabel(TYPED.Number).fill('€62,500');
+  await page.getByText('Will be sent as 62500').waitFor();
+  await see(browser, page, 'apply-form');
+  await button(page, 'Clear answer').click();
   await page.reload();
   await chooseCv(page, 'cv.pages', 'Not readable');
   await button(page, 'Send application').click();
@@ -153,6 +178,9 @@ step('an application survives a typo, a reload, a wrong file and a lost network'
   await heading(page, 'Application sent').waitFor();
   await page.reload();
   await heading(page, 'You have already applied').waitFor();
+  const [{ answers, phone, other_positions }] = (await api('GET', `${position}/pipeline`)).items;
+  assert.deepEqual(answers.map(({ answer }) => answer), ['In March', 'Yes', 'Rust\nKafka', '62500']);
+  assert.deepEqual([phone, other_positions], ['+351 21 000 0000', true]);
 });
 
 step('every file of a dropped folder is accounted for', async () => {
@@ -175,8 +203,7 @@ step('every file of a dropped folder is accounted for', async () => {
   await button(page, 'Done').click();
   await candidateRow(page, 'Priya Raman', 'new').waitFor();
   const panel = await openCandidate(page, NAME);
-  for (const text of ['In March', 'LinkedIn']) await panel.getByText(text).first().waitFor();
-  await panel.getByRole('tab', { name: 'CV' }).click();
+  for (const text of ['In March', 'Rust, Kafka', '62,500', 'LinkedIn']) await panel.getByText(text).first().waitFor();
   await panel.getByAltText(`CV of ${NAME}`).evaluate((image) => image.decode());
 });
 

@@ -5,6 +5,7 @@
   import { tabStore } from '../../lib/storage.ts';
   import {
     type ApplicationLink,
+    type ApplicationQuestion,
     applications,
     concerns,
     type Opening,
@@ -15,9 +16,12 @@
   import Notice from '../../parts/Notice.svelte';
   import { applyText as s } from '../../shared/strings/apply.ts';
   import Button from '../../ui/Button.svelte';
+  import Checkbox from '../../ui/Checkbox.svelte';
   import Disclosure from '../../ui/Disclosure.svelte';
   import ProgressBar from '../../ui/ProgressBar.svelte';
   import TextField from '../../ui/TextField.svelte';
+  import AnswerField from './AnswerField.svelte';
+  import { answerTo, optionsOf } from './answers.ts';
   import CvField from './CvField.svelte';
   import { fileRefusal } from '../../shared/cv/cvFile.ts';
   import PrivacyNotice from './PrivacyNotice.svelte';
@@ -33,11 +37,13 @@
   let { opening, link, token, onstale }: Props = $props();
   const ANSWER_CHARS_MAX = 3000;
   const form = new Form();
-  // It ends with the tab, because the device may be shared.
-  const saved = tabStore.slot<Record<string, string>>(
-    untrack(() => `apply ${opening.id} ${link.email}`),
-  );
+  const NO_CONTACT = { phone: '', otherPositions: false };
+  // The drafts end with the tab, because the device may be shared.
+  const key = untrack(() => `apply ${opening.id} ${link.email}`);
+  const saved = tabStore.slot<Record<string, string>>(key);
+  const savedContact = tabStore.slot<typeof NO_CONTACT>(`${key} contact`);
   let draft = $state(saved.read() ?? {});
+  let contact = $state({ ...NO_CONTACT, ...savedContact.read() });
   let file = $state.raw<File | null>(null);
   let field = $state<CvField>();
   let share = $state(0);
@@ -48,9 +54,13 @@
     ),
   );
   $effect(() => void saved.write(draft));
+  $effect(() => void savedContact.write(result ? null : contact));
 
-  function problemOf({ text, required }: Opening['questions'][number]): string | undefined {
-    const answer = draft[text] ?? '';
+  function problemOf(question: ApplicationQuestion): string | undefined {
+    const { text, kind, required } = question;
+    const answer = answerTo(question, draft[text] ?? '');
+    if (optionsOf(question).length > 0) return required && !answer ? s.chooseAnswer : undefined;
+    if (kind === 'number' && draft[text]?.trim() && !answer) return s.badNumber;
     const { length } = Array.from(answer.trim());
     if (length > ANSWER_CHARS_MAX) return s.tooLong(length, ANSWER_CHARS_MAX);
     return required ? needed(answer) : undefined;
@@ -64,13 +74,14 @@
     if (!cv) await field?.refuse(s.cvMissing);
   }
   async function send(cv: File): Promise<void> {
-    const answers = opening.questions.map(({ text }) => ({
-      question: text,
-      answer: draft[text] ?? '',
+    const answers = opening.questions.map((question) => ({
+      question: question.text,
+      answer: answerTo(question, draft[question.text] ?? ''),
     }));
+    const filled = { file: cv, answers, ...contact };
     share = 0;
     try {
-      result = await applications.confirm(token, cv, answers, (sent) => (share = sent));
+      result = await applications.confirm(token, filled, (sent) => (share = sent));
       draft = {};
     } catch (cause) {
       const refusal = fileRefusal(cause);
@@ -99,12 +110,20 @@
     <p>{link.name}<br /><span class="small soft">{link.email}</span></p>
     <form class="stack" novalidate onsubmit={submit}>
       <CvField bind:this={field} bind:file />
-      {#each opening.questions as { text, required }, n (text)}
-        <TextField
+      <TextField
+        name="phone"
+        type="tel"
+        autocomplete="tel"
+        label={s.phone}
+        optional
+        error={form.errors['phone'] && s.badPhone}
+        bind:value={contact.phone}
+      />
+      {#each opening.questions as question, n (question.text)}
+        {@const { text } = question}
+        <AnswerField
           name="answer-{n}"
-          label={text}
-          rows={3}
-          optional={!required}
+          {question}
           error={form.errors[`answer-${n}`]}
           bind:value={() => draft[text] ?? '', (answer) => (draft[text] = answer)}
         />
@@ -112,6 +131,11 @@
       {#each former as [question, answer] (question)}
         <Disclosure title={s.formerAnswer(question)}><p class="former">{answer}</p></Disclosure>
       {/each}
+      <Checkbox
+        label={s.otherPositions}
+        about={s.otherPositionsAbout}
+        bind:checked={contact.otherPositions}
+      />
       {#if form.problem}<FormTrouble {form} />{/if}
       <Button submit big variant="primary" busy={form.busy}>{s.send}</Button>
       {#if form.busy}<ProgressBar label={s.sending} {...share < 1 ? { share } : {}} />{/if}

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { applications } from '../../shared/api/applications.ts';
   import { date } from '../../formats.ts';
+  import { answerText } from '../board/answerFilters.ts';
   import { answersText as s } from '../strings/applications.ts';
   import Loaded from '../../ui/Loaded.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';
@@ -11,9 +12,11 @@
   let position = $derived(positionId);
   let person = $derived(personId);
   let forms = $derived(new Resource(() => applications.forms(position, person)));
+  // It says which answers are numbers or choices. Without it, they are shown as they are stored.
+  let page = $derived(new Resource(() => applications.page(position)));
 </script>
 
-{#if forms.settled}
+{#if forms.settled && page.settled}
   <Loaded resource={forms}>
     {#snippet children({ items })}
       {#each items as { at, other_name, answers }, index (index)}
@@ -23,9 +26,10 @@
               {other_name ? s.appliedAs(date(at), other_name) : s.applied(date(at))}
             </p>
             {#each answers as { question, answer } (question)}
+              {@const asked = page.value?.questions.find(({ text }) => text === question)}
               <dl>
                 <dt class="small soft">{question}</dt>
-                <dd dir="auto">{answer}</dd>
+                <dd dir="auto">{answerText(answer, asked)}</dd>
               </dl>
             {/each}
           </div>

@@ -1,11 +1,9 @@
 <!-- Edits what an application page says and asks. -->
 <script lang="ts">
-  import Plus from '@lucide/svelte/icons/plus';
-  import X from '@lucide/svelte/icons/x';
-  import { tick, untrack } from 'svelte';
+  import { untrack } from 'svelte';
   import { tabStore } from '../../lib/storage.ts';
   import { type ApplicationPage, applications, concerns } from '../../shared/api/applications.ts';
-  import { Form } from '../../parts/form.svelte.ts';
+  import { type Checks, Form, needed } from '../../parts/form.svelte.ts';
   import FormTrouble from '../../parts/FormTrouble.svelte';
   import { t } from '../../strings.ts';
   import { pageText as s } from '../strings/applications.ts';
@@ -14,6 +12,8 @@
   import Checkbox from '../../ui/Checkbox.svelte';
   import Disclosure from '../../ui/Disclosure.svelte';
   import TextField from '../../ui/TextField.svelte';
+  import QuestionFields from './QuestionFields.svelte';
+  import { cleaned, isBlank, optionsProblem } from './questions.ts';
   import WorkplaceFields from './WorkplaceFields.svelte';
 
   interface Props {
@@ -23,7 +23,6 @@
     oncancel: () => void;
   }
   let { positionId, page, onsaved, oncancel }: Props = $props();
-  const QUESTIONS_MAX = 5;
   const form = new Form();
   const slot = tabStore.slot<{ changes?: string }>(
     untrack(() => `apply ${positionId} page ${page.revision}`),
@@ -35,7 +34,7 @@
     remote_countries: page.remote_countries,
     listed: page.listed,
     privacy_notice: page.privacy_notice,
-    questions: page.questions.map(({ text, required }) => ({ text, required: required ?? false })),
+    questions: page.questions.map(cleaned),
   }));
   type Changes = Partial<typeof stored>;
   const unsaved = JSON.parse(slot.read()?.changes ?? '{}') as Changes;
@@ -43,7 +42,6 @@
   let isRemote = $state(untrack(() => draft.remote_countries.length > 0));
   let hasListing = $derived(page.country_choices.length > 0);
   let latest = untrack(() => page);
-  let element = $state<HTMLFormElement>();
   // Only these are sent, so that a colleague's changes to the other fields stay.
   let changes: Changes = $derived(
     Object.fromEntries(
@@ -54,13 +52,7 @@
   );
   $effect(() => void slot.write({ changes: JSON.stringify(changes) }));
 
-  async function setQuestions(questions: typeof draft.questions): Promise<void> {
-    draft.questions = questions;
-    await tick();
-    [...(element?.querySelectorAll<HTMLElement>('input[type="text"]') ?? [])].at(-1)?.focus();
-  }
   async function save(publishes: boolean): Promise<void> {
-    draft.questions = draft.questions.filter(({ text }) => text.trim() !== '');
     const seen = latest;
     latest = await applications.page(positionId);
     // The description belongs to the position, so the page's revision does not cover it.
@@ -68,6 +60,7 @@
       throw new Error(s.stale);
     }
     const body = { ...changes, enabled: publishes || seen.enabled, base_revision: seen.revision };
+    if (body.questions) body.questions = body.questions.map(cleaned);
     try {
       onsaved(await applications.savePage(positionId, body));
     } catch (cause) {
@@ -76,7 +69,14 @@
   }
   function submit(event: SubmitEvent): void {
     const lacksCountry = isRemote && draft.remote_countries.length === 0;
-    const checks = { remote_countries: lacksCountry ? listingText.remoteNeedsCountry : undefined };
+    const checks: Checks = {
+      remote_countries: lacksCountry ? listingText.remoteNeedsCountry : undefined,
+    };
+    draft.questions = draft.questions.filter((question) => !isBlank(question));
+    for (const [n, question] of draft.questions.entries()) {
+      checks[`questions[${n}].text`] = needed(question.text);
+      checks[`questions[${n}].options`] = optionsProblem(question);
+    }
     void form.submit(event, checks, () =>
       save(event.submitter?.getAttribute('name') === 'publish'),
     );
@@ -87,7 +87,7 @@
   }
 </script>
 
-<form bind:this={element} class="stack" novalidate onsubmit={submit}>
+<form class="stack" novalidate onsubmit={submit}>
   <TextField
     name="description"
     label={s.description}
@@ -104,31 +104,11 @@
     bind:remoteCountries={draft.remote_countries}
     bind:isRemote
   />
-  {#each draft.questions as question, n (question)}
-    <div class="question">
-      <TextField
-        name="questions[{n}].text"
-        label={s.question(n + 1)}
-        error={form.errors[`questions[${n}].text`]}
-        bind:value={question.text}
-      />
-      <Checkbox label={s.required} bind:checked={question.required} />
-      <Button
-        variant="quiet"
-        aria-label={s.removeQuestion(n + 1)}
-        onclick={() => setQuestions(draft.questions.filter((other) => other !== question))}
-      >
-        <X />
-      </Button>
-    </div>
-  {/each}
-  {#if draft.questions.length < QUESTIONS_MAX}
-    <div>
-      <Button onclick={() => setQuestions([...draft.questions, { text: '', required: false }])}>
-        <Plus />{s.addQuestion}
-      </Button>
-    </div>
-  {/if}
+  <QuestionFields
+    published={page.enabled ? page.questions : []}
+    errors={form.errors}
+    bind:questions={draft.questions}
+  />
   {#if hasListing}
     <Checkbox
       label={listingText.listed}
@@ -163,16 +143,6 @@
 </form>
 
 <style>
-  .question {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: end;
-    justify-content: space-between;
-    column-gap: var(--s3);
-  }
-  .question > :global(:first-child) {
-    flex: 1 1 16rem;
-  }
   .footer {
     position: sticky;
     inset-block-end: 0;
@@ -180,7 +150,7 @@
     padding-block: var(--s3);
     background: var(--card);
   }
-  form :global(:is(input, textarea, button, summary)) {
+  form :global(:is(input, select, textarea, button, summary)) {
     scroll-margin-block-end: 5rem;
   }
   .row {

@@ -20,6 +20,22 @@ export const pageText = {
   description: 'Job description',
   location: 'Location',
   question: (n: number): string => `Question ${whole(n)}`,
+  kind: (n: number): string => `Answer type ${whole(n)}`,
+  kinds: {
+    text: 'Text',
+    yes_no: 'Yes or no',
+    choice: 'One choice',
+    multiple_choice: 'Several choices',
+    number: 'Number',
+  },
+  options: (n: number): string => `Options ${whole(n)}`,
+  optionPerLine: 'One option per line',
+  optionCount: (max: number): string => `Enter 2 to ${whole(max)} different options, one per line.`,
+  optionTooLong: (n: number, max: number): string =>
+    `Shorten option ${whole(n)} to ${whole(max)} characters.`,
+  questionsAbout: 'Yes or no, choices and numbers become filters. An answer never rejects anyone.',
+  reworded:
+    'Earlier answers to what you changed are still shown and exported, but filters will miss them.',
   required: 'Required',
   addQuestion: 'Add a question',
   removeQuestion: (n: number): string => `Remove question ${whole(n)}`,

@@ -9,8 +9,16 @@ import { upload } from '../../lib/api/upload.ts';
 export type Opening = Schemas['OpeningResponse'];
 export type ApplicationLink = Schemas['ApplicationLinkResponse'];
 export type ApplicationPage = Schemas['ApplicationPageResponse'];
+export type ApplicationQuestion = Schemas['ApplicationQuestion'];
 export type PageChanges = Schemas['ApplicationPageBody'];
 export type ListedCandidate = Schemas['CandidateListItem'];
+
+interface ApplicationForm {
+  file: File;
+  answers: Schemas['ApplicationAnswer'][];
+  phone: string;
+  otherPositions: boolean;
+}
 
 export const SOURCE_CHARS_MAX = 40;
 
@@ -40,15 +48,20 @@ export const applications = {
       .catch((error: unknown) => (concerns(error, 'used_token') ? 'used' : nullIfMissing(error))),
   confirm: (
     token: string,
-    file: File,
-    answers: Schemas['ApplicationAnswer'][],
+    { file, answers, phone, otherPositions }: ApplicationForm,
     onprogress: (share: number) => void,
   ): Promise<Schemas['ApplicationConfirmResponse']> =>
     upload(
       '/applications/confirm',
       {
         query: { time_zone: browserZone() },
-        body: formOf({ token, answers: JSON.stringify(answers), file }),
+        body: formOf({
+          token,
+          answers: JSON.stringify(answers),
+          ...(phone.trim() ? { phone } : {}),
+          ...(otherPositions && { other_positions: 'true' }),
+          file,
+        }),
       },
       onprogress,
     ),

@@ -22,6 +22,17 @@ export const applyText = {
   addCv: 'Add your CV',
   removeCv: (name: string): string => `Remove ${name}`,
   cvMissing: 'Add your CV to send your application.',
+  phone: 'Phone number',
+  badPhone: 'Enter one phone number, such as +44 20 7946 0123.',
+  yesNo: { Yes: 'Yes', No: 'No' } as Record<string, string>,
+  chooseSeveral: 'Choose all that apply.',
+  chooseAnswer: 'Choose an answer.',
+  clearAnswer: 'Clear answer',
+  badNumber: 'Enter one number without words or thousands separators, such as 31000 or 2.5.',
+  sentAs: (number: string): string => `Will be sent as ${number}`,
+  otherPositions: 'Also consider me for other positions',
+  otherPositionsAbout:
+    'If you are added to one, your CV and contact details are kept as long as its applications.',
   tooLong: (length: number, max: number): string =>
     `This has ${whole(length)} characters. Shorten it to ${whole(max)}.`,
   questionsChanged: 'The questions have just changed. Check your answers and send them again.',
@@ -43,8 +54,8 @@ export const applyText = {
   others: 'Open positions',
   privacy: 'Privacy notice',
   stores: (organisation: string): string =>
-    `${organisation} stores your name, email address, CV and answers to consider your ` +
-    'application. Nothing is stored until you send it, and nobody is rejected automatically.',
+    `${organisation} stores your name, email address, phone number, CV and answers to consider ` +
+    'your application. Nothing is stored until you send it, and nobody is rejected automatically.',
   retention: (days: number): string =>
     `Your application is deleted ${days === 1 ? 'one day' : `${whole(days)} days`} after the position closes.`,
   rights: (organisation: string): string =>
