@@ -36,7 +36,7 @@ struct World {
     copies: Vec<String>,
     /// The records of each person under a legal hold.
     held: BTreeMap<String, BTreeSet<String>>,
-    /// The rejected people whom staff emailed or marked as told.
+    /// The people whom staff emailed or marked as told.
     told: RefCell<BTreeSet<String>>,
 }
 

@@ -41,7 +41,7 @@ async fn unfit_options_answers_and_filters_are_refused_and_the_link_still_works(
         ("choice", json!(["Same", "Same"])),
         ("choice", json!(["Short", "x".repeat(101)])),
         ("choice", (0..21).map(|n| n.to_string()).collect::<Value>()),
-        ("multiple_choice", json!(["One", "Two\nlines"])),
+        ("multiple_choice", json!(["One", " "])),
         ("number", json!(["1", "2"])),
     ] {
         let reply =

@@ -19,7 +19,8 @@ async fn a_mention_is_a_task_and_an_email_and_the_reply_shows_in_the_row() {
     let (martin, cleo) = (&team.colleague, team.add("Cleo").await);
     let opinions = async || team.row(&team.owner, &cleo).await["opinions"].take();
     let of_martin = |opinion: Value| json!([{"person_id": martin.id, "display_name": "Martin", "opinion": opinion}]);
-    assert_eq!(ask(&team, martin, &cleo).await.ok(201)["mentions"], json!(["Martin"]));
+    let profile = ask(&team, martin, &cleo).await.ok(201);
+    assert_eq!(profile["comments"][0]["mentions"], json!(["Martin"]));
     assert_eq!(opinions().await, of_martin(Value::Null));
     let task = tasks(martin, "mentions").await.remove(0);
     let shown = ["asked_by", "display_name", "text"].map(|field| text(&task[field]));
@@ -39,7 +40,7 @@ async fn a_mention_is_a_task_and_an_email_and_the_reply_shows_in_the_row() {
     team.comment(martin, &cleo, json!({"text": "As I said"})).await.ok(201);
     assert!(tasks(martin, "mentions").await.is_empty());
 
-    let mistake = text(&ask(&team, martin, &cleo).await.ok(201)["id"]);
+    let mistake = text(&ask(&team, martin, &cleo).await.ok(201)["comments"][0]["id"]);
     team.owner.api.delete(&page(&cleo, &format!("/comments/{mistake}"))).await.ok(204);
     assert!(tasks(martin, "mentions").await.is_empty());
 }

@@ -1,5 +1,5 @@
 //! The invariant that every rejected person is told, or counted in exactly one task and listed when
-//! the position is closed.
+//! the position is closed. A rejection that is hidden from the owner becomes their task later.
 
 use std::collections::BTreeSet;
 
@@ -25,18 +25,20 @@ async fn rejected(world: &World) -> Vec<Vec<Value>> {
 
 pub(super) async fn are_told_or_one_task(world: &World) {
     let views = rejected(world).await;
-    // An email from before the rejection does not count.
-    let all = ids(views.iter().flatten());
-    world.told.borrow_mut().retain(|person| all.contains(person));
     let told = ids(views.iter().flatten().filter(|row| row["not_told"] == false));
     assert!(told.is_subset(&world.told.borrow()), "nobody told one of {told:?}");
 
+    let owner = world.org.admin.api.get(&at(&world.position, "/owner")).await.ok(200);
     let (mut waiting, mut counted, mut faults) = (BTreeSet::new(), 0, Vec::new());
     for (manager, rows) in world.managers().into_iter().zip(&views) {
         let own = ids(rows.iter().filter(|row| row["not_told"] == true));
         let today = manager.api.get("/api/v1/me/today").await.ok(200);
         let tasks = today["not_told"].as_array().into_iter().flatten();
-        counted += tasks.map(|task| task["count"].as_u64().unwrap() as usize).sum::<usize>();
+        let count: usize = tasks.map(|task| task["count"].as_u64().unwrap() as usize).sum();
+        if owner["responsible"].to_string().contains(&manager.id) && count != own.len() {
+            faults.push(format!("the owner's task counts {count} for {own:?}"));
+        }
+        counted += count;
         let closing = manager.api.get(&at(&world.position, "/closing")).await.ok(200);
         let listed = ids(closing["not_told"].as_array().unwrap());
         if listed != own {
@@ -44,7 +46,7 @@ pub(super) async fn are_told_or_one_task(world: &World) {
         }
         waiting.extend(own);
     }
-    if counted != waiting.len() {
+    if counted > waiting.len() {
         faults.push(format!("the tasks count {counted} for {waiting:?}"));
     }
     // An email may bounce between two requests.
