@@ -203,6 +203,7 @@ step('every file of a dropped folder is accounted for', async () => {
   await button(page, 'Done').click();
   await candidateRow(page, 'Priya Raman', 'new').waitFor();
   const panel = await openCandidate(page, NAME);
+  await panel.getByText('Details and answers').click();
   for (const text of ['In March', 'Rust, Kafka', '62,500', 'LinkedIn']) await panel.getByText(text).first().waitFor();
   await panel.getByAltText(`CV of ${NAME}`).evaluate((image) => image.decode());
 });

@@ -36,6 +36,8 @@
   }
   let { opening, link, token, onstale }: Props = $props();
   const ANSWER_CHARS_MAX = 3000;
+  // Nothing, or at least five digits in any notation.
+  const PHONE = /^$|^(\P{Nd}*\p{Nd}){5}/u;
   const form = new Form();
   const NO_CONTACT = { phone: '', otherPositions: false };
   // The drafts end with the tab, because the device may be shared.
@@ -67,8 +69,9 @@
   }
   async function submit(event: SubmitEvent): Promise<void> {
     const checks = opening.questions.map((one, n) => [`answer-${n}`, problemOf(one)] as const);
+    const phone = PHONE.test(contact.phone.trim()) ? undefined : s.badPhone;
     const cv = file;
-    await form.submit(event, Object.fromEntries(checks), async () => {
+    await form.submit(event, { phone, ...Object.fromEntries(checks) }, async () => {
       if (cv) await send(cv);
     });
     if (!cv) await field?.refuse(s.cvMissing);

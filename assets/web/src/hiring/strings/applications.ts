@@ -1,4 +1,4 @@
-// What staff read about application pages, uploaded CVs and the list of candidates.
+// What staff read about application pages and uploaded CVs.
 import { whole } from '../../formats.ts';
 
 const candidates = (count: number): string =>
@@ -108,21 +108,4 @@ export const importText = {
   stopped: (count: number): string => `Stopped after adding ${candidates(count)}`,
   stop: 'Stop',
   done: 'Done',
-};
-
-export const listText = {
-  title: 'Candidates',
-  search: 'Search names and CVs',
-  position: 'Position',
-  allPositions: 'All positions',
-  closed: (title: string): string => `${title} (closed)`,
-  columns: ['Name', 'Position', 'Status', 'Added'],
-  found: (count: number, hasMore: boolean): string =>
-    hasMore ? `More than ${candidates(count)}` : candidates(count),
-  empty: 'No candidates yet',
-  emptyText: 'Publish an application page, or drop a folder of CVs on a position.',
-  toPositions: 'Go to positions',
-  noMatch: 'No candidate matches',
-  noMatchText: 'Every word must be in the name, email address or CV. Scanned CVs are not searched.',
-  clear: 'Show all candidates',
 };

@@ -1,4 +1,4 @@
-// Application pages, uploaded CVs and the list of candidates.
+// Application pages and uploaded CVs.
 import { browserZone } from '../../lib/timeZone.ts';
 import { ApiError } from '../../api/client.ts';
 import { http } from '../../lib/api/http.ts';
@@ -11,7 +11,6 @@ export type ApplicationLink = Schemas['ApplicationLinkResponse'];
 export type ApplicationPage = Schemas['ApplicationPageResponse'];
 export type ApplicationQuestion = Schemas['ApplicationQuestion'];
 export type PageChanges = Schemas['ApplicationPageBody'];
-export type ListedCandidate = Schemas['CandidateListItem'];
 
 interface ApplicationForm {
   file: File;
@@ -82,6 +81,4 @@ export const applications = {
       path: { id },
       body: formOf({ options: JSON.stringify(options), file }),
     }),
-  candidates: (q: string, positionId: string, cursor = ''): Promise<Page<ListedCandidate>> =>
-    http.get('/candidates', { query: { q, position_id: positionId, cursor } }),
 };
