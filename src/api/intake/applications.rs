@@ -13,6 +13,7 @@ use greenroom_auth::cluster_secrets::hash_token;
 use greenroom_auth::rate_limiter::ClientNetwork;
 use greenroom_auth::rate_limiter::applications::{ApplicationLimit, mailbox, with_plain_domain};
 use greenroom_cluster::fresh;
+use greenroom_domain::appointment::format::phone_number;
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::intake::{
     ANSWER_CHARS_MAX, ApplicationAnswer, ApplicationQuestion, CandidateWithCv, IntakeCommand,
@@ -154,7 +155,7 @@ async fn prepare(
 ) -> Result<IntakeCommand, ApiError> {
     let opening = openings::find(app, link.position).await?;
     let answers = checked_answers(&opening.page.questions, &write.body.answers)?;
-    let phone = text_validation::optional_name("phone", Some(&write.body.phone))?;
+    let phone = phone_number(&write.body.phone)?;
     count(app, ApplicationLimit::Uploads(mailbox(&link.email)))?;
     let cv = &write.body.file;
     let (file, mut text) = cv_upload::parse_from(cv_upload::Sender::Candidate, cv).await?;

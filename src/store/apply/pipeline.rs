@@ -39,11 +39,8 @@ pub(super) fn set_status(
     status: Option<CandidateStatus>,
     reason: &str,
 ) -> ApplyResult<()> {
-    // A candidate who is rejected once more, as with another reason, need not be told again.
-    if let Some(author) = envelope.by.filter(|_| status == Some(CandidateStatus::Rejected))
-        && told::state(db, application, author)? == Some(true)
-    {
-        told::assume(db, application, envelope.at)?;
+    if status == Some(CandidateStatus::Rejected) {
+        told::before_rejection(db, envelope, application)?;
     }
     let change = ApplicationChange::SetStatus(status, reason);
     application_state::change(db, envelope, application, change)

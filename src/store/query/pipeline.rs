@@ -80,8 +80,13 @@ impl ApplicationInterview {
     /// The latest decision that a manager or admin may see. Another person's decision reveals
     /// their opinion, so it is hidden like their scorecard while any card is due.
     pub fn decision_for(&self, viewer: PersonId) -> Option<&StoredDecision> {
+        self.decisions_for(viewer).next()
+    }
+
+    /// All those that they may see, newest first.
+    fn decisions_for(&self, viewer: PersonId) -> impl Iterator<Item = &StoredDecision> {
         let is_open = self.is_open_to(viewer);
-        self.decisions.iter().rfind(|decision| is_open || decision.by == viewer)
+        self.decisions.iter().rev().filter(move |decision| is_open || decision.by == viewer)
     }
 
     /// The time of the first decision that a manager or admin may not see.
@@ -212,12 +217,25 @@ impl Application {
 
     /// Whether the placement is a rejection that the candidate has yet to hear of.
     pub fn is_not_told(&self, viewer: PersonId, placement: &Placement) -> bool {
-        let decided_at =
-            || Some(self.interviews.get(placement.interview?)?.decision_for(viewer)?.at);
-        let status = self.status_for(viewer).filter(|stored| stored.status.has_left());
-        let rejected_at = status.map(|stored| stored.at).or_else(decided_at);
-        placement.stage == PipelineStage::Rejected
-            && self.notices.zip(rejected_at).is_some_and(|(notices, at)| !notices.cover(at))
+        let rejection = self.notices.zip(self.rejection(viewer, placement));
+        rejection.is_some_and(|(notices, (_, at))| !notices.cover(at))
+    }
+
+    /// Who rejected the candidate, and when. A repeated decision counts from its first time.
+    pub fn rejection(
+        &self,
+        viewer: PersonId,
+        placement: &Placement,
+    ) -> Option<(Option<PersonId>, Time)> {
+        if placement.stage != PipelineStage::Rejected {
+            return None;
+        }
+        if let Some(stored) = self.status_for(viewer).filter(|stored| stored.status.has_left()) {
+            return Some((stored.by, stored.at));
+        }
+        let decisions = self.interviews.get(placement.interview?)?.decisions_for(viewer);
+        let first = decisions.take_while(|one| one.outcome == HiringDecision::Decline).last()?;
+        Some((Some(first.by), first.at))
     }
 
     /// Whether an interview is scheduled or was held since the candidate last applied.

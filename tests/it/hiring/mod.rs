@@ -29,6 +29,7 @@ mod revision;
 mod role_changes;
 mod room;
 mod scorecards;
+mod screening;
 mod search;
 mod sequences;
 pub(crate) mod spoken;

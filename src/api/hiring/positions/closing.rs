@@ -9,7 +9,7 @@ use greenroom_domain::application::not_a_decider;
 use greenroom_domain::command::{Command, DecisionEmail, PositionCommand, RoundCommand};
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::limit::CANDIDATES_MAX;
-use greenroom_domain::mail::{EmailTemplate, TemplateText, TemplateValues};
+use greenroom_domain::mail::{EmailTemplate, TemplateText, TemplateValues, first_name};
 use greenroom_domain::pipeline::PipelineStage;
 use greenroom_domain::position::Position;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
@@ -40,8 +40,8 @@ const PLACEHOLDERS_MAX: usize = 20;
 #[serde(deny_unknown_fields)]
 pub(crate) struct ClosingBody {
     people: Vec<PersonId>,
-    /// May use `{name}`, `{position}`, `{organisation}` and `{sender}`. Null if the caller tells
-    /// them in another way.
+    /// May use `{name}`, `{first_name}`, `{position}`, `{organisation}` and `{sender}`. Null if the
+    /// caller tells them in another way.
     // A custom deserialiser makes the field required, so that omitting it rejects nobody silently.
     #[serde(deserialize_with = "Option::deserialize")]
     #[schema(required)]
@@ -67,6 +67,8 @@ pub(crate) struct ClosingResponse {
 pub(crate) struct ClosingCandidate {
     person_id: PersonId,
     display_name: String,
+    /// What `{first_name}` stands for.
+    first_name: String,
     /// Null if they cannot be emailed. A request with a message leaves them active.
     #[schema(required)]
     email: Option<Email>,
@@ -212,6 +214,7 @@ async fn view(
             let email = recipient(db, person_id)?.map(|(_, email)| email);
             let name = query::person::by_id(db, person_id)?.map(|account| account.display_name);
             Ok(name.map(|display_name| ClosingCandidate {
+                first_name: first_name(&display_name),
                 person_id,
                 display_name,
                 email,

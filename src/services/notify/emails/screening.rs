@@ -2,6 +2,7 @@
 //!
 //! **Invariant:** neither has an answer or a comment. A mailbox is outside erasure and retention.
 
+use greenroom_domain::mail::first_name;
 use greenroom_domain::pipeline::PipelineStage;
 use greenroom_domain::screening::MENTION_EVENT;
 use greenroom_store::Fault;
@@ -22,7 +23,7 @@ pub(super) fn render(db: &Connection, app: &App, email: &EmailContext) -> Result
         return Ok(Err(DONE));
     }
     let url = format!("{}/positions/{}/review", base_url(app), position.id);
-    let (name, title) = (&to.display_name, &position.title);
+    let (name, title) = (first_name(&to.display_name), &position.title);
     if let Some(person) = queued.candidate.filter(|_| queued.event == MENTION_EVENT) {
         let mention = mentions::open(db, (position.id, person), to.id)?;
         let author = mention.map_or(Ok(None), |mention| query::person::by_id(db, mention.by))?;

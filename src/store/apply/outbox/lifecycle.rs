@@ -35,9 +35,7 @@ pub(in crate::apply) fn handle(
     if state != logged.state {
         db.prepare_cached("UPDATE email_log SET state = ?2 WHERE id = ?1")?
             .execute(params![id.to_string(), serde_json::to_value(state)?.as_str()])?;
-        if logged.text.is_some() {
-            told::email_changed(db, logged.email.to)?;
-        }
+        told::email_changed(db, &logged, state)?;
     }
     effects.into_iter().try_for_each(|effect| perform(db, &logged, effect))?;
     Ok(true)

@@ -37,6 +37,7 @@ pub(in crate::apply) fn queue(
             );
             return Err(Refusal::conflict(detail).into());
         }
+        told::before_email(db, envelope, (position, *person))?;
         db.prepare_cached(
             "INSERT INTO decision_email (id, position, person, interview, by, at, subject, text)
              VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8)",
@@ -51,7 +52,6 @@ pub(in crate::apply) fn queue(
             subject,
             text
         ])?;
-        told::assume(db, (position, *person), envelope.at)?;
         audit::record(db, envelope, "candidate.email", person)?;
         deliveries.push(Delivery {
             id: *id,

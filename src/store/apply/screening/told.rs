@@ -1,21 +1,25 @@
 //! Records that a rejected candidate has been told.
 
+use greenroom_domain::command::Envelope;
 use greenroom_domain::id::PersonId;
+use greenroom_domain::mail::EmailState;
 use greenroom_domain::pipeline::PipelineStage;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use super::Application;
 use crate::apply::pipeline_index;
+use crate::query::mail::LoggedEmail;
 use crate::query::screening::{known, told};
 use crate::{Fault, query};
 
 /// Whether a candidate was told; `None` unless the viewer sees them as rejected.
-pub(in crate::apply) fn state(
+fn state(
     db: &Connection,
     (position, person): Application,
-    viewer: PersonId,
+    viewer: Option<PersonId>,
 ) -> Result<Option<bool>, Fault> {
+    let Some(viewer) = viewer else { return Ok(None) };
     let Some(found) = query::pipeline::application(db, position, person)? else { return Ok(None) };
     let placement = found.placement_for(viewer, &query::position::rounds(db, position)?);
     Ok((placement.stage == PipelineStage::Rejected).then(|| !found.is_not_told(viewer, &placement)))
@@ -28,7 +32,7 @@ pub(in crate::apply) fn mark(
     application: Application,
     is_told: bool,
 ) -> Result<(), Fault> {
-    match state(db, application, by)? {
+    match state(db, application, Some(by))? {
         Some(false) if is_told => store(db, application, Some(at), Some(by)),
         Some(true) if !is_told && told::mark(db, application)?.is_some() => {
             store(db, application, None, None)
@@ -37,17 +41,50 @@ pub(in crate::apply) fn mark(
     }
 }
 
-/// Takes a candidate to be told at this time, unless an email fails.
-pub(in crate::apply) fn assume(
+/// Call it before an email to the candidate is stored. They count as told unless it fails.
+pub(in crate::apply) fn before_email(
     db: &Connection,
+    envelope: &Envelope,
     application: Application,
-    at: Time,
 ) -> Result<(), Fault> {
-    store(db, application, Some(at), None)
+    if state(db, application, envelope.by)? == Some(true) {
+        // A colleague may see a later rejection.
+        return refresh(db, application.1);
+    }
+    store(db, application, Some(envelope.at), None)
 }
 
-/// Has the pipeline follow a change to the emails that staff wrote to this person.
-pub(in crate::apply) fn email_changed(db: &Connection, person: PersonId) -> Result<(), Fault> {
+/// A candidate who is rejected once more, as with another reason, need not be told again.
+pub(in crate::apply) fn before_rejection(
+    db: &Connection,
+    envelope: &Envelope,
+    application: Application,
+) -> Result<(), Fault> {
+    if state(db, application, envelope.by)? != Some(true) {
+        return Ok(());
+    }
+    let marked_by = told::mark(db, application)?.map(|(by, _)| by);
+    store(db, application, Some(envelope.at), marked_by)
+}
+
+/// Follows the new state of an email, if staff wrote it.
+pub(in crate::apply) fn email_changed(
+    db: &Connection,
+    logged: &LoggedEmail,
+    state: EmailState,
+) -> Result<(), Fault> {
+    let Some(position) = logged.email.position.filter(|_| logged.text.is_some()) else {
+        return Ok(());
+    };
+    let application = (position, logged.email.to);
+    let has_failed = matches!(state, EmailState::Failed | EmailState::Skipped);
+    if has_failed && told::mark(db, application)?.is_none() {
+        store(db, application, None, None)?;
+    }
+    refresh(db, logged.email.to)
+}
+
+fn refresh(db: &Connection, person: PersonId) -> Result<(), Fault> {
     if known(db)? { pipeline_index::mark_person(db, person) } else { Ok(()) }
 }
 

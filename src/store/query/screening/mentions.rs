@@ -95,7 +95,7 @@ pub fn open(
     }))
 }
 
-/// The mentions in open positions that wait for this person, oldest first.
+/// The mentions that wait for this person, oldest first. Closing a position ends earlier ones.
 pub fn tasks(db: &Connection, asked: PersonId, items_max: usize) -> Result<Vec<Mention>, Fault> {
     let mut found = Vec::new();
     if !known(db)? {
@@ -104,7 +104,7 @@ pub fn tasks(db: &Connection, asked: PersonId, items_max: usize) -> Result<Vec<M
     let mut statement = db.prepare_cached(
         "SELECT c.position, c.person FROM position AS p
          CROSS JOIN candidate_comment AS c INDEXED BY candidate_comment_asking
-         WHERE p.closed_at IS NULL AND c.position = p.id AND c.mentions IS NOT NULL
+         WHERE c.position = p.id AND c.mentions IS NOT NULL AND c.at > coalesce(p.closed_at, 0)
          AND instr(c.mentions, ?1) AND NOT EXISTS (
              SELECT 1 FROM candidate_comment INDEXED BY candidate_comment_of_person
              WHERE person = c.person AND position = c.position AND by = ?1 AND at > c.at)

@@ -19,7 +19,6 @@ async fn waiting(team: &Team) -> String {
     let task = json!({"position_id": team.job["id"], "title": "Night baker", "count": rows.len()});
     let expected = if rows.is_empty() { Vec::new() } else { vec![task] };
     assert_eq!(tasks(&team.owner, "not_told").await, expected);
-    assert!(tasks(&team.colleague, "not_told").await.is_empty());
     column(&json!(rows), "display_name")
 }
 

@@ -1,5 +1,5 @@
 //! The invariant that every rejected person is told, or counted in exactly one task and listed when
-//! the position is closed. A rejection that is hidden from the owner becomes their task later.
+//! the position is closed. A rejection that is hidden from the owner is its author's task.
 
 use std::collections::BTreeSet;
 
@@ -46,7 +46,7 @@ pub(super) async fn are_told_or_one_task(world: &World) {
         }
         waiting.extend(own);
     }
-    if counted > waiting.len() {
+    if counted != waiting.len() {
         faults.push(format!("the tasks count {counted} for {waiting:?}"));
     }
     // An email may bounce between two requests.
