@@ -60,7 +60,7 @@ pub(crate) struct CopyCandidatesResponse {
 
 /// A member of a position's hiring team.
 #[derive(Serialize, ToSchema)]
-pub(crate) struct Colleague {
+pub(crate) struct HiringTeamMember {
     person_id: PersonId,
     display_name: String,
     email: Email,
@@ -105,14 +105,14 @@ pub(crate) async fn colleagues(
     State(app): State<SharedApp>,
     caller: Caller,
     Path(id): Path<String>,
-) -> Result<Json<Page<Colleague>>, ApiError> {
+) -> Result<Json<Page<HiringTeamMember>>, ApiError> {
     let viewer = caller.person()?;
     let (position, viewer) =
         (existing(&app, viewer, position_id(&id)?).await?.position.id, viewer.id);
     let read = move |db: &Connection| {
         let mut team = Vec::new();
         for account in query::person::staff(db)?.into_iter().filter(|one| one.id != viewer) {
-            team.extend(active_manager(db, position, account.id)?.map(|one| Colleague {
+            team.extend(active_manager(db, position, account.id)?.map(|one| HiringTeamMember {
                 person_id: one.id,
                 display_name: one.display_name,
                 email: one.email,
