@@ -7,7 +7,8 @@
   import { date } from '../../formats.ts';
   import { candidateText, detailLabels, detailNames } from '../strings/candidates.ts';
   import Badge from '../../ui/Badge.svelte';
-  import { mailto, tel } from './contact.ts';
+  import { dialLink } from '../../shared/rounds/format.ts';
+  import { mailto } from './contact.ts';
 
   let { candidate, details }: { candidate: Candidate; details: CandidateDetails } = $props();
   const { details: s, positions } = candidateText;
@@ -26,7 +27,7 @@
   let facts = $derived(
     [
       { label: s.email, values: [candidate.email], href: mailto(candidate.email ?? '') },
-      { label: detailLabels.phone, values: [details.phone], href: tel(details.phone ?? '') },
+      { label: detailLabels.phone, values: [details.phone], href: dialLink(details.phone ?? '') },
       ...detailNames
         .filter((name) => name !== 'phone' && name !== 'source')
         .map((name) => ({ label: detailLabels[name], values: [details[name]], href: undefined })),

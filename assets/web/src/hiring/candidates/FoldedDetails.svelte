@@ -4,7 +4,7 @@
   import type { Candidate, CandidateDetails } from '../../shared/api/candidates.ts';
   import Disclosure from '../../ui/Disclosure.svelte';
   import { candidateText } from '../strings/candidates.ts';
-  import { tel } from './contact.ts';
+  import { dialLink } from '../../shared/rounds/format.ts';
   import Details from './Details.svelte';
 
   let { candidate, details }: { candidate: Candidate; details: CandidateDetails } = $props();
@@ -15,11 +15,15 @@
 
 <div class:row={!open} class="apart">
   <Disclosure title={candidateText.details.title} bind:open><Details {candidate} {details} /></Disclosure>
-  {#if details.phone && !open}<a href={tel(details.phone)}><bdi>{details.phone}</bdi></a>{/if}
+  {#if details.phone && !open}<a href={dialLink(details.phone)}><bdi>{details.phone}</bdi></a>{/if}
 </div>
 
 <style>
   div {
     margin-block: calc(-1 * var(--s2));
+  }
+  /* The panel has the number in its header. */
+  :global(#candidate-panel) a {
+    display: none;
   }
 </style>

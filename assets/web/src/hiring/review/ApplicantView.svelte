@@ -10,7 +10,7 @@
   import RowStatus from '../board/RowStatus.svelte';
   import Comment from '../candidates/Comment.svelte';
   import CommentForm from '../candidates/CommentForm.svelte';
-  import { tel } from '../candidates/contact.ts';
+  import { dialLink } from '../../shared/rounds/format.ts';
   import OpinionRequest from '../candidates/OpinionRequest.svelte';
   import { reviewText as s } from '../strings/review.ts';
   import ApplicantMenu from './ApplicantMenu.svelte';
@@ -36,7 +36,7 @@
         <h2 id="applicant-name"><bdi>{row.display_name}</bdi></h2>
         <p class="soft">
           {s.applied(nearDay(row.added_at))}
-          {#if row.phone}· <a href={tel(row.phone)}><bdi>{row.phone}</bdi></a>{/if}
+          {#if row.phone}· <a href={dialLink(row.phone)}><bdi>{row.phone}</bdi></a>{/if}
         </p>
       </div>
       <ApplicantMenu {position} {candidate} {row} onchanged={() => applicant.load()} {onreopen} />

@@ -5,7 +5,7 @@ import type { Schemas } from '../../lib/api/schemas.ts';
 export type Candidate = Schemas['CandidateResponse'];
 export type CandidateCv = Schemas['CandidateCv'];
 export type CandidateDetails = Schemas['CandidateDetails'];
-export type Colleague = Schemas['Colleague'];
+export type Colleague = Schemas['HiringTeamMember'];
 export type InterviewCv = Schemas['InterviewCv'];
 type InterviewCvs = Schemas['InterviewCvsResponse'];
 
