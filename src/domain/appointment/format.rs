@@ -71,9 +71,15 @@ impl FormatCommand {
     }
 }
 
-/// Validates a round's address and puts it on one line. Empty is `None`.
+/// Validates a round's address and joins its lines with commas. Empty is `None`.
 pub fn address(field: &str, text: &str) -> Result<Option<String>, FieldError> {
-    let line = in_one_line(text);
+    let mut line = String::new();
+    for part in text.lines().map(in_one_line).filter(|part| !part.is_empty()) {
+        if !line.is_empty() {
+            line += if line.ends_with([',', '.', ':', ';', '!']) { " " } else { ", " };
+        }
+        line += &part;
+    }
     match super::check_place(field, &line) {
         Some(error) => Err(error),
         None => Ok(Some(line).filter(|line| !line.is_empty())),

@@ -82,9 +82,9 @@ async fn on_site_round_gives_its_address_and_asks_for_scorecards_without_a_room(
     let opening = Opening::new(&org, 1).await;
     let (manager, ann) = (&opening.manager, &opening.panel[0]);
     let smtp = turn_on(&org).await;
-    set_first(&opening, json!({"format": "on_site", "address": "Quay Street 4.\nRing twice"}))
+    set_first(&opening, json!({"format": "on_site", "address": "Quay 4\nLeeds.\nRing twice"}))
         .await;
-    let address = "Quay Street 4. Ring twice";
+    let address = "Quay 4, Leeds. Ring twice";
     assert_eq!(set_first(&opening, json!({})).await["rounds"][0]["address"], address);
     let cleo = enter(manager, &opening.position, "Cleo Marsh", CLEO).await;
     let link = opening.send(&cleo, json!({"send_email": false})).await;
