@@ -108,9 +108,8 @@ fn check_share(db: &Connection, person: &Person, role: GroupRole) -> ApplyResult
     }
     let detail = match role {
         GroupRole::Coach => format!("{name} already coaches {most} groups; archive one first"),
-        GroupRole::Member => {
-            format!("{name} is already in {most} groups, and must leave one first")
-        }
+        // An admin who restores a group may not know its members.
+        GroupRole::Member => format!("a member is already in {most} groups, and must leave one"),
     };
     Err(Refusal::conflict(detail).into())
 }
