@@ -2,12 +2,14 @@
 //! hashed names are cached indefinitely.
 
 use std::borrow::Cow;
+use std::io::Read;
 use std::sync::OnceLock;
 
 use axum::body::Body;
 use axum::http::{HeaderMap, HeaderValue, StatusCode, Uri, header};
 use axum::response::{IntoResponse, Response};
 use base64::prelude::{BASE64_STANDARD, Engine};
+use flate2::read::GzDecoder;
 use greenroom_http::error::Problem;
 use sha2::{Digest, Sha256};
 
@@ -85,7 +87,14 @@ fn pick(name: &str, headers: &HeaderMap) -> Option<(Cow<'static, [u8]>, Option<&
             return Some((file, Some(token)));
         }
     }
-    file(name).map(|file| (file, None))
+    file(name).or_else(|| unpacked(&file(&format!("{name}.gz"))?)).map(|file| (file, None))
+}
+
+/// Scripts are embedded only in compressed form, which makes the binary 2.7 MB smaller.
+fn unpacked(gzip: &[u8]) -> Option<Cow<'static, [u8]>> {
+    let mut plain = Vec::new();
+    GzDecoder::new(gzip).read_to_end(&mut plain).ok()?;
+    Some(plain.into())
 }
 
 fn respond(name: &str, file: Cow<'static, [u8]>, encoding: Option<&'static str>) -> Response {

@@ -55,6 +55,12 @@ pub(crate) fn entries(folder: &str) -> Vec<String> {
     names
 }
 
+/// The text of a compressed file.
+pub(crate) fn read_gzip(path: &str) -> String {
+    let file = std::fs::File::open(root().join(path)).expect("the file was listed");
+    std::io::read_to_string(flate2::read::GzDecoder::new(file)).expect("the build wrote text")
+}
+
 /// The text of a file.
 pub(crate) fn read(path: &str) -> String {
     let text = std::fs::read_to_string(root().join(path));

@@ -63,3 +63,11 @@ test('commands are copied without what stands around them', async () => {
   const copied = await page.evaluate(() => navigator.clipboard.readText());
   assert.match(copied, /^sudo -u greenroom greenroom backup list\n[^]*today\.backup$/);
 });
+
+test('a client that takes no compression gets the same script', async () => {
+  const html = await (await fetch(server.url)).text();
+  const url = server.url + html.match(/src="(\/assets\/[^"]+\.js)"/)[1];
+  const plain = await fetch(url, { headers: { 'Accept-Encoding': 'identity' } });
+  assert.deepEqual([plain.status, plain.headers.get('content-encoding')], [200, null]);
+  assert.equal(await plain.text(), await (await fetch(url)).text());
+});

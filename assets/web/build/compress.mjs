@@ -1,6 +1,6 @@
 // Writes a .br and a .gz beside every text file of dist, so that the server compresses nothing at
 // run time. Files that have not changed keep theirs.
-import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { brotliCompressSync, constants, gunzipSync, gzipSync } from 'node:zlib';
 
@@ -15,6 +15,8 @@ let brotli = 0;
 for (const file of files(DIST)) {
   if (!TEXT.test(file) || statSync(file).size < WORTHWHILE_BYTES) continue;
   const body = readFileSync(file);
+  // The server unpacks a script for the rare client that takes no compression.
+  if (file.endsWith('.js')) rmSync(file);
   if (existsSync(`${file}.gz`) && gunzipSync(readFileSync(`${file}.gz`)).equals(body)) continue;
   const gz = gzipSync(body, { level: 9 });
   const br = brotliCompressSync(body, {
