@@ -243,8 +243,7 @@ step('a closed position shows its untold candidates, and is reopened', async () 
   await steps.positionAction(page, 'Close position');
   await dialog().getByText(/^Email is not set up/).waitFor();
   await see(browser, page, 'pipeline-close');
-  await dialog().getByRole('radio', { name: 'Later' }).check();
-  await button(dialog(), 'Close position').click();
+  await button(dialog(), 'Close, tell later').click();
   await button(page, 'Tell candidates').click();
   const withNote = (hasText) => dialog().getByRole('listitem').filter({ hasText });
   const hidden = withNote('you cannot see whether they have an offer');
@@ -252,7 +251,7 @@ step('a closed position shows its untold candidates, and is reopened', async () 
   assert.equal(await hidden.getByRole('checkbox', { disabled: false }).count(), 0);
   const staying = 2 + (await hidden.count());
   for (const box of await withNote('Scorecards are still due').getByRole('checkbox').all()) await box.check();
-  await button(dialog(), /^Archive \d+ candidates$/).click();
+  await button(dialog(), 'Mark as told').click();
   await row('Chidi Okafor', 'offer').waitFor();
   await found(staying);
   await link(page.getByRole('main'), 'Positions').click();

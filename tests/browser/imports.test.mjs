@@ -124,7 +124,8 @@ test('an imported kit is edited in two browsers, and both edits are kept', async
   const second = await signedIn('/kits/backer');
   await heading(second, 'Bäcker').waitFor();
 
-  await first.getByLabel('Role', { exact: true }).fill('Baker');
+  for (const page of [first, second]) await page.getByText('Title and settings').click();
+  await first.getByLabel('Description').fill('Baker');
   await first.locator('[data-save="saved"]').waitFor();
   await second.getByLabel('Title', { exact: true }).fill('Night baker');
   await second.getByText('Your changes are kept on this device').waitFor();
@@ -134,6 +135,6 @@ test('an imported kit is edited in two browsers, and both edits are kept', async
   await see(browser, second, 'kit-conflict-review', { dark: true });
   await button(second, 'Combine both').click();
   await second.locator('[data-save="saved"]').waitFor();
-  const { title, role } = (await api('/kits/backer/draft')).kit;
-  assert.deepEqual([title, role], ['Night baker', 'Baker']);
+  const { title, description } = (await api('/kits/backer/draft')).kit;
+  assert.deepEqual([title, description], ['Night baker', 'Baker']);
 });

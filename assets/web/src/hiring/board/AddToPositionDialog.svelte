@@ -43,7 +43,11 @@
     for (const [from, people] of Object.entries(peopleOf(copied))) {
       added += await pipeline.copy(from, people, to, agreed);
     }
-    const text = s.done(namesOf(rows), added, options.find(({ value }) => value === to)?.label ?? '');
+    const text = s.done(
+      namesOf(rows),
+      added,
+      options.find(({ value }) => value === to)?.label ?? '',
+    );
     await ondone?.();
     toast.show(text);
     onclose();
@@ -55,9 +59,21 @@
     {#if options.length === 0}
       <Notice text={s.none}><Button href="/positions">{directoryText.toPositions}</Button></Notice>
     {:else}
-      <Select name="to" label={s.position} about={s.about} options={[{ value: '', label: s.choose }, ...options]} error={form.errors['to']} bind:value={to} />
+      <Select
+        name="to"
+        label={s.position}
+        about={s.about}
+        options={[{ value: '', label: s.choose }, ...options]}
+        error={form.errors['to']}
+        bind:value={to}
+      />
       {#if toAsk.length > 0}
-        <Checkbox name="agreed" label={s.agreed(toAsk)} about={s.agreedAbout} bind:checked={agreed} />
+        <Checkbox
+          name="agreed"
+          label={s.agreed(toAsk)}
+          about={s.agreedAbout}
+          bind:checked={agreed}
+        />
       {/if}
       {#if form.errors['agreed']}<Notice kind="bad" text={form.errors['agreed']} />{/if}
     {/if}

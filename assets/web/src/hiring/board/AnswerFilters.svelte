@@ -5,7 +5,15 @@
   import Menu from '../../parts/Menu.svelte';
   import Checkbox from '../../ui/Checkbox.svelte';
   import { filterText as s } from '../strings/table.ts';
-  import { type AnswerFilter, conditionText, filterOf, FILTERS_MAX, isTyped, optionsOf, type Question } from './answerFilters.ts';
+  import {
+    type AnswerFilter,
+    conditionText,
+    filterOf,
+    FILTERS_MAX,
+    isTyped,
+    optionsOf,
+    type Question,
+  } from './answerFilters.ts';
   import AnswerRange from './AnswerRange.svelte';
 
   interface Props {
@@ -34,8 +42,8 @@
 
 <div class="answer-filters" bind:this={root}>
   {#if typed.length > 0}
-    <Menu trigger="button quiet">
-      {#snippet label()}<ListFilter />{s.menu}{/snippet}
+    <Menu trigger="button">
+      {#snippet label()}<ListFilter /><span class="label">{s.menu}</span>{/snippet}
       <div class="questions" tabindex="-1">
         {#each typed as question, n (n)}
           {@const filter = value.find((one) => one.question === question.text)}
@@ -43,11 +51,19 @@
           <fieldset>
             <legend dir="auto">{question.text}</legend>
             {#if question.kind === 'number'}
-              <AnswerRange {filter} onchange={(range) => set({ question: question.text, ...range })} />
+              <AnswerRange
+                {filter}
+                onchange={(range) => set({ question: question.text, ...range })}
+              />
             {:else}
               <div class="options">
                 {#each optionsOf(question) as option (option)}
-                  <Checkbox label={option} bind:checked={() => chosen.includes(option), () => toggle(question.text, chosen, option)} />
+                  <Checkbox
+                    label={option}
+                    bind:checked={
+                      () => chosen.includes(option), () => toggle(question.text, chosen, option)
+                    }
+                  />
                 {/each}
               </div>
             {/if}
@@ -56,19 +72,28 @@
       </div>
     </Menu>
   {/if}
-  {#each value as filter, n (n)}
-    {@const condition = conditionText(filter)}
-    <span class="badge" title="{filter.question} {condition}">
-      <bdi class="question">{filter.question}</bdi>
-      <bdi class="condition">{condition}</bdi>
-      <button type="button" aria-label={s.remove(filter.question)} onclick={() => remove(filter.question)}><X /></button>
-    </span>
-  {/each}
+  {#if value.length > 0}<div class="chips">
+      {#each value as filter, n (n)}
+        {@const condition = conditionText(filter)}
+        <span class="badge" title="{filter.question} {condition}">
+          <bdi class="question">{filter.question}</bdi>
+          <bdi class="condition">{condition}</bdi>
+          <button
+            type="button"
+            aria-label={s.remove(filter.question)}
+            onclick={() => remove(filter.question)}
+          >
+            <X />
+          </button>
+        </span>
+      {/each}
+    </div>{/if}
 </div>
 
 <style>
   /* The menu and the chips wrap with the other controls of the row that holds them. */
-  .answer-filters {
+  .answer-filters,
+  .chips {
     display: contents;
   }
   .questions {
@@ -124,5 +149,14 @@
     border: 0;
     background: none;
     cursor: pointer;
+  }
+  /* Only the icon is shown. Screen readers still get the words. */
+  @media (max-width: 30rem) {
+    .label {
+      position: absolute;
+      width: 1px;
+      overflow: hidden;
+      clip-path: inset(50%);
+    }
   }
 </style>

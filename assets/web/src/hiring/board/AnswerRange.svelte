@@ -25,7 +25,15 @@
   {#each ['min', 'max'] as const as bound (bound)}
     <label>
       <span class="small soft">{s[bound]}</span>
-      <input bind:this={inputs[bound]} class="input" type="number" step="any" value={filter?.[bound]} aria-invalid={problem !== ''} onchange={apply} />
+      <input
+        bind:this={inputs[bound]}
+        class="input"
+        type="number"
+        step="any"
+        value={filter?.[bound]}
+        aria-invalid={problem !== ''}
+        onchange={apply}
+      />
     </label>
   {/each}
 </div>

@@ -9,7 +9,7 @@
   import { candidateText } from '../strings/candidates.ts';
   import Avatar from '../../ui/Avatar.svelte';
   import Button from '../../ui/Button.svelte';
-  import { tel } from '../candidates/contact.ts';
+  import { dialLink } from '../../shared/rounds/format.ts';
   import { candidateUrl } from './address.ts';
   import CandidateProfile from './CandidateProfile.svelte';
   import type { Panel } from './panel.svelte.ts';
@@ -61,7 +61,7 @@
       <a href={candidateUrl(profile.id, position.id)}><bdi>{name}</bdi></a>
     </h2>
     <p class="small soft">
-      {#if row?.phone}<a href={tel(row.phone)} dir="ltr">{row.phone}</a> ·{/if}
+      {#if row?.phone}<a href={dialLink(row.phone)} dir="ltr">{row.phone}</a> ·{/if}
       {[row?.email, row?.source].filter(Boolean).join(' · ')}
     </p>
     <div class="controls no-print">

@@ -59,8 +59,15 @@
     <thead>
       <tr>
         <td class="select">
-          <Checkbox label={bulk.selectPage} hideLabel indeterminate={selectedHere > 0 && selectedHere < rows.length} disabled={selection.isFull && selectedHere === 0}
-            bind:checked={() => selectedHere === rows.length, (wanted) => selection.set(rows, wanted)} />
+          <Checkbox
+            label={bulk.selectPage}
+            hideLabel
+            indeterminate={selectedHere > 0 && selectedHere < rows.length}
+            disabled={selection.isFull && selectedHere === 0}
+            bind:checked={
+              () => selectedHere === rows.length, (wanted) => selection.set(rows, wanted)
+            }
+          />
         </td>
         {@render heading(s.columns.name, 'name')}
         {@render heading(s.columns.stage, 'stage')}
@@ -72,18 +79,28 @@
       <tbody>
         <tr data-candidate={id} data-stage={row.stage} onclick={(event) => open(event, row)}>
           <td class="select">
-            <Checkbox label={bulk.select(name)} hideLabel disabled={selection.isFull && !selection.has(row)}
-              bind:checked={() => selection.has(row), (wanted) => selection.set([row], wanted)} />
+            <Checkbox
+              label={bulk.select(name)}
+              hideLabel
+              disabled={selection.isFull && !selection.has(row)}
+              bind:checked={() => selection.has(row), (wanted) => selection.set([row], wanted)}
+            />
           </td>
           <th scope="row" title={`${name}\n${row.email}`}>
-            <a id={opened === undefined ? undefined : `row-${id}`} href={rowUrl(row)} aria-current={id === opened}>
+            <a
+              id={opened === undefined ? undefined : `row-${id}`}
+              href={rowUrl(row)}
+              aria-current={id === opened}
+            >
               <bdi>{name}</bdi>
             </a>
           </th>
           <td class="stage"><RowStatus {row} compact /></td>
           {#each columns as column, n (n)}
             {@const text = column.text(row)}
-            <td class="detail {column.kind}" class:filled={text} title={text}><span>{text}</span></td>
+            <td class="detail {column.kind}" class:filled={text} title={text}>
+              <span>{text}</span>
+            </td>
           {/each}
         </tr>
         {#if row.snippet.length > 0}
@@ -266,7 +283,7 @@
       padding-inline-start: 2.25rem;
       translate: 0 -0.25rem;
     }
-    .plain,
+    th + .plain,
     .detail:not(.filled),
     .time.filled + .time {
       display: none;

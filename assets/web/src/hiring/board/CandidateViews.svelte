@@ -46,10 +46,12 @@
   let links = $derived([
     { href: path, label: s.tab(s.active, page.active) },
     ...optional('stage=new', pipelineText.stages.new, list.newCount),
-    ...(position.rounds.length > 1 || list.newCount > 0 || list.round ? page.rounds : []).map(({ round, count }) => ({
-      href: roundUrl(round),
-      label: s.tab(roundTitle(position, round), count),
-    })),
+    ...(position.rounds.length > 1 || list.newCount > 0 || list.round ? page.rounds : []).map(
+      ({ round, count }) => ({
+        href: roundUrl(round),
+        label: s.tab(roundTitle(position, round), count),
+      }),
+    ),
     ...optional('not_told=true', s.notTold, page.not_told),
     ...optional('kept=true', s.kept, page.kept),
     { href: groupUrl('archived'), label: s.tab(s.archived, page.archived) },
@@ -61,19 +63,22 @@
       .map(({ stage, count }) => ({
         value: stage as string,
         // The counts are of the whole position.
-        label: list.round || list.mark || list.answers.length > 0
-          ? pipelineText.stages[stage]
-          : s.option(pipelineText.stages[stage], count),
+        label:
+          list.round || list.mark || list.answers.length > 0
+            ? pipelineText.stages[stage]
+            : s.option(pipelineText.stages[stage], count),
       })),
   );
   let selection = $derived(list.selection);
   let actions = $derived(bulkActions(position, selection.rows, workflow));
   let offersAll = $derived(
-    page.total > list.rows.length && page.total !== selection.rows.length && list.rows.every((row) => selection.has(row)),
+    page.total > list.rows.length &&
+      page.total !== selection.rows.length &&
+      list.rows.every((row) => selection.has(row)),
   );
   let isSearched = $derived(Object.values(list.screening).some(Boolean));
   // The view, unless a filter narrows it.
-  let wholeView = $derived.by(() => {
+  let wholeView = $derived.by((): keyof typeof s.noneIn | null => {
     if (isSearched || list.round) return null;
     if (list.stage) return list.stage === 'new' && !list.mark ? 'new' : null;
     return list.mark || (list.group === 'all' ? null : list.group);
@@ -97,8 +102,16 @@
 
 <div>
   <Tabs label={s.views} {links} {current} />
-  <ListToolbar bind:search={list.search} onsearch={() => list.turnTo(0)} {selection} actions={{ ...actions, isDue: actions.isDue && !opened }} busy={workflow.busy}
-    all={offersAll ? { label: boardText.bulk.selectAll(page.total), load: () => list.matches() } : null}>
+  <ListToolbar
+    bind:search={list.search}
+    onsearch={() => list.turnTo(0)}
+    {selection}
+    actions={{ ...actions, isDue: actions.isDue && !opened }}
+    busy={workflow.busy}
+    all={offersAll
+      ? { label: boardText.bulk.selectAll(page.total), load: () => list.matches() }
+      : null}
+  >
     {#snippet select()}
       <Select
         name="stage"
@@ -114,9 +127,21 @@
   <p class="hidden-text" role="status">{s.found(page.total)}</p>
   <div class="results" tabindex="-1" bind:this={results}>
     {#if page.items.length > 0}
-      <CandidateTable rows={list.rows} columns={columnsOf(position, list)} {selection} order={list} loading={list.loading} {opened} onopen={(row) => onopen(row.person_id)} />
+      <CandidateTable
+        rows={list.rows}
+        columns={columnsOf(position, list)}
+        {selection}
+        order={list}
+        loading={list.loading}
+        {opened}
+        onopen={(row) => onopen(row.person_id)}
+      />
     {:else}
-      <NoCandidates view={wholeView} searched={list.search !== ''} href={wholeView ? groupUrl('all') : unfiltered} />
+      <NoCandidates
+        view={wholeView}
+        searched={list.search !== ''}
+        href={wholeView ? groupUrl('all') : unfiltered}
+      />
     {/if}
   </div>
 </div>

@@ -23,12 +23,23 @@
     select: Snippet;
     children?: Snippet;
   }
-  let { search = $bindable(), onsearch, selection, actions, busy, all, select, children }: Props = $props();
+  let {
+    search = $bindable(),
+    onsearch,
+    selection,
+    actions,
+    busy,
+    all,
+    select,
+    children,
+  }: Props = $props();
   const { list, bulk: s } = boardText;
   let field = $state<SearchField>();
   let root = $state<HTMLElement>();
 
-  onMount(() => register([{ id: 'find', label: list.search, keys: ['/'], run: (): void => field?.focus() }]));
+  onMount(() =>
+    register([{ id: 'find', label: list.search, keys: ['/'], run: (): void => field?.focus() }]),
+  );
 
   // Both remove the button that has the focus.
   function clear(): void {
@@ -41,9 +52,20 @@
   }
 </script>
 
-<div class="row toolbar no-print" class:selecting={selection.rows.length > 0} tabindex="-1" bind:this={root}>
+<div
+  class="row toolbar no-print"
+  class:selecting={selection.rows.length > 0}
+  tabindex="-1"
+  bind:this={root}
+>
   <div class="fields">
-    <SearchField bind:this={field} label={list.search} placeholder={list.searchShort} bind:value={search} {onsearch} />
+    <SearchField
+      bind:this={field}
+      label={list.search}
+      placeholder={list.searchShort}
+      bind:value={search}
+      {onsearch}
+    />
     {@render select()}
   </div>
   <div class="more">{@render children?.()}</div>
@@ -79,13 +101,21 @@
   .fields {
     --search-width: 100%;
     display: grid;
-    flex: 1 1 15rem;
+    flex: 1 1 14rem;
     grid-template-columns: minmax(0, 14rem) minmax(0, 11rem);
     gap: var(--s2);
     max-width: 25.5rem;
   }
   .more {
     display: contents;
+  }
+  /* Chips have their own line, so that the first tick does not move the rows. */
+  .more :global(.chips) {
+    display: flex;
+    flex-wrap: wrap;
+    order: 1;
+    gap: var(--s2);
+    width: 100%;
   }
   .bulk {
     margin-inline-start: auto;
@@ -108,7 +138,7 @@
       row-gap: 0;
     }
     .bulk > :global(.button) {
-      flex: auto;
+      flex: 1 1 min-content;
     }
   }
 </style>

@@ -16,7 +16,9 @@
 </script>
 
 {#each KINDS as { kind, Icon } (kind)}
-  {@const names = opinions.filter((one) => (one.opinion ?? 'asked') === kind).map((one) => one.display_name)}
+  {@const names = opinions
+    .filter((one) => (one.opinion ?? 'asked') === kind)
+    .map((one) => one.display_name)}
   {#if names.length > 0}
     {@const text = s[kind](names)}
     <span class="small {kind}" role="img" aria-label={text} title={text}>

@@ -5,7 +5,6 @@
 
 <script lang="ts">
   import Plus from '@lucide/svelte/icons/plus';
-  import { MediaQuery } from 'svelte/reactivity';
   import { saying } from '../../api/client.ts';
   import type { Position } from '../../api/hiring.ts';
   import { pipeline } from '../../shared/api/pipeline.ts';
@@ -41,7 +40,8 @@
   let { position, list, isPrimary, dialog = $bindable(), ondone }: Props = $props();
   const s = boardText.position;
   const SPREADSHEET = /\.(csv|tsv|xlsx|xlsm|xls|ods)$/i;
-  const narrow = new MediaQuery('max-width: 40rem');
+  const NARROW_PX = 640;
+  let width = $state(NARROW_PX);
   let files = $state.raw<File[]>([]);
   let problem = $state('');
   let busy = $state(false);
@@ -110,21 +110,17 @@
   }
 </script>
 
-{#snippet next()}
-  {#if untold > 0}
-    <Button {variant} busy={busy || list.loading} onclick={tell}>{s.tell(untold)}</Button>
-  {:else if isOpen && list.newCount > 0}
-    <Button {variant} href={reviewUrl}>{s.review}</Button>
-  {/if}
-{/snippet}
-
-<div data-position-header>
+<div data-position-header class:narrow={width < NARROW_PX} bind:clientWidth={width}>
   <PageHead title={position.title} back={{ href: '/positions', label: positions.title }}>
     <ActionMenu name={s.menu} {actions} />
     {#if isOpen && list.size > 0}
       <Button onclick={() => (dialog = 'add')}><Plus /><span>{positions.people.add}</span></Button>
     {/if}
-    {#if !narrow.current}{@render next()}{/if}
+    {#if untold > 0}
+      <Button {variant} busy={busy || list.loading} onclick={tell}>{s.tell(untold)}</Button>
+    {:else if isOpen && list.newCount > 0}
+      <Button {variant} href={reviewUrl}>{s.review}</Button>
+    {/if}
   </PageHead>
   {#key position.id}<PositionOwner {position} {ondone} />{/key}
   {#if position.closed_at}
@@ -134,7 +130,6 @@
     </div>
   {/if}
 </div>
-{#if narrow.current}{@render next()}{/if}
 {#if !isOpen && position.active > 0}
   <Notice kind="warn" text={closingText.untold(position.active)}>
     {#if position.may_decide}<Button onclick={() => (dialog = 'close')}>
@@ -190,19 +185,36 @@
     gap: var(--s2);
   }
   div :global(.head > .row) {
-    flex: none;
+    flex: 0 1 auto;
+    flex-wrap: nowrap;
     gap: var(--s2);
   }
   .closed {
     margin-block-start: var(--s2);
   }
+  /* On a phone or beside a CV, the actions move up and leave the whole width to the title. */
+  .narrow > :global(.head) {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr);
+    gap: 0;
+  }
+  .narrow :global(.head > .words) {
+    display: contents;
+  }
+  .narrow :global(.head a.back) {
+    align-self: center;
+  }
+  .narrow :global(h1) {
+    grid-area: 2 / 1 / 3 / 3;
+  }
+  .narrow :global(.head > .row) {
+    justify-content: flex-end;
+  }
   /* Only the plus is shown. Screen readers still get the words. */
-  @media (max-width: 40rem) {
-    span {
-      position: absolute;
-      width: 1px;
-      overflow: hidden;
-      clip-path: inset(50%);
-    }
+  .narrow span {
+    position: absolute;
+    width: 1px;
+    overflow: hidden;
+    clip-path: inset(50%);
   }
 </style>

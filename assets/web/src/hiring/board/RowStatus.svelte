@@ -25,7 +25,9 @@
 
 {#snippet mark(Icon: Component, text: string, tone: 'warn' | 'info' = 'warn')}
   {#if compact}
-    <span class="mark" class:warn={tone === 'warn'} role="img" aria-label={text} title={text}><Icon /></span>
+    <span class="mark" class:warn={tone === 'warn'} role="img" aria-label={text} title={text}>
+      <Icon />
+    </span>
   {:else}
     <Badge {tone}>{text}</Badge>
   {/if}

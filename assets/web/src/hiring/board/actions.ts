@@ -7,7 +7,14 @@ import { boardText } from '../../shared/strings/board.ts';
 import { heldText } from '../../shared/strings/held.ts';
 import { positions } from '../../strings/positions.ts';
 import type { Action } from '../../ui/ActionMenu.svelte';
-import { allows, currentInterview, isArchived, isUpcoming, roundTitle, type Step } from './rules.ts';
+import {
+  allows,
+  currentInterview,
+  isArchived,
+  isUpcoming,
+  roundTitle,
+  type Step,
+} from './rules.ts';
 import type { Workflow } from './workflow.svelte.ts';
 
 // A candidate in one position, for a viewer who manages it.

@@ -19,7 +19,8 @@ function comparison(position: Position, rows: PipelineRow[]): Action[] {
 }
 
 function download(position: Position, rows: PipelineRow[]): Action {
-  if (rows.length > BATCH_MAX) return { label: s.export, run: () => toast.fail(s.exportLimit(BATCH_MAX)) };
+  if (rows.length > BATCH_MAX)
+    return { label: s.export, run: () => toast.fail(s.exportLimit(BATCH_MAX)) };
   const href = pipeline.exportUrl(position.id, { people: idsOf(rows).join(',') });
   return { label: s.export, href, download: true };
 }
@@ -29,10 +30,14 @@ export function bulkActions(position: Position, rows: PipelineRow[], workflow: W
     wanted.flatMap((step) => {
       const schedules = step === 'book' || step === 'schedule';
       // A candidate who has a time already gets another one only in their own panel.
-      const some = rows.filter((row) => allows(position, row, step) && (!schedules || needsTime(row)));
+      const some = rows.filter(
+        (row) => allows(position, row, step) && (!schedules || needsTime(row)),
+      );
       const label = s.some(boardText.actions.names[step], some.length, rows.length);
       const run = (): void =>
-        schedules && some.length > BATCH_MAX ? toast.fail(s.scheduleLimit(BATCH_MAX)) : workflow.start(step, some);
+        schedules && some.length > BATCH_MAX
+          ? toast.fail(s.scheduleLimit(BATCH_MAX))
+          : workflow.start(step, some);
       return some.length > 0 ? [{ label, run }] : [];
     });
   function due(): Action[] {

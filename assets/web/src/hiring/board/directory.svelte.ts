@@ -1,7 +1,12 @@
 // The candidates of all positions: the filter, which is in the URL, the rows and the selection.
 import { saying } from '../../api/client.ts';
 import { allPages } from '../../lib/api/pages.ts';
-import { BATCH_MAX, type ListedCandidate, pipeline, type Query } from '../../shared/api/pipeline.ts';
+import {
+  BATCH_MAX,
+  type ListedCandidate,
+  pipeline,
+  type Query,
+} from '../../shared/api/pipeline.ts';
 import { PagedList } from '../../ui/pagedList.svelte.ts';
 import { toast } from '../../ui/toast.svelte.ts';
 import { param, replaceParams } from './address.ts';
@@ -31,7 +36,9 @@ export class Directory {
   });
   // A page can repeat rows after a candidate was removed.
   readonly rows: ListedCandidate[] = $derived(
-    Object.values(byKey(this.list.value?.items ?? [])).filter((row) => row.kept || !this.shown['kept']),
+    Object.values(byKey(this.list.value?.items ?? [])).filter(
+      (row) => row.kept || !this.shown['kept'],
+    ),
   );
 
   restoreSelection(): void {
@@ -47,7 +54,10 @@ export class Directory {
 
   async matches(): Promise<Row[]> {
     const asked = { ...query(), limit: String(BATCH_MAX) };
-    const { items } = await allPages((cursor = '') => pipeline.everyone({ ...asked, cursor }), SELECTION_MAX / BATCH_MAX);
+    const { items } = await allPages(
+      (cursor = '') => pipeline.everyone({ ...asked, cursor }),
+      SELECTION_MAX / BATCH_MAX,
+    );
     return Object.values(byKey(items));
   }
 
@@ -55,6 +65,8 @@ export class Directory {
   async changed(rows: Row[]): Promise<void> {
     this.selection.set(rows, false);
     const current = byKey((await loadRows(peopleOf(rows)).catch(report)) ?? []);
-    this.list.update((rows) => rows.map((row) => ({ ...row, ...current[keyOf(row)], snippet: row.snippet })));
+    this.list.update((rows) =>
+      rows.map((row) => ({ ...row, ...current[keyOf(row)], snippet: row.snippet })),
+    );
   }
 }

@@ -1,11 +1,7 @@
 // A position's list of candidates: its filter, its current page and the selection. All of them
 // survive a reload or a visit to a debrief.
 import { saying } from '../../api/client.ts';
-import {
-  pipeline,
-  type PipelinePage,
-  type Query,
-} from '../../shared/api/pipeline.ts';
+import { pipeline, type PipelinePage, type Query } from '../../shared/api/pipeline.ts';
 import { boardText } from '../../shared/strings/board.ts';
 import { pipelineText } from '../strings/pipeline.ts';
 import { idsIn, param, replaceParams } from './address.ts';
@@ -104,7 +100,10 @@ export class CandidateList {
     this.loading = true;
     try {
       const query = { ...this.query, limit: String(PAGE_SIZE), cursor: String(this.offset) };
-      const [page] = await Promise.all([pipeline.page(this.position, query), withSelection && this.selection.load()]);
+      const [page] = await Promise.all([
+        pipeline.page(this.position, query),
+        withSelection && this.selection.load(),
+      ]);
       if (request !== this.requests) return;
       const lastOffset = Math.max(0, Math.ceil(page.total / PAGE_SIZE) - 1) * PAGE_SIZE;
       // The last page has emptied, for example after a rejection.

@@ -13,7 +13,11 @@ const CHANGES: Record<Mark, [change: Marks, undo: Marks]> = {
 };
 
 // `ondone` gets the rows that changed, also if a later request fails. A failure is shown.
-export async function applyMark(mark: Mark, rows: Row[], ondone: (rows: Row[]) => Promise<void>): Promise<void> {
+export async function applyMark(
+  mark: Mark,
+  rows: Row[],
+  ondone: (rows: Row[]) => Promise<void>,
+): Promise<void> {
   async function save(marks: Marks): Promise<void> {
     const changed: Row[] = [];
     try {

@@ -14,7 +14,10 @@ import { inPosition } from './rows.ts';
 import { cancelledBy, idsOf, type Mark, namesOf, type Step } from './rules.ts';
 
 export type Dialog =
-  | { kind: 'book' | 'schedule' | 'log' | 'email' | 'write' | 'move' | 'skip' | 'copy'; rows: PipelineRow[] }
+  | {
+      kind: 'book' | 'schedule' | 'log' | 'email' | 'write' | 'move' | 'skip' | 'copy';
+      rows: PipelineRow[];
+    }
   | { kind: 'status'; rows: PipelineRow[]; status: Status }
   | { kind: 'uncancelled'; rows: PipelineRow[]; waiting: Waiting[] }
   | { kind: 'appointment' | 'held'; interview: string; name: string }
@@ -65,11 +68,13 @@ export class Workflow {
 
   async setStatus(rows: PipelineRow[], status: Status | null, reason = ''): Promise<void> {
     await this.checkUnchanged(rows);
-    const { items, waiting } = await pipeline.setStatus(this.position, idsOf(rows), status, reason).catch(async (error: unknown) => {
-      // Earlier batches may have been saved.
-      if (rows.length > BATCH_MAX) await this.ondone([]);
-      throw error;
-    });
+    const { items, waiting } = await pipeline
+      .setStatus(this.position, idsOf(rows), status, reason)
+      .catch(async (error: unknown) => {
+        // Earlier batches may have been saved.
+        if (rows.length > BATCH_MAX) await this.ondone([]);
+        throw error;
+      });
     await this.ondone(rows);
     const cleared = rows[0]?.stage === 'new' ? s.shortlisted : s.reinstated;
     const text = status ? s.done(status, namesOf(rows)) : cleared(namesOf(rows));

@@ -57,7 +57,9 @@
     })),
   );
   let offersAll = $derived(
-    list.value?.next && selection.rows.length === directory.rows.length && directory.rows.every((row) => selection.has(row)),
+    list.value?.next &&
+      selection.rows.length === directory.rows.length &&
+      directory.rows.every((row) => selection.has(row)),
   );
 
   const firstVisit = router.visit;
@@ -110,12 +112,32 @@
   <PageHead title={s.title} />
   {#if positions.problem && !list.problem}<Notice kind="bad" text={positions.problem} />{/if}
   <div>
-    <Tabs label={s.views} links={[{ href: ALL, label: s.all }, { href: KEPT, label: s.kept }]} current={view} />
-    <ListToolbar bind:search onsearch={(q) => directory.filter({ q })} {selection} {actions} {busy}
-      all={offersAll ? { label: bulk.selectMatches, load: () => directory.matches() } : null}>
+    <Tabs
+      label={s.views}
+      links={[
+        { href: ALL, label: s.all },
+        { href: KEPT, label: s.kept },
+      ]}
+      current={view}
+    />
+    <ListToolbar
+      bind:search
+      onsearch={(q) => directory.filter({ q })}
+      {selection}
+      {actions}
+      {busy}
+      all={offersAll ? { label: bulk.selectMatches, load: () => directory.matches() } : null}
+    >
       {#snippet select()}
         {#if options.length > 1 || position}
-          <Select name="position" hideLabel label={s.position} options={[{ value: '', label: directoryText.allPositions }, ...options]} bind:value={position} onchange={(id) => directory.filter({ position: id })} />
+          <Select
+            name="position"
+            hideLabel
+            label={s.position}
+            options={[{ value: '', label: directoryText.allPositions }, ...options]}
+            bind:value={position}
+            onchange={(id) => directory.filter({ position: id })}
+          />
         {/if}
       {/snippet}
     </ListToolbar>
@@ -152,7 +174,13 @@
 {#each writing ? [writing] : [] as email (email)}
   <Lazy quiet load={() => import('../../shared/mail/EmailDialog.svelte')}>
     {#snippet children(EmailDialog)}
-      <EmailDialog position={email.position} people={idsOf(email.rows)} blank ondone={() => changed(email.rows)} onclose={() => (writing = null)} />
+      <EmailDialog
+        position={email.position}
+        people={idsOf(email.rows)}
+        blank
+        ondone={() => changed(email.rows)}
+        onclose={() => (writing = null)}
+      />
     {/snippet}
   </Lazy>
 {/each}

@@ -91,9 +91,12 @@
 
 {#snippet failure()}
   {#if problem}
-    <Notice kind="bad" text={problem}><Button onclick={reload}>{t.retry}</Button>
-{#if !list.page && (list.search || list.answers.length > 0)}<Button href="/positions/{id}">{s.list.clearFilters}</Button>{/if}
-</Notice>
+    <Notice kind="bad" text={problem}>
+      <Button onclick={reload}>{t.retry}</Button>
+      {#if !list.page && (list.search || list.answers.length > 0)}<Button href="/positions/{id}">
+          {s.list.clearFilters}
+        </Button>{/if}
+    </Notice>
   {:else if !position || !list.page}
     <p class="soft" role="status">{t.loading}</p>
   {/if}
@@ -115,7 +118,13 @@
         {/snippet}
       </Lazy>
     {:else}
-      <PositionHeader {position} {list} isPrimary={!profile && list.selection.rows.length === 0} bind:dialog ondone={() => changed()} />
+      <PositionHeader
+        {position}
+        {list}
+        isPrimary={!profile && list.selection.rows.length === 0}
+        bind:dialog
+        ondone={() => changed()}
+      />
       {@render failure()}
       {#if list.page && list.size > 0}
         <CandidateViews

@@ -30,7 +30,8 @@ export const copyText = {
   position: 'Position',
   choose: 'Choose a position',
   about: 'The CV and contact details are copied. Answers, comments and scorecards are not.',
-  agreed: (names: readonly string[]): string => `${someNames(names)} agreed to be considered for it`,
+  agreed: (names: readonly string[]): string =>
+    `${someNames(names)} agreed to be considered for it`,
   agreedAbout: 'Ask first: their details were collected for one position only.',
   notAgreed: 'Tick the box once they have agreed.',
   action: 'Add',

@@ -44,25 +44,36 @@ export const pipeline = {
   everyone: (query: Query) => http.get('/candidates', { query }),
   ids: async (id: Id, query: Query): Promise<Id[]> =>
     (await http.get('/positions/{id}/pipeline/ids', { path: { id }, query })).people,
-  row: (id: Id, person: Id) => http.get('/positions/{id}/candidates/{person}', { path: { id, person } }),
+  row: (id: Id, person: Id) =>
+    http.get('/positions/{id}/candidates/{person}', { path: { id, person } }),
   rows: async (id: Id, all: readonly Id[]): Promise<PipelineRow[]> => {
     const pages = await inBatches(all, (people) =>
-      pipeline.page(id, { people: people.join(','), sort: 'name', limit: String(BATCH_MAX) }));
+      pipeline.page(id, { people: people.join(','), sort: 'name', limit: String(BATCH_MAX) }),
+    );
     return pages.flatMap((page) => page.items);
   },
   setStatus: async (id: Id, all: readonly Id[], status: Status | null, reason = '') => {
     const done = await inBatches(all, (people) =>
-      http.put('/positions/{id}/pipeline/status', { path: { id }, body: { people, status, reason } }));
+      http.put('/positions/{id}/pipeline/status', {
+        path: { id },
+        body: { people, status, reason },
+      }),
+    );
     return { items: done.flatMap((one) => one.items), waiting: done.flatMap((one) => one.waiting) };
   },
   changeRound: (id: Id, change: RoundChange, all: readonly Id[], round: string) =>
-    inBatches(all, (people) => http.post(`/positions/{id}/pipeline/${change}`, { path: { id }, body: { people, round } })),
+    inBatches(all, (people) =>
+      http.post(`/positions/{id}/pipeline/${change}`, { path: { id }, body: { people, round } }),
+    ),
   mark: (id: Id, all: readonly Id[], marks: Marks) =>
-    inBatches(all, (people) => http.put('/positions/{id}/pipeline/marks', { path: { id }, body: { people, ...marks } })),
+    inBatches(all, (people) =>
+      http.put('/positions/{id}/pipeline/marks', { path: { id }, body: { people, ...marks } }),
+    ),
   // Returns how many were not in the other position yet.
   copy: async (id: Id, all: readonly Id[], to: Id, agreed: boolean): Promise<number> => {
     const done = await inBatches(all, (people) =>
-      http.post('/positions/{id}/pipeline/copy', { path: { id }, body: { people, to, agreed } }));
+      http.post('/positions/{id}/pipeline/copy', { path: { id }, body: { people, to, agreed } }),
+    );
     return done.reduce((sum, one) => sum + one.added, 0);
   },
   closing: (id: Id) => http.get('/positions/{id}/closing', { path: { id } }),

@@ -80,7 +80,8 @@ export const boardText = {
     tab: (title: string, n: number): string =>
       /\d$/.test(title) ? `${title} (${whole(n)})` : `${title} ${whole(n)}`,
     search: 'Search names, CVs and answers',
-    searchAbout: 'Every word must be in the name, email address, CV or answers. Scanned CVs are not searched.',
+    searchAbout:
+      'Every word must be in the name, email address, CV or answers. Scanned CVs are not searched.',
     searchShort: 'Search',
     byStage: 'Filter by status',
     anyStage: 'Any status',
@@ -103,7 +104,13 @@ export const boardText = {
     emptyAbout: 'Publish an application page, add people by name, or drop a folder of CVs here.',
     publish: 'Set up the application page',
     noMatch: 'No candidates match these filters.',
-    noneIn: { active: 'No active candidates.', archived: 'No archived candidates.', new: 'No new applicants.', not_told: 'Every rejected candidate has been told.', kept: 'Choose “Keep in mind” on a runner-up to find them here later.' },
+    noneIn: {
+      active: 'No active candidates.',
+      archived: 'No archived candidates.',
+      new: 'No new applicants.',
+      not_told: 'Every rejected candidate has been told.',
+      kept: 'Choose “Keep in mind” on a runner-up to find them here later.',
+    },
     clearFilters: 'Clear filters',
     showAll: 'Show all candidates',
     pages: 'Pages of candidates',
@@ -120,11 +127,13 @@ export const boardText = {
     selectPage: 'Select all on this page',
     selectAll: (n: number): string => `Select all ${whole(n)}`,
     selectMatches: 'Select all matches',
-    selected: (n: number, most: number): string => `${whole(n)} selected${n < most ? '' : ' (the limit)'}`,
+    selected: (n: number, most: number): string =>
+      `${whole(n)} selected${n < most ? '' : ' (the limit)'}`,
     some: (action: string, n: number, of: number): string =>
       n < of ? `${action} (${n} of ${of})` : action,
     export: 'Export selected',
-    exportLimit: (most: number): string => `Select up to ${most} candidates, or export the whole list from the menu beside the title.`,
+    exportLimit: (most: number): string =>
+      `Select up to ${most} candidates, or export the whole list from the menu beside the title.`,
     scheduleLimit: (most: number): string => `Select up to ${most} candidates to schedule at once.`,
     clear: 'Clear selection',
   },
@@ -134,7 +143,8 @@ export const boardText = {
     no: (names: readonly string[]): string => `${someNames(names)} said no`,
     asked: (names: readonly string[]): string => `Asked ${someNames(names)}`,
     waiting: 'Asked',
-    short: (names: readonly string[]): string => names.length > 1 ? whole(names.length) : (names[0]?.split(' ')[0] ?? ''),
+    short: (names: readonly string[]): string =>
+      names.length > 1 ? whole(names.length) : (names[0]?.split(' ')[0] ?? ''),
   },
 
   marked: {
