@@ -29,6 +29,11 @@ CREATE INDEX email_note_of_interview ON email_note (interview) WHERE interview I
 -- When a rejected candidate was last told. `told_by` is set if a person marked that by hand.
 ALTER TABLE applicant ADD COLUMN told_at INTEGER;
 ALTER TABLE applicant ADD COLUMN told_by TEXT;
+-- Whoever closed a position without an email said that they told its candidates in another way.
+UPDATE applicant AS a SET told_at = s.at FROM applicant_status AS s
+WHERE s.person = a.person AND s.position = a.position AND s.reason = 'Position closed'
+AND NOT EXISTS (
+    SELECT 1 FROM decision_email WHERE person = s.person AND position = s.position AND at >= s.at);
 -- Who chose to keep the candidate in mind, and when.
 ALTER TABLE applicant ADD COLUMN kept_at INTEGER;
 ALTER TABLE applicant ADD COLUMN kept_by TEXT;

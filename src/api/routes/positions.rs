@@ -18,6 +18,7 @@ const FILTER: &[Parameter] = &[
     text("group", "Defaults to both").one_of(&["active", "archived"]),
     custom("stage", "Only candidates in this stage", stage_schema),
     text("round", "Only candidates in the round with this id"),
+    flag("new_in_rounds", "`false` leaves new candidates out of `round` and of `rounds`"),
     text("q", "Words in the name, email address, CV or answers; case and accents are ignored"),
     text("answers", "A JSON array of objects with `question`, and `any_of`, `min` or `max`"),
     flag("not_told", "`true` for only the rejected candidates who have not been told"),

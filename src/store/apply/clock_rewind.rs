@@ -40,6 +40,10 @@ pub(super) fn rewind_clock(
         }
     }
     db.execute("UPDATE api_token SET last_used_on = ?1 WHERE last_used_on > ?1", [to.day().0])?;
+    if crate::query::screening::known(db)? {
+        db.execute("UPDATE applicant SET told_at = ?1 WHERE told_at > ?1", [to.0])?;
+        db.execute("UPDATE applicant SET kept_at = ?1 WHERE kept_at > ?1", [to.0])?;
+    }
     // A future step would block all codes until then. Accept current codes again, except the oldest
     // one in the window.
     let step = to.0.div_euclid(FACTOR_STEP_MS);

@@ -98,12 +98,12 @@ fn conclude(
         if !stage.is_archived() && obstacle.is_none() {
             let end = ApplicationChange::SetStatus(Some(CandidateStatus::Rejected), CLOSED_REASON);
             application_state::change(db, envelope, application, end)?;
-            due.extend(email);
-        } else if found.is_not_told(author, &placement) {
-            match email {
-                Some(email) => due.push(email),
-                None => told::mark(db, (author, envelope.at), application, true)?,
-            }
+        } else if !found.is_not_told(author, &placement) {
+            continue;
+        }
+        match email {
+            Some(email) => due.push(email),
+            None => told::mark(db, (author, envelope.at), application, true)?,
         }
     }
     decision_emails::queue(db, envelope, position.id, &due)

@@ -327,8 +327,7 @@ pub fn application(
     }
     let is_decided = application.interviews.iter().any(|item| !item.decisions.is_empty());
     if version >= SCREENING && (is_rejected || is_decided) {
-        let status = application.status.as_ref();
-        application.notices = Some(told::notices(db, (position, person), status)?);
+        application.notices = Some(told::notices(db, (position, person))?);
     }
     Ok(Some(application))
 }

@@ -72,7 +72,7 @@ pub struct PipelineTally {
 pub struct PipelineFilter {
     /// Only this stage.
     pub stage: Option<PipelineStage>,
-    /// Only this round. New candidates are in none, unless `stage` asks for them.
+    /// Only this round.
     pub round: Option<String>,
     /// Words that must all occur in the name or the email address.
     pub words: Vec<String>,
@@ -98,6 +98,8 @@ pub struct PipelineView<'a> {
     archived: Option<bool>,
     /// Those who match a filter's words whatever their name.
     found: Vec<PersonId>,
+    /// Whether new candidates count as being in the first round.
+    new_in_rounds: bool,
 }
 
 impl<'a> PipelineView<'a> {
@@ -118,7 +120,15 @@ impl<'a> PipelineView<'a> {
         let common = [position.id.to_string(), serde_json::to_string(&rows)?, viewer.to_string()];
         let common = common.map(Cell::Text);
         let is_counted = version >= BOOKING;
-        Ok(PipelineView { db, prefix, common, is_counted, archived: None, found: Vec::new() })
+        Ok(PipelineView {
+            db,
+            prefix,
+            common,
+            is_counted,
+            archived: None,
+            found: Vec::new(),
+            new_in_rounds: true,
+        })
     }
 
     /// The same view, in which filters match only one group.
@@ -130,6 +140,16 @@ impl<'a> PipelineView<'a> {
     /// The same view, in which a filter's words also match these results of the search index.
     pub fn with_found(self, found: Vec<PersonId>) -> Self {
         PipelineView { found, ..self }
+    }
+
+    /// The same view, with new candidates in the first round or in none.
+    pub fn with_new_in_rounds(self, new_in_rounds: bool) -> Self {
+        PipelineView { new_in_rounds, ..self }
+    }
+
+    /// Whether the candidates in this stage count as being in their round.
+    pub fn has_round(&self, stage: PipelineStage) -> bool {
+        self.new_in_rounds || stage != PipelineStage::New
     }
 
     /// The rejected candidates who have not been told.
@@ -237,8 +257,8 @@ impl<'a> PipelineView<'a> {
     }
 
     fn has_stage(&self, filter: &PipelineFilter, stage: PipelineStage) -> bool {
-        let is_in_round = filter.round.is_none() || stage != PipelineStage::New;
-        filter.stage.map_or(is_in_round, |only| only == stage)
+        filter.stage.is_none_or(|only| only == stage)
+            && (filter.round.is_none() || self.has_round(stage))
             && self.archived.is_none_or(|archived| archived == stage.is_archived())
     }
 
@@ -285,7 +305,7 @@ impl<'a> PipelineView<'a> {
         };
         if let Some(round) = &filter.round {
             and("round = ?", Cell::Text(round.clone()));
-            if filter.stage.is_none() {
+            if !self.new_in_rounds {
                 and("+stage <> ?", Cell::Integer(PipelineStage::New as i64));
             }
         }

@@ -6,6 +6,7 @@ pub mod kept;
 pub mod mentions;
 pub mod told;
 
+use greenroom_domain::appointment::format::InterviewFormat;
 use greenroom_domain::id::PersonId;
 use greenroom_domain::interview::InterviewState;
 use greenroom_domain::schema_version::SCREENING;
@@ -13,6 +14,7 @@ use greenroom_domain::scorecard::CardState;
 use greenroom_domain::time::Time;
 use rusqlite::Connection;
 
+use super::appointment::format;
 use super::{Fault, candidate_access, position_access, room, schema_version, scorecard};
 
 /// Whether the schema version stores marks and mentions.
@@ -42,15 +44,18 @@ impl OpinionFilter {
                 let cards = scorecard::all(db, id)?.into_iter();
                 let submitted = cards.filter(|card| card.state == CardState::Submitted);
                 let times = submitted.filter_map(|card| card.submitted_at);
-                since = times.chain(room.started_at).chain(since).min();
+                // Nobody starts a room for a phone call or a visit.
+                let has_room = format::of(db, id)? == InterviewFormat::Video;
+                let planned = room.plan.scheduled_at.filter(|_| !has_room);
+                since = times.chain(room.started_at).chain(planned).chain(since).min();
             }
         }
         Ok(OpinionFilter { viewer, since })
     }
 
     /// Whether the viewer owes a scorecard.
-    pub fn is_blind(self) -> bool {
-        self.since.is_some()
+    pub fn is_blind(self, now: Time) -> bool {
+        self.since.is_some_and(|since| since <= now)
     }
 
     /// Whether the viewer may see what this person said at this time.

@@ -72,7 +72,7 @@ pub(super) fn read(
         applications,
         interviews: shown,
         comments: visible_comments,
-        comments_blind: manages && opinions.is_blind(),
+        comments_blind: manages && opinions.is_blind(app.replica.now()),
         timeline,
         etag: found.details_scope().map(tag).transpose()?.flatten(),
     }))

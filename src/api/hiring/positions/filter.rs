@@ -29,6 +29,7 @@ pub(crate) struct PipelineQuery {
     group: Option<PipelineGroup>,
     stage: Option<PipelineStage>,
     round: Option<String>,
+    new_in_rounds: Option<bool>,
     q: Option<String>,
     people: Option<String>,
     answers: Option<String>,
@@ -54,6 +55,7 @@ pub(super) struct Criteria {
     pub(super) terms: Vec<String>,
     filter: PipelineFilter,
     group: Option<PipelineGroup>,
+    new_in_rounds: bool,
     answers: Vec<AnswerFilter>,
     not_told: bool,
     kept: bool,
@@ -95,7 +97,8 @@ impl PipelineQuery {
             }
         }
         let PipelineQuery { group, not_told, kept, .. } = self;
-        Ok(Criteria { terms, filter, group, answers, not_told, kept })
+        let new_in_rounds = self.new_in_rounds.unwrap_or(true);
+        Ok(Criteria { terms, filter, group, new_in_rounds, answers, not_told, kept })
     }
 }
 
@@ -125,7 +128,7 @@ impl Criteria {
         if !self.answers.is_empty() {
             narrow(query::intake::with_answers(db, position.id, &self.answers)?);
         }
-        Ok((view, filter))
+        Ok((view.with_new_in_rounds(self.new_in_rounds), filter))
     }
 }
 

@@ -52,7 +52,7 @@ pub(crate) struct PipelineResponse {
     active: usize,
     /// The number of those who were hired or rejected, withdrew or declined an offer.
     archived: usize,
-    /// The number of active candidates in each round, whatever the filter. New ones are in none.
+    /// The number of active candidates in each round, whatever the filter.
     rounds: Vec<RoundCount>,
     /// The number of rejected candidates who have not been told, whatever the filter.
     not_told: usize,
@@ -107,11 +107,10 @@ pub(crate) async fn list(
             tallies.iter().filter(|tally| matches(tally)).map(|tally| tally.candidates).sum()
         };
         let in_stage = |stage| StageCount { stage, count: count(&|tally| tally.stage == stage) };
-        let is_screened =
-            |stage: PipelineStage| !stage.is_archived() && stage != PipelineStage::New;
+        let counts = |stage: PipelineStage| !stage.is_archived() && pipeline.has_round(stage);
         let in_round = |id: &String| RoundCount {
             round: id.clone(),
-            count: count(&|tally| is_screened(tally.stage) && tally.round.as_ref() == Some(id)),
+            count: count(&|tally| counts(tally.stage) && tally.round.as_ref() == Some(id)),
         };
         let first = most_urgent(&pipeline, &tallies)?;
         let up_next = first.map(|person| row(person, &[])).transpose()?;

@@ -1,23 +1,19 @@
 //! Whether a rejected candidate has been told.
 
 use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::rounds::CLOSED_REASON;
 use greenroom_domain::screening::Notices;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 
 use super::known;
 use crate::Fault;
-use crate::query::applicant_status::StoredStatus;
 use crate::query::position_access::owner;
 use crate::query::{self, optional_time};
 
-/// The attempts to tell a candidate. Whoever closes a position without an email says that they
-/// tell its candidates in another way.
+/// The attempts to tell a candidate.
 pub(crate) fn notices(
     db: &Connection,
     (position, person): (PositionId, PersonId),
-    status: Option<&StoredStatus>,
 ) -> Result<Notices, Fault> {
     let mut statement = db.prepare_cached(
         "WITH email AS (
@@ -29,13 +25,12 @@ pub(crate) fn notices(
              (SELECT max(at) FROM email WHERE failed) AS failed_at
          FROM applicant WHERE position = ?1 AND person = ?2",
     )?;
-    let closed_at = status.filter(|stored| stored.reason == CLOSED_REASON).map(|stored| stored.at);
     Ok(statement.query_row(params![position, person], |row| {
         Ok(Notices {
             emailed_at: optional_time(row, "emailed_at")?,
             failed_at: optional_time(row, "failed_at")?,
             marked_at: optional_time(row, "marked_at")?,
-            assumed_at: optional_time(row, "told_at")?.max(closed_at),
+            assumed_at: optional_time(row, "told_at")?,
         })
     })?)
 }

@@ -88,7 +88,7 @@ async fn answers_are_filtered_searched_and_exported_and_reject_nobody() {
     let permit = json!({"question": "Permit?", "any_of": ["Yes"]});
     for (query, expected) in [
         ("stage=new".to_owned(), vec![0_usize, 1, 2]),
-        ("round=first".to_owned(), vec![]),
+        ("round=first&new_in_rounds=false".to_owned(), vec![]),
         ("q=forklift".to_owned(), vec![1]),
         ("q=sourdough".to_owned(), vec![0]),
         ("q=salary".to_owned(), vec![]),
@@ -110,7 +110,8 @@ async fn answers_are_filtered_searched_and_exported_and_reject_nobody() {
         assert!(row["snippet"].to_string().contains("Sourdough"), "{row}");
         assert_eq!(row["answers"].to_string(), answers(VALID));
     }
-    assert_eq!(team.get("/pipeline").await["rounds"][0]["count"], 0);
+    assert_ne!(team.get("/pipeline?round=first").await["total"], 0);
+    assert_eq!(team.get("/pipeline?new_in_rounds=false").await["rounds"][0]["count"], 0);
 
     team.publish(json!([{"text": "Pay?", "kind": "number"}])).await.ok(200);
     let csv = export("").await;

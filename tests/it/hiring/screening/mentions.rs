@@ -6,6 +6,7 @@ use super::{Team, restrict, tasks};
 use crate::api::{Reply, text};
 use crate::hiring::access::{named, rate};
 use crate::hiring::candidate_page::{column, enter, page};
+use crate::hiring::{at, in_days};
 use crate::org::Person;
 
 async fn ask(team: &Team, colleague: &Person, candidate: &str) -> Reply {
@@ -89,4 +90,21 @@ async fn a_colleague_who_owes_a_scorecard_gets_no_task_email_or_opinion() {
     rate(martin, &live).await;
     assert_eq!(tasks(martin, "mentions").await[0]["text"], "Weak, I think");
     assert!(team.row(martin, &cleo).await["opinions"].to_string().contains("\"no\""));
+}
+
+#[tokio::test]
+async fn an_opinion_after_a_phone_call_is_hidden_although_no_room_was_started() {
+    let team = Team::new().await;
+    let mut plan = json!({"title": "Night baker", "rounds": team.job["rounds"]});
+    plan["rounds"][0]["format"] = json!("phone");
+    team.owner.api.put(&at(&team.job, ""), plan).await.ok(200);
+    for (name, days, visible) in [("Cleo", 0, 0), ("Dev", 2, 1)] {
+        let person = team.add(name).await;
+        let call = json!({"candidate": person, "round": "first",
+            "starts_at": in_days(days), "time_zone": "Etc/UTC"});
+        team.owner.api.post(&at(&team.job, "/interviews"), call).await.ok(201);
+        team.comment(&team.owner, &person, json!({"text": "", "opinion": "no"})).await.ok(201);
+        let row = team.row(&team.colleague, &person).await;
+        assert_eq!(row["opinions"].as_array().unwrap().len(), visible, "{name}");
+    }
 }
