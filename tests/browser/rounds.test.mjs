@@ -105,22 +105,26 @@ step('a booking link carries a note, and a phone screen is booked with a number'
   const zoe = (pages.zoe = await browser.person());
   await zoe.setViewportSize(PHONE);
   await zoe.goto(urlIn(email, 'book'));
-  await zoe.getByRole('radio', { name: /\d:\d\d/ }).first().check();
+  await button(zoe, /\d:\d\d/).first().click();
   await button(zoe, /^Book /).click();
   await zoe.getByText(/^Enter the number/).waitFor();
   await zoe.getByLabel('Your phone number').fill('+44 7700 900123');
   await button(zoe, /^Book /).click();
-  await zoe.getByText(/Maya Chen will call you on .\+44 7700 900123/).waitFor();
+  await zoe.getByText(/Maya Chen will call you on .\+44\s7700\s900123/).waitFor();
   assert.ok((await zoe.locator('time').getAttribute('datetime')) > inDays(6));
 });
 
 step('the emailed link opens the details, and the interviewer gets the number and the guide', async () => {
   const { zoe } = pages;
   const url = urlIn(await mail.read('finalist0@example.org', /Screen/), 'invite');
-  // A mail scanner opens it first.
-  for (const reader of [await browser.person(), zoe]) {
+  // A mail scanner in another time zone opens it first.
+  const scanner = await browser.person();
+  const devtools = await scanner.context().newCDPSession(scanner);
+  await devtools.send('Emulation.setTimezoneOverride', { timezoneId: 'Pacific/Fiji' });
+  for (const reader of [scanner, zoe]) {
     await reader.goto(url);
     await heading(reader, 'Your phone interview').waitFor();
+    assert.doesNotMatch(await (await reader.request.get(`${server.url}/api/v1/me`)).text(), /Fiji/);
   }
   assert.equal(await zoe.getByText(/Test your connection|Join|Sign in/).count(), 0);
   await see(browser, zoe, 'rounds-phone-page');
@@ -166,7 +170,7 @@ step('everyone who is not told gets one email, although a response is lost', asy
     await call('PUT', `${position}/pipeline/status`, { people: ids.splice(0, 100), status: 'rejected' });
   }
   await page.goto(server.url);
-  await button(page, /^Tell/).click();
+  await button(page, /^Write email/).click();
   await button(dialog, 'Next recipient').click();
   await dialog.getByRole('figure').getByText(/^Hello \p{L}+,/u).waitFor();
   await see(browser, page, 'rounds-tell', { dark: true });
@@ -181,10 +185,10 @@ step('everyone who is not told gets one email, although a response is lost', asy
     await ((requests += 1) > 1 ? route.abort() : route.fulfill({ response }));
   });
   await send.click();
-  await dialog.getByText(/^Try again to continue/).waitFor();
+  await dialog.getByText('Nobody gets this email twice.').waitFor();
   await page.unroute('**/decision-emails');
   await dialog.getByLabel('Subject').fill('An edit before the retry');
-  await send.click();
+  await button(dialog, 'Send the rest').click();
   await page.getByText(`${REJECTED.length} emails are queued.`).first().waitFor();
   for (const { name, email } of REJECTED) {
     assert.ok((await mail.read(email, /./)).plain.startsWith(`Dear ${name.split(' ')[0]},`));

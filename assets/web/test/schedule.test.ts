@@ -34,7 +34,13 @@ test('a name goes into an email exactly as it is written', () => {
 
 test('a misspelt placeholder is named with its correction, and ordinary brackets pass', () => {
   const check = (text: string) => checkPlaceholders(text, ['first_name', 'name']);
-  for (const typed of ['{firstname}', '{First Name}', '{{first_name}}', '{first_name', '[first name]']) {
+  for (const typed of [
+    '{firstname}',
+    '{First Name}',
+    '{{first_name}}',
+    '{first_name',
+    '[first name]',
+  ]) {
     assert.equal(check(`Hi ${typed}, bye`), `${typed} is not a placeholder. Use {first_name}.`);
   }
   assert.equal(check('{prénom}'), '{prénom} is not a placeholder. Use {first_name} or {name}.');

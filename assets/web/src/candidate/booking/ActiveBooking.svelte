@@ -72,7 +72,8 @@
     const wanted = slot;
     const isMove = interview !== null;
     if (!wanted) return;
-    if (details.can_set_phone && !details.has_phone && !phone.trim()) return refusePhone(s.needPhone);
+    if (details.can_set_phone && !details.has_phone && !phone.trim())
+      return refusePhone(s.needPhone);
     const isNewPhone = details.can_set_phone && phone !== details.phone;
     const body = { token, starts_at: wanted, time_zone: zone, ...(isNewPhone && { phone }) };
     busy = true;
@@ -84,7 +85,8 @@
     } catch (error) {
       const isOutdated = error instanceof ApiError && [404, 409].includes(error.status);
       if (isOutdated) await reload();
-      const refused = error instanceof ApiError && error.fields.find(({ field }) => field === 'phone');
+      const refused =
+        error instanceof ApiError && error.fields.find(({ field }) => field === 'phone');
       if (refused) refusePhone(refused.detail);
       else problem = isOutdated ? s.taken : saying(error);
     }
@@ -127,13 +129,23 @@
 {#if choosing}
   <SlotPicker slots={page.slots} bind:zone bind:chosen={() => chosen, choose} />
   {#if details.can_set_phone && page.slots.length > 0}
-<div class="phone"><TextField name="phone" type="tel" autocomplete="tel" label={s.phone} error={phoneError} bind:value={() => phone, (text) => ([phone, phoneError] = [text, undefined])} /></div>
-{/if}
+    <div class="phone">
+      <TextField
+        name="phone"
+        type="tel"
+        autocomplete="tel"
+        label={s.phone}
+        error={phoneError}
+        bind:value={() => phone, (text) => ([phone, phoneError] = [text, undefined])}
+      />
+    </div>
+  {/if}
 {:else if interview}
   <BookedSummary {interview} minutes={page.minutes} {details} bind:zone />
   <div class="pair">
     <a
-      class="button big" class:primary={!isVideo}
+      class="button big"
+      class:primary={!isVideo}
       download="interview.ics"
       href="data:text/calendar;charset=utf-8,{encodeURIComponent(interview.calendar)}"
     >
@@ -148,7 +160,9 @@
   {#if details.is_limited && isVideo}
     <Notice text={details.sends_email ? s.limited.joinByEmail : s.limited.joinByTeam} />
   {:else}
-    <p class="small soft">{details.sends_email ? s.emailed : isVideo ? s.keepLink : s.keepToReschedule}</p>
+    <p class="small soft">
+      {details.sends_email ? s.emailed : isVideo ? s.keepLink : s.keepToReschedule}
+    </p>
   {/if}
 {/if}
 

@@ -24,7 +24,11 @@
   let name = $derived(namesOf(entry.candidates) || entry.title);
   let isUpcoming = $derived(entry.state === 'scheduled' || entry.state === 'lobby');
   let absent = $derived(entry.interviewers.filter((one) => one.declined));
-  let place = $derived([entry.format === 'on_site' && formatText.names.on_site, entry.place].filter(Boolean).join(' · '));
+  let place = $derived(
+    [entry.format === 'on_site' && formatText.names.on_site, entry.place]
+      .filter(Boolean)
+      .join(' · '),
+  );
   let main = $derived.by(() => {
     if (entry.state !== 'finished' || entry.part === 'observer')
       return { label: s.open, href: `/rooms/${id}` };
@@ -71,8 +75,11 @@
         </p>{/if}
       {#if absent.length > 0}<p class="small absent">{s.declined(namesOf(absent))}</p>{/if}
       {#if entry.format === 'phone'}
-<p class="small soft">{formatText.call} {#if entry.phone}· <PhoneNumber phone={entry.phone} />{/if}</p>
-{:else if place}<p class="small soft place" title={place}>{place}</p>{/if}
+        <p class="small soft">
+          {formatText.call}
+          {#if entry.phone}· <PhoneNumber phone={entry.phone} />{/if}
+        </p>
+      {:else if place}<p class="small soft place" title={place}>{place}</p>{/if}
     </div>
   </div>
   <div>

@@ -53,10 +53,30 @@
 <Modal open title={s.title} {onclose}>
   <p class="soft">{s.about} {s.kept}</p>
   <form novalidate onsubmit={submit} bind:this={element}>
-    <TextField name="from" type="date" label={s.first} error={form.errors['from']} bind:value={from} />
-    <TextField name="add[0].until" type="date" label={s.last} optional error={form.errors['add[0].until']} bind:value={last} />
+    <TextField
+      name="from"
+      type="date"
+      label={s.first}
+      error={form.errors['from']}
+      bind:value={from}
+    />
+    <TextField
+      name="add[0].until"
+      type="date"
+      label={s.last}
+      optional
+      error={form.errors['add[0].until']}
+      bind:value={last}
+    />
     <div class="name">
-      <TextField name="add[0].name" label={s.name} optional autocomplete="off" error={form.errors['add[0].name']} bind:value={name} />
+      <TextField
+        name="add[0].name"
+        label={s.name}
+        optional
+        autocomplete="off"
+        error={form.errors['add[0].name']}
+        bind:value={name}
+      />
       <Button submit variant="primary" busy={form.busy}>{s.confirm}</Button>
     </div>
   </form>
@@ -74,7 +94,11 @@
         {#each days.filter(({ until }) => until >= today) as day (day.from + day.until)}
           {@const dates = dateRange(day.from, day.until)}
           <ListItem title={dates} detail={day.name ?? ''}>
-            <Button variant="quiet" aria-label={s.remove(dates)} onclick={() => change('remove', day)}>
+            <Button
+              variant="quiet"
+              aria-label={s.remove(dates)}
+              onclick={() => change('remove', day)}
+            >
               <X />
             </Button>
           </ListItem>

@@ -8,9 +8,7 @@
   let { week, today }: { week: Week; today: string } = $props();
   const s = availability.week;
 
-  let days = $derived(
-    week.days.map((day) => ({ ...day, blocks: blocksOf(day, week.time_zone) })),
-  );
+  let days = $derived(week.days.map((day) => ({ ...day, blocks: blocksOf(day, week.time_zone) })));
   let { first, last } = $derived(visibleHours(days.flatMap(({ blocks }) => blocks)));
   let hours = $derived(Array.from({ length: last - first }, (_, n) => first + n));
 
@@ -48,13 +46,13 @@
             </li>
           {:else}
             {#if day_off}
-<li class="busy tall" style:--from={0} style:--to={hours.length}>
-<strong>{availability.daysOff.one}</strong>
-<span>{day_off.name}</span>
-</li>
-{:else}
-<li class="off">{availability.hours.off}</li>
-{/if}
+              <li class="busy tall" style:--from={0} style:--to={hours.length}>
+                <strong>{availability.daysOff.one}</strong>
+                <span>{day_off.name}</span>
+              </li>
+            {:else}
+              <li class="off">{availability.hours.off}</li>
+            {/if}
           {/each}
         </ul>
       </div>

@@ -67,7 +67,11 @@
     await finish(waiting.length > 0 ? s.later : '');
   }
   // The server skips those who were told, so trying again sends no second email.
-  async function tell(chosen: Addressee[], message: EmailText | null, onprogress: OnProgress): Promise<void> {
+  async function tell(
+    chosen: Addressee[],
+    message: EmailText | null,
+    onprogress: OnProgress,
+  ): Promise<void> {
     const people = chosen.map((one) => one.person_id);
     const ids = new Set(people);
     const chosenIn = (state: Closing): number =>

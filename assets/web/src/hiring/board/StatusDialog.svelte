@@ -103,8 +103,12 @@
       bind:value={reason}
     />
     {#if isPublished}
-<Checkbox label={statusText.unpublish} about={statusText.unpublishAbout} bind:checked={unpublishes} />
-{/if}
+      <Checkbox
+        label={statusText.unpublish}
+        about={statusText.unpublishAbout}
+        bind:checked={unpublishes}
+      />
+    {/if}
     {#if cancelled > 0}<Notice kind="warn" text={s.cancels(cancelled)} />{/if}
     <div class="row">
       <Button onclick={() => (open = false)}>{t.cancel}</Button>

@@ -78,17 +78,33 @@
   {:else if dialog.kind === 'copy'}
     {@const rows = dialog.rows.map((row) => ({ ...row, position_id: position.id }))}
     <Lazy quiet load={() => import('./AddToPositionDialog.svelte')}>
-      {#snippet children(AddToPositionDialog)}<AddToPositionDialog {rows} {ondone} {onclose} />{/snippet}
+      {#snippet children(AddToPositionDialog)}<AddToPositionDialog
+          {rows}
+          {ondone}
+          {onclose}
+        />{/snippet}
     </Lazy>
   {:else if dialog.kind === 'held'}
     <MarkHeld interview={dialog.interview} onheld={ondone} {onclose} />
   {:else if dialog.kind === 'status'}
-    <StatusDialog position={position.id} {workflow} rows={dialog.rows} status={dialog.status} {onclose} />
+    <StatusDialog
+      position={position.id}
+      {workflow}
+      rows={dialog.rows}
+      status={dialog.status}
+      {onclose}
+    />
   {:else if dialog.kind === 'email' || dialog.kind === 'write'}
     {@const blank = dialog.kind === 'write'}
     <Lazy quiet load={() => import('../../shared/mail/EmailDialog.svelte')}>
       {#snippet children(EmailDialog)}
-        <EmailDialog position={position.id} people={idsOf(dialog.rows)} {blank} ondone={() => workflow.ondone([])} {onclose} />
+        <EmailDialog
+          position={position.id}
+          people={idsOf(dialog.rows)}
+          {blank}
+          ondone={() => workflow.ondone([])}
+          {onclose}
+        />
       {/snippet}
     </Lazy>
   {:else if dialog.kind === 'remove'}

@@ -145,7 +145,10 @@
       show(preview);
       // A link without times is useful only if hours are still to come, and the manager knows.
       if (preview.slots > 0 || (knewOfNone && preview.without_hours.length > 0)) {
-        const details = { place: format === 'phone' ? '' : place, ...(emails && noteBody(note.text)) };
+        const details = {
+          place: format === 'phone' ? '' : place,
+          ...(emails && noteBody(note.text)),
+        };
         await onsend({ ...offer, ...details, candidates: activeOf(preview), send_email });
         note.text = '';
       } else if (knewOfNone) problem = s.noSlots;
@@ -201,9 +204,9 @@
     {/if}
   </div>
   <div class="row source">
-<Segmented showLabel label={s.source} options={s.sources} bind:value={source} />
-{#if source === 'hours'}<DaysOffButton quiet onclose={() => (visits += 1)} />{/if}
-</div>
+    <Segmented showLabel label={s.source} options={s.sources} bind:value={source} />
+    {#if source === 'hours'}<DaysOffButton quiet onclose={() => (visits += 1)} />{/if}
+  </div>
   {#if source === 'picked'}
     <PickedTimes bind:times firstDay={from} minutes={round?.minutes ?? 0} />
   {:else}
@@ -222,25 +225,37 @@
     {/if}
   </div>
   {#if emails}
-<TextField name="note" label={emailText.note} rows={2} optional error={noteError} bind:value={() => note.text, (text) => ([note.text, noteError] = [text, undefined])} />
-{/if}
-    <Disclosure title={s.more} bind:open={showsMore}>
-      {#if format === 'on_site'}
-<TextField name="place" label={s.address} placeholder={round?.address ?? ''} bind:value={place} />
-{:else if format === 'video'}
-<TextField name="place" label={s.place} placeholder={s.placeDefault} bind:value={place} />
-{/if}
-      {#if source === 'hours'}
-        <Select name="notice_hours" label={s.notice} options={NOTICES} bind:value={notice_hours} />
-      {/if}
-      {#if shown?.preview.sends_email}<Checkbox label={s.byEmail} bind:checked={send_email} />{/if}
-    </Disclosure>
-    <FormActions>
-      <Button onclick={oncancel}>{t.cancel}</Button>
-      <Button variant="primary" busy={busy || count === 0} onclick={send}>
-        {emails ? s.send(count) : s.create(count)}
-      </Button>
-</FormActions>
+    <TextField
+      name="note"
+      label={emailText.note}
+      rows={2}
+      optional
+      error={noteError}
+      bind:value={() => note.text, (text) => ([note.text, noteError] = [text, undefined])}
+    />
+  {/if}
+  <Disclosure title={s.more} bind:open={showsMore}>
+    {#if format === 'on_site'}
+      <TextField
+        name="place"
+        label={s.address}
+        placeholder={round?.address ?? ''}
+        bind:value={place}
+      />
+    {:else if format === 'video'}
+      <TextField name="place" label={s.place} placeholder={s.placeDefault} bind:value={place} />
+    {/if}
+    {#if source === 'hours'}
+      <Select name="notice_hours" label={s.notice} options={NOTICES} bind:value={notice_hours} />
+    {/if}
+    {#if shown?.preview.sends_email}<Checkbox label={s.byEmail} bind:checked={send_email} />{/if}
+  </Disclosure>
+  <FormActions>
+    <Button onclick={oncancel}>{t.cancel}</Button>
+    <Button variant="primary" busy={busy || count === 0} onclick={send}>
+      {emails ? s.send(count) : s.create(count)}
+    </Button>
+  </FormActions>
 </div>
 
 <style>

@@ -86,7 +86,13 @@
       <h2>{s.templates[name].title}</h2>
       <p class="small soft">{s.templates[name].about}</p>
     </div>
-    <MessageFields message={shown} placeholders={template.placeholders} errors={form.errors} rows={12} onedit={edit} />
+    <MessageFields
+      message={shown}
+      placeholders={template.placeholders}
+      errors={form.errors}
+      rows={12}
+      onedit={edit}
+    />
     {#if draft && !isSame(draft.base, template.current)}
       <Notice kind="warn" text={s.stale}>
         <p class="newer">

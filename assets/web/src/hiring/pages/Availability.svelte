@@ -19,8 +19,8 @@
 
 <div class="stack wide">
   <PageHead title={s.title} about={s.about}>
-{#if decides(session.me?.role)}<DaysOffButton onclose={() => (daysOffEdits += 1)} />{/if}
-</PageHead>
+    {#if decides(session.me?.role)}<DaysOffButton onclose={() => (daysOffEdits += 1)} />{/if}
+  </PageHead>
   <Loaded resource={stored}>
     {#snippet children(draft)}
       {@const today = wallOf(new Date().toISOString(), draft.hours.time_zone).date}

@@ -17,7 +17,8 @@ export const linksText = {
   to: (names: readonly string[]): string => `To ${who(names)}`,
   others: (n: number): string => `Next: ${count(n, 'candidate')} in another round.`,
   round: 'Round',
-  roundOption: (title: string, minutes: number, format: string): string => `${title} · ${minutes} min · ${format}`,
+  roundOption: (title: string, minutes: number, format: string): string =>
+    `${title} · ${minutes} min · ${format}`,
   interviewers: 'Interviewers',
   change: 'Change',
   changeInterviewers: 'Change interviewers',

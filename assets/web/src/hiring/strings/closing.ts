@@ -39,7 +39,7 @@ export const closingText = {
     close: 'Close position',
     email: (n: number): string => `Close and email ${count(n)}`,
     mark: 'Close and mark as told',
-    later: 'Close, tell later',
+    later: 'Close position only',
   },
   closed: (position: string): string => `${position} was closed.`,
   alreadyDone: 'These candidates were already told, so nothing more was sent.',

@@ -20,10 +20,7 @@ export const formText = {
 
   create: {
     title: 'New position',
-    chooseKit: 'Choose a kit',
     practice: 'Candidates can practise with this kit, so they may know its questions.',
-    noKits: 'A position needs a kit, which has the questions and the rating scales.',
-    toKits: 'Go to kits',
     round: 'Interview',
     submit: 'Create position',
   },

@@ -166,7 +166,11 @@
 {#if position && isEmailing}
   <Lazy quiet load={() => import('../../shared/mail/EmailDialog.svelte')}>
     {#snippet children(EmailDialog)}
-      <EmailDialog position={position.id} people={candidates} onclose={() => (isEmailing = false)} />
+      <EmailDialog
+        position={position.id}
+        people={candidates}
+        onclose={() => (isEmailing = false)}
+      />
     {/snippet}
   </Lazy>
 {/if}

@@ -39,9 +39,9 @@
   </div>
 {/if}
 {#if details?.format === 'phone'}
-<Lazy quiet load={() => import('./PhoneCall.svelte')}>
-{#snippet children(PhoneCall)}<PhoneCall {meeting} />{/snippet}
-</Lazy>
+  <Lazy quiet load={() => import('./PhoneCall.svelte')}>
+    {#snippet children(PhoneCall)}<PhoneCall {meeting} />{/snippet}
+  </Lazy>
 {:else if meeting.place && !meeting.link}
   <p class="fact">
     <MapPin /><span class="hidden-text">{s.place}:</span><strong><bdi>{meeting.place}</bdi></strong>

@@ -90,7 +90,9 @@
             <bdi>{one.display_name}</bdi>
             <span class="small soft">{staffText.panel.parts[one.part]}</span>
           </p>
-          {#if !meeting.isOffline}<span class="badge" class:good={where !== 'absent'}>{s.where[where]}</span>{/if}
+          {#if !meeting.isOffline}<span class="badge" class:good={where !== 'absent'}>
+              {s.where[where]}
+            </span>{/if}
         </li>
       {/each}
     </ul>

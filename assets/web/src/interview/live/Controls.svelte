@@ -82,13 +82,15 @@
       <Code />
     </RoundButton>
   {/if}
-  <RoundButton
-    label={s.captions}
-    pressed={preferences.captions}
-    onclick={() => (preferences.captions = !preferences.captions)}
-  >
-    <Captions />
-  </RoundButton>
+  {#if inCall || !meeting.isOffline}
+    <RoundButton
+      label={s.captions}
+      pressed={preferences.captions}
+      onclick={() => (preferences.captions = !preferences.captions)}
+    >
+      <Captions />
+    </RoundButton>
+  {/if}
   {#if panel}
     <RoundButton
       label={(meeting.isCandidate ? text.chat : text.panel)(meeting.unread)}

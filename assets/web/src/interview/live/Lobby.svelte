@@ -41,7 +41,11 @@
   );
   // By phone or on site there is nothing to join, except for written answers, or for the code pad
   // once an on-site interview has begun.
-  let joins = $derived(!meeting.isOffline || details?.adjustments.text_only || (!ahead && details?.format === 'on_site'));
+  let joins = $derived(
+    !meeting.isOffline ||
+      details?.adjustments.text_only ||
+      (!ahead && details?.format === 'on_site'),
+  );
   let title = $derived.by(() => {
     if (meeting.waiting) return s.waitingTitle;
     if (meeting.isOffline) return details?.format === 'phone' ? s.byPhone : s.onSite;
@@ -85,11 +89,13 @@
     {#if venue === 'none'}<Notice text={meeting.noCall} />{/if}
     {#if joins}<ConsentChoice {meeting} />{/if}
   </div>
-{#if joins}
-<div class="join"><JoinButtons {meeting} /></div>
-{:else if details?.starts_at && ahead}
-<Button big variant="primary" href={visitApi.inviteUrl(room.id)} download>{visit.lobby.calendar}</Button>
-{/if}
+  {#if joins}
+    <div class="join"><JoinButtons {meeting} /></div>
+  {:else if details?.starts_at && ahead}
+    <Button big variant="primary" href={visitApi.inviteUrl(room.id)} download>
+      {visit.lobby.calendar}
+    </Button>
+  {/if}
   <div class="extras">
     <Folds>
       {#if details && ahead}
@@ -105,14 +111,14 @@
         {#if details.asks_demographics}<Describe id={room.id} />{/if}
       {/if}
       <LobbyChat {meeting} />
-{#if joins}
-      <Disclosure heading title={s.test} bind:open={testing}>
-        {#if testing}
-          <LineTest {room} meeting={venue === 'link'} />
-          {#if venue !== 'call' && room.listening.available}<VoiceTest />{/if}
-        {/if}
-      </Disclosure>
-{/if}
+      {#if joins}
+        <Disclosure heading title={s.test} bind:open={testing}>
+          {#if testing}
+            <LineTest {room} meeting={venue === 'link'} />
+            {#if venue !== 'call' && room.listening.available}<VoiceTest />{/if}
+          {/if}
+        </Disclosure>
+      {/if}
     </Folds>
     {#if details?.starts_at && ahead && joins}
       <a class="small" href={visitApi.inviteUrl(room.id)} download>{visit.lobby.calendar}</a>

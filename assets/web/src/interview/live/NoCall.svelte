@@ -26,26 +26,26 @@
 </script>
 
 {#if meeting.isOffline && meeting.room.view.asks && calling.length === 0 && !meeting.over}
-<Lazy quiet load={() => import('./OfflineStage.svelte')}>
-{#snippet children(OfflineStage)}<OfflineStage {meeting} />{/snippet}
-</Lazy>
+  <Lazy quiet load={() => import('./OfflineStage.svelte')}>
+    {#snippet children(OfflineStage)}<OfflineStage {meeting} />{/snippet}
+  </Lazy>
 {:else}
-<div class="empty">
-  <ul>
-    {#each present as name, n (n)}<li><Avatar {name} /><bdi>{name}</bdi></li>{/each}
-  </ul>
-  <p role="status">{text}</p>
-  {#if !meeting.over}
-    <div class="row">
-      {#if meeting.link}
-        <a class="button" href={meeting.link} target="_blank" rel="noopener noreferrer">
-          {visit.lobby.meet}<ExternalLink />
-        </a>
-      {/if}
-      {#if offersCall}<Button onclick={() => meeting.join('call')}>{s.joinCall}</Button>{/if}
-    </div>
-  {/if}
-</div>
+  <div class="empty">
+    <ul>
+      {#each present as name, n (n)}<li><Avatar {name} /><bdi>{name}</bdi></li>{/each}
+    </ul>
+    <p role="status">{text}</p>
+    {#if !meeting.over}
+      <div class="row">
+        {#if meeting.link}
+          <a class="button" href={meeting.link} target="_blank" rel="noopener noreferrer">
+            {visit.lobby.meet}<ExternalLink />
+          </a>
+        {/if}
+        {#if offersCall}<Button onclick={() => meeting.join('call')}>{s.joinCall}</Button>{/if}
+      </div>
+    {/if}
+  </div>
 {/if}
 
 <style>

@@ -67,7 +67,10 @@
   {#if interview.state === 'finished'}
     <p><a class="button primary" href="/debriefs/{interview.id}">{visit.after.debrief}</a></p>
   {:else if guide?.format === 'phone'}
-    <p>{formatText.call} {#if guide.phone}· <PhoneNumber phone={guide.phone} />{/if}</p>
+    <p>
+      {formatText.call}
+      {#if guide.phone}· <PhoneNumber phone={guide.phone} />{/if}
+    </p>
   {:else if guide?.format === 'on_site'}
     <p>{formatText.names.on_site}</p>
   {:else if !over}

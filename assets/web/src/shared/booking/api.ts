@@ -21,7 +21,8 @@ export interface Recipient {
 export const bookingApi = {
   page: (token: string): Promise<BookingPage> => http.post('/booking/slots', { body: { token } }),
   book: (body: Schemas['BookingBody']): Promise<unknown> => http.post('/booking', { body }),
-  reschedule: (body: Schemas['BookingBody']): Promise<unknown> => http.post('/booking/reschedule', { body }),
+  reschedule: (body: Schemas['BookingBody']): Promise<unknown> =>
+    http.post('/booking/reschedule', { body }),
   requestTimes: (token: string, note: string): Promise<void> =>
     http.post('/booking/no-time', { body: { token, note } }),
   withdraw: (token: string, note: string): Promise<void> =>

@@ -40,13 +40,26 @@
     intro?: Snippet;
     template?: Snippet;
   }
-  let { title, context, people, unselected, draft, send, mark, skip, danger = false, onclose, intro, template }: Props = $props();
+  let {
+    title,
+    context,
+    people,
+    unselected,
+    draft,
+    send,
+    mark,
+    skip,
+    danger = false,
+    onclose,
+    intro,
+    template,
+  }: Props = $props();
   // The server's limits in bytes, less room for what the placeholders become.
   const SUBJECT_MAX = 400;
   const TEXT_MAX = 9000;
   const form = new Form();
   const omitted = new SvelteSet(untrack(() => unselected));
-  const hasExceptions = untrack(() => people.some((one) => one.note || !one.email));
+  const hasRemarks = untrack(() => people.some((one) => one.note || one.badge || !one.email));
   let open = $state(true);
   let progress = $state({ done: 0, all: 0, isSending: false });
 
@@ -103,11 +116,11 @@
     {#if !sendsMail}<Notice text={s.noMail} />{/if}
     {#if people.length > 1}
       <div class="recipients">
-        <Disclosure title={s.to(chosen.length, people.length)} open={hasExceptions}>
+        <Disclosure title={s.to(chosen.length, people.length)} open={hasRemarks}>
           <RecipientList {people} {omitted} />
         </Disclosure>
       </div>
-    {:else if hasExceptions}
+    {:else if hasRemarks}
       <RecipientList {people} {omitted} />
     {/if}
     <div class="columns">
@@ -135,7 +148,7 @@
     {/if}
     <div class="stack tight footer">
       {#if form.problem}<FormTrouble {form} />{/if}
-      {#if progress.all > 1 && (form.busy || form.problem)}
+      {#if progress.all > 1 && (form.busy || (form.problem && progress.done > 0))}
         {@const { done, all, isSending } = progress}
         <ProgressBar label={s.progress(done, all)} share={done / all} />
         {#if form.problem && isSending}<p class="small">{s.retry}</p>{/if}
@@ -146,11 +159,8 @@
             <Button variant="quiet" busy={form.busy} onclick={discard}>{s.discard}</Button>
           {:else if sendsMail}<span class="small soft">{s.replies}</span>{/if}
         </div>
-        {#if skip}
-          <Button submit name="skip" busy={form.busy}>{skip.label(0)}</Button>
-        {:else}
-          <Button onclick={() => (open = false)}>{sendsMail || mark ? t.cancel : s.done}</Button>
-        {/if}
+        <Button onclick={() => (open = false)}>{sendsMail || mark ? t.cancel : s.done}</Button>
+        {#if skip}<Button submit name="skip" busy={form.busy}>{skip.label(0)}</Button>{/if}
         {#if mark}
           <Button submit name="mark" variant={sendsMail ? 'plain' : primary} busy={form.busy}>
             {mark.label(chosen.length)}
@@ -158,7 +168,7 @@
         {/if}
         {#if sendsMail}
           <Button submit name="send" variant={primary} busy={form.busy}>
-            {send.label(reachable.length)}
+            {form.problem && progress.done > 0 ? s.sendRest : send.label(reachable.length)}
           </Button>
         {/if}
       </div>

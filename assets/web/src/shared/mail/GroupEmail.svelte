@@ -23,7 +23,8 @@
     onnext: () => Promise<void>;
     onclose: () => void;
   }
-  let { position, mailing, context, templates, group, step, steps, onnext, onclose }: Props = $props();
+  let { position, mailing, context, templates, group, step, steps, onnext, onclose }: Props =
+    $props();
   const { people, outcome: decided } = untrack(() => group);
   const namesOf = (some: Recipient[]): string[] => some.map((one) => one.display_name);
   const options = (['blank', ...OUTCOMES] as const).map((value) => ({

@@ -47,7 +47,12 @@
       <p dir="auto"><strong>{email.subject}</strong></p>
       {#if offersCopy}
         {#key person}
-          <CopyText label={s.textToCopy} value={email.text} rows={8} copyLabel={s.copyTo(person.display_name)}>
+          <CopyText
+            label={s.textToCopy}
+            value={email.text}
+            rows={8}
+            copyLabel={s.copyTo(person.display_name)}
+          >
             {#if person.email}<Button href={mailTo(person.email, email)}>{s.write}</Button>{/if}
           </CopyText>
         {/key}

@@ -69,10 +69,11 @@ export const emailText = {
 
   replies: 'Replies go to you.',
   send: (n: number): string => (n > 1 ? `Send ${many(n, 'email', 'emails')}` : 'Send email'),
+  sendRest: 'Send the rest',
   mark: 'Mark as told',
   done: 'Done',
   progress: (done: number, all: number): string => `${done} of ${count(all)} done`,
-  retry: 'Try again to continue. Nobody gets this email twice.',
+  retry: 'Nobody gets this email twice.',
   queued: (n: number): string => `${many(n, 'email is', 'emails are')} queued.`,
   marked: (n: number): string => `${many(n, 'candidate is', 'candidates are')} marked as told.`,
   skipped: (n: number): string =>

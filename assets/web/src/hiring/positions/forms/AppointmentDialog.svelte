@@ -107,14 +107,24 @@
         </div>
         {#if isCancelling}
           {@const names = people.map(({ display_name }) => display_name)}
-          <form class="stack" onsubmit={(event) => form.submit(event, { note: checkNote(note.text) }, cancel)}>
+          <form
+            class="stack"
+            onsubmit={(event) => form.submit(event, { note: checkNote(note.text) }, cancel)}
+          >
             <p tabindex="-1" {@attach focus}>
               {s.cancelAsk(span(appointment.starts_at, appointment.minutes, ownZone()))}
               {sendsMail ? s.cancelEmails(names) : s.cancelByHand(names)}
             </p>
-{#if sendsMail}
-<TextField name="note" label={emailText.noteTo(name)} rows={3} optional error={form.errors['note']} bind:value={note.text} />
-{/if}
+            {#if sendsMail}
+              <TextField
+                name="note"
+                label={emailText.noteTo(name)}
+                rows={3}
+                optional
+                error={form.errors['note']}
+                bind:value={note.text}
+              />
+            {/if}
             <FormActions {form}>
               <Button onclick={keep}>{s.keep}</Button>
               <Button variant="danger" submit busy={form.busy}>{s.cancel}</Button>

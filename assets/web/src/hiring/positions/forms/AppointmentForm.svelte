@@ -141,7 +141,12 @@
     bind:interviewers={editor.values.interviewers}
     bind:lead={editor.values.lead}
   />
-  <PlaceFields {form} format={initial.format} bind:zone={editor.values.start.zone} bind:place={editor.values.place} />
+  <PlaceFields
+    {form}
+    format={initial.format}
+    bind:zone={editor.values.start.zone}
+    bind:place={editor.values.place}
+  />
   {#if sendsMail && (isMoved || editor.isChanged('interviewers'))}
     <p class="small soft" role="status">{isMoved ? s.change.emailsAll : s.change.emailsPanel}</p>
   {/if}

@@ -27,15 +27,16 @@
       <input {...wiring} class="input" list={uid} autocomplete="off" bind:value={zone} />
     {/snippet}
   </Field>
-{#if format !== 'phone'}
-  <TextField
-    name="place"
-    label={format === 'on_site' ? s.address : s.place} placeholder={address}
-    optional
-    error={form.errors['place']}
-    bind:value={place}
-  />
-{/if}
+  {#if format !== 'phone'}
+    <TextField
+      name="place"
+      label={format === 'on_site' ? s.address : s.place}
+      placeholder={address}
+      optional
+      error={form.errors['place']}
+      bind:value={place}
+    />
+  {/if}
 </div>
 <datalist id={uid}>
   {#each allZones() as name (name)}<option value={name}>{city(name)}</option>{/each}

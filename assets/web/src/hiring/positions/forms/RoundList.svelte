@@ -29,7 +29,10 @@
   }
   let { rounds = $bindable(), kits, stored, colleagues, form }: Props = $props();
   const s = formText.rounds;
-  const FORMATS = (['video', 'phone', 'on_site'] as const).map((value) => ({ value, label: formatText.names[value] }));
+  const FORMATS = (['video', 'phone', 'on_site'] as const).map((value) => ({
+    value,
+    label: formatText.names[value],
+  }));
   let defaultKit = $derived(stored.kit_id ?? '');
   let removed = $derived(stored.rounds.filter((old) => rounds.every(({ id }) => id !== old.id)));
   let list = $state<HTMLElement>();
@@ -119,10 +122,15 @@
           </div>
         {/if}
       </div>
-<Segmented showLabel label={s.format} options={FORMATS} bind:value={round.format} />
-{#if round.format === 'on_site'}
-<TextField name="rounds[{n}].address" label={s.address} error={form.errors[`rounds[${n}].address`]} bind:value={round.address} />
-{/if}
+      <Segmented showLabel label={s.format} options={FORMATS} bind:value={round.format} />
+      {#if round.format === 'on_site'}
+        <TextField
+          name="rounds[{n}].address"
+          label={s.address}
+          error={form.errors[`rounds[${n}].address`]}
+          bind:value={round.address}
+        />
+      {/if}
       {#if stored.active > 0 && stored.rounds.every(({ id }) => id !== round.id)}
         <p class="small soft">{roundText.added}</p>
       {/if}

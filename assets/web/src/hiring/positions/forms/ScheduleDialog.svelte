@@ -76,9 +76,12 @@
     }));
   });
 
-  const formatOf = (round: string): Format => rounds.find((one) => one.id === round)?.format ?? 'video';
+  const formatOf = (round: string): Format =>
+    rounds.find((one) => one.id === round)?.format ?? 'video';
   // The place is for the rounds of one format, so that a meeting link never replaces an address.
-  let placed = $derived(rounds.find((one) => one.format !== 'phone' && plan.some(({ round }) => round === one.id)));
+  let placed = $derived(
+    rounds.find((one) => one.format !== 'phone' && plan.some(({ round }) => round === one.id)),
+  );
   let format = $derived(placed ? formatOf(placed.id) : 'phone');
   const placeOf = (round: string): string => (placed && formatOf(round) === format ? place : '');
   const read = ({ minutes, round }: Series, { date, time }: Slot): DraftRead =>

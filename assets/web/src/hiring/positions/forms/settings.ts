@@ -10,7 +10,12 @@ import type { Format } from '../../../shared/rounds/format.ts';
 import { formatText } from '../../../shared/strings/formats.ts';
 import type { Fact } from './merge.ts';
 
-export type RoundValues = Omit<Round, 'minutes' | 'format' | 'address'> & { minutes: string; kit: string; format: Format; address: string };
+export type RoundValues = Omit<Round, 'minutes' | 'format' | 'address'> & {
+  minutes: string;
+  kit: string;
+  format: Format;
+  address: string;
+};
 
 type Plain = 'title' | 'description' | 'asks_demographics';
 type Access = 'restricted' | 'team' | 'deciders_only' | 'deciders';
@@ -44,7 +49,9 @@ export function settingsOf(position: Position): Settings {
 
 export function bodyOf(settings: Settings, position: Position): Schemas['PositionBody'] {
   const { rounds, days, spoken_language, ...rest } = settings;
-  const hasFormats = [...rounds, ...position.rounds].some(({ format }) => format && format !== 'video');
+  const hasFormats = [...rounds, ...position.rounds].some(
+    ({ format }) => format && format !== 'video',
+  );
   return {
     ...rest,
     // During an upgrade, the leader may not know the language or formats yet.
