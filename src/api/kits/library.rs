@@ -97,7 +97,7 @@ pub(crate) async fn suggest(
     let (person, shared) = (write.caller.person()?.id, app.clone());
     let work = move |stop: &StopSignal| {
         let engine = shared.engine.until(stop);
-        let found = || text_validation::name("title", &engine.job(&ad).title?).ok();
+        let found = || text_validation::name("title", &kit_draft::title(&engine, &ad)?).ok();
         let title = given.clone().or_else(found).unwrap_or_default();
         let sources =
             Sources { ad: &ad, kits: for_practice(), bank: &shared.bank, ..Sources::default() };

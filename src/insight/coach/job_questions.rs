@@ -1,7 +1,7 @@
 //! Chooses the questions of a practice for a job: for lines of the ad, and for claims in the CV.
 //!
 //! **Invariant:** a question is a built-in one, or a template with at most a name filled in. The
-//! line of the ad or the CV is its reason, and never part of its text.
+//! line of the ad or the CV is its reason, and never part of its text in a practice.
 //! **Invariant:** every question has a rubric with one follow-up question per point, and a text and
 //! a topic that no other question of the practice has.
 
@@ -11,6 +11,7 @@ mod cv_claims;
 mod employer;
 pub(super) mod for_kit;
 mod phrases;
+mod run_on_lists;
 mod templates;
 mod topics;
 

@@ -24,10 +24,10 @@ const FALLBACK: [&str; 7] = [
     "proud-of",
     "problem-solving-1",
     "teamwork-1",
-    "planning-2",
+    "planning-3",
     "small-slip",
     "teamwork-4",
-    "planning-3",
+    "problem-solving-5",
 ];
 
 /// The phone screen, and an interview of about 45 minutes.
@@ -45,6 +45,20 @@ const PER_COMPETENCY_MAX: usize = 3;
 /// Questions on the lines of an ad, from the best: several for each line of a long ad.
 const AD_QUESTIONS_MAX: usize = 80;
 
+/// A first line with more words, or with one of these, is no job title.
+const TITLE_WORDS_MAX: usize = 6;
+const NOT_IN_TITLE: [&str; 9] = [
+    "about",
+    "description",
+    "job",
+    "our",
+    "overview",
+    "requirements",
+    "responsibilities",
+    "summary",
+    "we",
+];
+
 /// A library question that suits a job.
 #[derive(Clone, Debug)]
 pub struct Suggestion<'a> {
@@ -55,6 +69,13 @@ pub struct Suggestion<'a> {
     topic: Option<String>,
 }
 
+impl Suggestion<'_> {
+    /// The topic of such a question is its line.
+    fn quotes_ad(&self) -> bool {
+        self.topic.as_ref().is_some_and(|topic| self.lines.contains(topic))
+    }
+}
+
 /// A drafted kit, and the questions to change it with.
 #[derive(Debug)]
 pub struct KitDraft<'a> {
@@ -62,6 +83,21 @@ pub struct KitDraft<'a> {
     pub kit: Kit,
     /// Those for the ad, for the trade and for any job, including the ones in the kit.
     pub suggestions: Vec<Suggestion<'a>>,
+}
+
+/// The job title to suggest: the one that the ad's parser finds, or else a short first line.
+pub fn title(engine: &Engine, ad: &str) -> Option<String> {
+    let first = ad.trim_start().lines().next().map(|line| line.trim_matches(['#', '*', ' ']));
+    let first = first
+        .filter(|line| words_of(line).len() <= TITLE_WORDS_MAX && !has_word(line, &NOT_IN_TITLE));
+    let names_another_job =
+        |found: &str| first.is_some_and(|line| has_word(line, &LEADERS) && !line.contains(found));
+    let found = engine.job(ad).title.filter(|found| !names_another_job(found));
+    found.or_else(|| first.map(str::to_owned))
+}
+
+fn has_word(text: &str, words: &[&str]) -> bool {
+    words_of(text).iter().any(|word| words.contains(&word.as_str()))
 }
 
 /// Drafts a kit. The ad may be empty.
@@ -118,14 +154,19 @@ fn choose(all: &[Suggestion<'_>], title: &str) -> Selection {
         |id: &str| all.iter().find(|one| one.entry.trade.is_none() && one.entry.question.id == id);
     let mut chosen = Selection::default();
     chosen.fill(SCREEN.into_iter().filter_map(named), QUESTIONS_MAX);
-    if words_of(title).iter().any(|word| LEADERS.contains(&word.as_str())) {
+    let has_trade = all.iter().any(|one| one.entry.trade.is_some());
+    // In a trade with a kit, a manager often manages products, projects or accounts.
+    if has_word(title, &LEADERS) || !has_trade && has_word(title, &["manager"]) {
         chosen.fill(LEADING.into_iter().filter_map(named), QUESTIONS_MAX);
     }
-    let specific =
-        all.iter().filter(|one| one.entry.trade.is_some() || one.entry.competency.id == JOB_SKILLS);
+    // A trade's own questions are better than those that only quote the ad.
+    let all = all.iter().filter(|one| !has_trade || !one.quotes_ad());
+    let specific = all
+        .clone()
+        .filter(|one| one.entry.trade.is_some() || one.entry.competency.id == JOB_SKILLS);
     chosen.fill(specific.clone(), QUESTIONS_MAX - GENERAL_PLACES);
     // What an ad asks for in several lines matters most.
-    let mut on_ad: Vec<_> = all.iter().filter(|one| !one.lines.is_empty()).collect();
+    let mut on_ad: Vec<_> = all.filter(|one| !one.lines.is_empty()).collect();
     on_ad.sort_by_key(|one| std::cmp::Reverse(one.lines.len()));
     chosen.fill(on_ad.into_iter().chain(specific), QUESTIONS_MAX);
     chosen.fill(FALLBACK.into_iter().filter_map(named), QUESTIONS_MAX);

@@ -266,6 +266,9 @@ async fn a_drafted_kit_can_be_published_and_has_no_questions_of_another_trade() 
         kit.as_object_mut().unwrap().remove("id");
         ann.post("/api/v1/kits", kit).await.ok(201);
     }
+    let ad = "Falconry keeper\n\nResponsibilities\n- Fly the birds in two displays a day";
+    let draft = ann.post("/api/v1/kit-suggestions", json!({"ad": ad})).await.ok(200);
+    assert!(draft["kit"]["questions"].to_string().contains("“Fly the birds in two"));
     let long = ann.post("/api/v1/kit-suggestions", json!({"ad": "a".repeat(100_001)})).await;
     assert_eq!(long.wrong_fields("input.invalid"), ["ad"]);
 }

@@ -146,6 +146,13 @@ pub(super) fn for_any_line() -> impl Iterator<Item = (usize, KitQuestion)> {
     })
 }
 
+/// A question that quotes a whole line. It is only for kits, whose author reads it before use.
+pub(super) fn quoting(line: &str) -> KitQuestion {
+    let line = line.trim_end_matches(['.', ';', ',']);
+    let text = format!("Our ad says: “{line}”. Tell me about your closest experience of this.");
+    KitQuestion { text, ..fill("", &ANY_LINE, "") }
+}
+
 /// The question about a post, given as "ROLE at EMPLOYER".
 pub(super) fn for_post(post: &str) -> KitQuestion {
     let text =
