@@ -4,7 +4,7 @@ const questions = (n: number): string => `${n} ${n === 1 ? 'question' : 'questio
 export const editorText = {
   size: (n: number, minutes: number): string =>
     n === 0 ? 'No questions yet' : `${questions(n)} · about ${minutes} min`,
-  drafted: 'Drafted for your new position',
+  drafted: 'Draft for a new position',
   draft: 'Draft',
   rename: 'Rename',
   details: 'Title and settings',
@@ -71,7 +71,7 @@ export const openingText = {
   submit: 'Draft the kit',
   unmatched:
     'No line of the ad matched a library question, so this draft follows the job title. ' +
-    'Matching needs an ad in English.',
+    'Matching needs an ad in English that lists duties or requirements.',
   title: (name: string): string => `Publish the position “${name}”?`,
   screen: 'Phone screen',
   round: (title: string, minutes: number): string => `${title}, ${minutes} min`,

@@ -25,6 +25,9 @@
     .top :global(.words) {
       flex-basis: 100%;
     }
+    .top :global(:is(.head > .row, [data-save])) {
+      flex: 1;
+    }
   }
   @media (min-height: 40rem) {
     .alert {

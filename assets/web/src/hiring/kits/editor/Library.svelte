@@ -100,6 +100,7 @@
     gap: var(--s3);
   }
   section > :global(div) {
+    width: 100%;
     max-width: none;
   }
   .caption {

@@ -90,8 +90,13 @@
     display: flex;
     align-items: center;
   }
-  .top > :global(.button) {
+  .top > :global(.button.quiet) {
     flex: none;
+    border-color: transparent;
+    background: none;
+  }
+  .top > :global(.button:not(:hover)) {
+    color: var(--ink-soft);
   }
   .text {
     flex: 1;
