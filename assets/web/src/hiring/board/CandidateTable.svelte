@@ -27,8 +27,7 @@
   const { list: s, bulk } = boardText;
 
   let selectedHere = $derived(rows.filter((row) => selection.has(row)).length);
-  // The width that each column of text may take, as a percentage of the table.
-  let share = $derived(Math.min(28, 42 / columns.filter(({ kind }) => kind !== 'time').length));
+  let texts = $derived(columns.filter(({ kind }) => kind !== 'time').length || 1);
 
   // With a modifier key, the link opens the candidate's own page.
   function open(event: MouseEvent, row: R): void {
@@ -55,7 +54,7 @@
 {/snippet}
 
 <div class="frame">
-  <table aria-label={s.title} aria-busy={loading} style:--share="{share}cqi">
+  <table aria-label={s.title} aria-busy={loading} style:--texts={texts}>
     <thead>
       <tr>
         <td class="select">
@@ -122,6 +121,8 @@
     container-type: inline-size;
   }
   table {
+    /* The columns of text share what the name, the status and the times leave. */
+    --share: min(22cqi, (80cqi - 21rem) / var(--texts) - 1rem);
     font-variant-numeric: normal;
   }
   thead span {

@@ -196,7 +196,8 @@
   .narrow > :global(.head) {
     display: grid;
     grid-template-columns: auto minmax(0, 1fr);
-    gap: 0;
+    gap: var(--s2) 0;
+    margin-block-start: calc(-1 * var(--s2));
   }
   .narrow :global(.head > .words) {
     display: contents;
