@@ -16,7 +16,9 @@
 
   let kit = $derived(editing.kit);
   let found = $derived(readQuestions(typed.text));
-  let names = $derived([...new Set([...kit.competencies.map(({ name }) => name), s.general])].filter(Boolean));
+  let names = $derived(
+    [...new Set([...kit.competencies.map(({ name }) => name), s.general])].filter(Boolean),
+  );
   let unused = $derived(kit.competencies.filter(({ key }) => questionsOf(kit, key).length === 0));
   let target = $derived(names.includes(chosen) ? chosen : unused.at(-1)?.name || s.general);
 
@@ -24,7 +26,10 @@
   export function submit(): boolean {
     if (found.length === 0) return true;
     chosen = target;
-    const additions = found.map(({ heading, ...question }) => ({ question, competency: { name: heading || target } }));
+    const additions = found.map(({ heading, ...question }) => ({
+      question,
+      competency: { name: heading || target },
+    }));
     if (!editing.add(additions)) return false;
     typed.text = '';
     void focusField('questions');
@@ -47,17 +52,31 @@
 <div class="stack tight">
   <div class="box">
     <Plus />
-    <textarea class="input" name="questions" rows={Math.min(ROWS_MAX, typed.text.split('\n').length)} aria-label={s.type} placeholder={s.type} {onkeydown} bind:value={() => typed.text, (text) => (typed.text = text)}></textarea>
+    <textarea
+      class="input"
+      name="questions"
+      rows={Math.min(ROWS_MAX, typed.text.split('\n').length)}
+      aria-label={s.type}
+      placeholder={s.type}
+      {onkeydown}
+      bind:value={() => typed.text, (text) => (typed.text = text)}></textarea>
   </div>
   <div class="row">
     {#if found.length > 0}
       {#if names.length > 1 && found.some(({ heading }) => !heading)}
-        <Select name="target" label={s.addTo} options={names.map((name) => ({ value: name, label: name }))} bind:value={() => target, (name) => (chosen = name)} />
+        <Select
+          name="target"
+          label={s.addTo}
+          options={names.map((name) => ({ value: name, label: name }))}
+          bind:value={() => target, (name) => (chosen = name)}
+        />
       {/if}
       <Button onclick={submit}>{s.add(found.length)}</Button>
     {/if}
     {#if kit.competencies.length < COMPETENCIES_MAX}
-      <Button variant="quiet" name="competencies" onclick={addCompetency}>{kits.edit.addCompetency}</Button>
+      <Button variant="quiet" name="competencies" onclick={addCompetency}>
+        {kits.edit.addCompetency}
+      </Button>
     {/if}
   </div>
 </div>

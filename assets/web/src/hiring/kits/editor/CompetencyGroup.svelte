@@ -24,7 +24,8 @@
   let key = $derived(competency.key);
   let index = $derived(kit.competencies.indexOf(competency));
   let name = $derived(competency.name.trim() || kits.competencyN(index + 1));
-  const hasLevels = (levels: readonly string[]): boolean => levels.every((level, at) => level === competency.anchors[at]);
+  const hasLevels = (levels: readonly string[]): boolean =>
+    levels.every((level, at) => level === competency.anchors[at]);
   let levels = $derived.by(() => {
     if (hasLevels(s.standardLevels)) return s.levels.standard;
     const isBuiltIn = editing.suggestions.value?.some((one) => hasLevels(one.competency.anchors));
@@ -41,7 +42,9 @@
     void focusField(`${control}-${key}`);
   }
   function useStandardLevels(): void {
-    competency.anchors = competency.anchors.map((own, at) => own.trim() || (s.standardLevels[at] ?? ''));
+    competency.anchors = competency.anchors.map(
+      (own, at) => own.trim() || (s.standardLevels[at] ?? ''),
+    );
     void focusField(`competencies[${index}].anchors[0]`);
   }
   function remove(): void {
@@ -51,12 +54,24 @@
   }
 </script>
 
-<div role="group" aria-label={name} data-competency={key} class:target={editing.drop?.competency === key && !editing.drop.before}>
+<div
+  role="group"
+  aria-label={name}
+  data-competency={key}
+  class:target={editing.drop?.competency === key && !editing.drop.before}
+>
   <div class="top">
     <h2>{name}</h2>
     {#if isScreen}<Badge>{openingText.screen}</Badge>{/if}
-    <button class="small soft" type="button" name="open-{key}" aria-expanded={competency.open} onclick={toggle}>
-      <span>{levels} ·</span> {s.levels.edit}
+    <button
+      class="small soft"
+      type="button"
+      name="open-{key}"
+      aria-expanded={competency.open}
+      onclick={toggle}
+    >
+      <span>{levels} ·</span>
+      {s.levels.edit}
     </button>
   </div>
   {#if competency.open}
@@ -67,8 +82,12 @@
         {#if competency.anchors.some((level) => !level.trim())}
           <Button onclick={useStandardLevels}>{s.levels.useStandard}</Button>
         {/if}
-        <Button variant="quiet" name="up-{key}" onclick={() => move(-1, 'up')}>{kits.edit.up}</Button>
-        <Button variant="quiet" name="down-{key}" onclick={() => move(1, 'down')}>{kits.edit.down}</Button>
+        <Button variant="quiet" name="up-{key}" onclick={() => move(-1, 'up')}>
+          {kits.edit.up}
+        </Button>
+        <Button variant="quiet" name="down-{key}" onclick={() => move(1, 'down')}>
+          {kits.edit.down}
+        </Button>
         <Button variant="quiet" onclick={remove}>{s.removeCompetency}</Button>
       </div>
     </div>
@@ -79,7 +98,9 @@
     {:else}
       <li class="row apart">
         <span class="soft">{s.noQuestions}</span>
-        {#if !competency.open}<Button variant="quiet" onclick={remove}>{s.removeCompetency}</Button>{/if}
+        {#if !competency.open}<Button variant="quiet" onclick={remove}>
+            {s.removeCompetency}
+          </Button>{/if}
       </li>
     {/each}
   </ol>

@@ -2,7 +2,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
 
-  let { head, children, alert, side }: Record<'head' | 'children' | 'alert' | 'side', Snippet> = $props();
+  let { head, children, alert, side }: Record<'head' | 'children' | 'alert' | 'side', Snippet> =
+    $props();
 </script>
 
 <div class="editor">

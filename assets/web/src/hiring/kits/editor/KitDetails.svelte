@@ -20,7 +20,13 @@
 <div class="stack">
   <div class="pair">
     <TextField {...field('title')} autocomplete="off" bind:value={kit.title} />
-    <TextField {...field('role')} optional placeholder={kit.title} autocomplete="off" bind:value={kit.role} />
+    <TextField
+      {...field('role')}
+      optional
+      placeholder={kit.title}
+      autocomplete="off"
+      bind:value={kit.role}
+    />
   </div>
   <TextField {...field('description')} optional rows={2} bind:value={kit.description} />
   <Checkbox

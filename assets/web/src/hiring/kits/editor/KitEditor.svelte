@@ -65,8 +65,13 @@
   let name = $derived(text.title || s.untitled);
   let unassigned = $derived(questionsOf(kit, ''));
   // An empty role follows the title, and the first question brings a competency.
-  let wrong = $derived((saver.draft?.wrong ?? []).filter(({ field }) =>
-    (field !== 'role' || kit.role.trim()) && (field !== 'competencies' || kit.questions.length > 0)));
+  let wrong = $derived(
+    (saver.draft?.wrong ?? []).filter(
+      ({ field }) =>
+        (field !== 'role' || kit.role.trim()) &&
+        (field !== 'competencies' || kit.questions.length > 0),
+    ),
+  );
   let errors = $derived<Record<string, string>>(
     Object.fromEntries(showsErrors ? wrong.map((one) => [one.field, asSentence(one.detail)]) : []),
   );
@@ -94,7 +99,10 @@
     else if (path !== 'questions' && path !== 'competencies') showsDetails = true;
     await tick();
     const fields = [...(form?.querySelectorAll<HTMLInputElement>('[name]') ?? [])];
-    const found = nearest(path, fields.map((field) => field.name));
+    const found = nearest(
+      path,
+      fields.map((field) => field.name),
+    );
     fields.find((field) => field.name === found)?.focus();
   }
 
@@ -162,7 +170,10 @@
   }
 </script>
 
-<svelte:window onbeforeunload={(event) => isUnsaved && event.preventDefault()} onpagehide={() => isUnsaved && saver.suspend()} />
+<svelte:window
+  onbeforeunload={(event) => isUnsaved && event.preventDefault()}
+  onpagehide={() => isUnsaved && saver.suspend()}
+/>
 
 <EditorLayout>
   {#snippet head()}
@@ -189,7 +200,11 @@
     {#if unassigned.length > 0}
       <h2>{editorText.unassigned}</h2>
       <ol>
-        {#each unassigned as question (question.key)}<QuestionRow {editing} {question} {errors} />{/each}
+        {#each unassigned as question (question.key)}<QuestionRow
+            {editing}
+            {question}
+            {errors}
+          />{/each}
       </ol>
     {/if}
     {#each kit.competencies as competency (competency.key)}
@@ -227,8 +242,20 @@
 {#if !plan}
   <PublishDialog bind:open={publishing} {text} {saver} {onpublished} />
 {:else if publishing}
-  <PublishPosition kit={text} {plan} publishKit={publishForPosition} onclose={() => (publishing = false)} />
+  <PublishPosition
+    kit={text}
+    {plan}
+    publishKit={publishForPosition}
+    onclose={() => (publishing = false)}
+  />
 {/if}
 {#if discarding}
-  <Confirm danger title={s.drop.title(name)} text={version > 0 ? s.drop.back(version) : s.drop.whole} action={s.drop.act} run={discard} onclose={() => (discarding = false)} />
+  <Confirm
+    danger
+    title={s.drop.title(name)}
+    text={version > 0 ? s.drop.back(version) : s.drop.whole}
+    action={s.drop.act}
+    run={discard}
+    onclose={() => (discarding = false)}
+  />
 {/if}

@@ -51,15 +51,28 @@
   <div class="entry">
     <div>
       <p>{question.text}</p>
-      <p class="small soft">{competency.name} · {(query && kit_title) || s.points(question.looks_for.length)}</p>
+      <p class="small soft">
+        {competency.name} · {(query && kit_title) || s.points(question.looks_for.length)}
+      </p>
     </div>
-    <Button busy={isUsed} aria-label={editorText.actionOn(label, question.text)} onclick={() => choose(entry, index)}>{label}</Button>
+    <Button
+      busy={isUsed}
+      aria-label={editorText.actionOn(label, question.text)}
+      onclick={() => choose(entry, index)}
+    >
+      {label}
+    </Button>
   </div>
 {/snippet}
 
 <section bind:this={root} aria-label={s.title}>
   <h2>{s.title}</h2>
-  <SearchField bind:this={field} label={s.search} bind:value={typed} onsearch={(text) => (query = text)} />
+  <SearchField
+    bind:this={field}
+    label={s.search}
+    bind:value={typed}
+    onsearch={(text) => (query = text)}
+  />
   {#if replaced}
     <div class="replacing">
       <p role="alert">{s.replacing(short(replaced.text))}</p>

@@ -38,7 +38,10 @@
       const { top, height } = row.getBoundingClientRect();
       return row.dataset['question'] !== question.key && clientY < top + height / 2;
     });
-    editing.drop = { competency: group.dataset['competency'] ?? '', before: next?.dataset['question'] ?? '' };
+    editing.drop = {
+      competency: group.dataset['competency'] ?? '',
+      before: next?.dataset['question'] ?? '',
+    };
   }
 
   function onpointerup(): void {
@@ -55,7 +58,18 @@
   }
 </script>
 
-<button type="button" name="move-{question.key}" class:dragging={startY !== null} title={s.reorder} aria-label={s.actionOn(s.reorder, question.text)} {onkeydown} {onpointerdown} {onpointermove} {onpointerup} onpointercancel={stop}>
+<button
+  type="button"
+  name="move-{question.key}"
+  class:dragging={startY !== null}
+  title={s.reorder}
+  aria-label={s.actionOn(s.reorder, question.text)}
+  {onkeydown}
+  {onpointerdown}
+  {onpointermove}
+  {onpointerup}
+  onpointercancel={stop}
+>
   <GripVertical />
 </button>
 

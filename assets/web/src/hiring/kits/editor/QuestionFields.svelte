@@ -48,7 +48,9 @@
 <div class="pair">
   <Select
     {...field('competency')}
-    options={question.competency ? competencies : [{ value: '', label: s.edit.choose }, ...competencies]}
+    options={question.competency
+      ? competencies
+      : [{ value: '', label: s.edit.choose }, ...competencies]}
     bind:value={() => question.competency, onassign}
   />
   <Field {...field('minutes')}>

@@ -26,14 +26,21 @@
   let name = $derived(question.text.trim() || kits.questionN(index + 1));
   // A kit may alternate between its competencies. Numbers then show the order of asking.
   let isNumbered = $derived(grouped(kit).some((one, at) => one !== kit.questions[at]));
-  let competencies = $derived(kit.competencies.map(({ key, name }, at) => ({ value: key, label: name.trim() || kits.competencyN(at + 1) })));
+  let competencies = $derived(
+    kit.competencies.map(({ key, name }, at) => ({
+      value: key,
+      label: name.trim() || kits.competencyN(at + 1),
+    })),
+  );
 
   // A row that moves loses the focus, so `control` gets it again.
   function move(by: -1 | 1, control: string): void {
     step(kit, question, by);
     const siblings = questionsOf(kit, question.competency);
     const group = competencies.find(({ value }) => value === question.competency);
-    announce(s.moved(siblings.indexOf(question) + 1, siblings.length, group?.label ?? s.unassigned));
+    announce(
+      s.moved(siblings.indexOf(question) + 1, siblings.length, group?.label ?? s.unassigned),
+    );
     void focusField(`${control}-${question.key}`);
   }
   function assign(competency: string): void {
@@ -53,23 +60,52 @@
   const swap = () => editing.swap(question).catch((error) => toast.fail(saying(error)));
 </script>
 
-<li data-question={question.key} class:target={editing.drop?.before === question.key} class:replacing={editing.replacing === question.key}>
+<li
+  data-question={question.key}
+  class:target={editing.drop?.before === question.key}
+  class:replacing={editing.replacing === question.key}
+>
   <div class="top">
     <MoveHandle {editing} {question} onstep={(by) => move(by, 'move')} />
-    <button class="text" type="button" name="open-{question.key}" aria-expanded={question.open} onclick={toggle}>
+    <button
+      class="text"
+      type="button"
+      name="open-{question.key}"
+      aria-expanded={question.open}
+      onclick={toggle}
+    >
       {#if isNumbered}<span class="soft">{index + 1}.</span>{/if}
       {name}
     </button>
-    <Button variant="quiet" name="swap-{question.key}" aria-label={s.actionOn(s.swap, name)} onclick={swap}><RefreshCw /><span class="label">{s.swap}</span></Button>
-    <Button variant="quiet" aria-label={s.actionOn(kits.edit.remove, name)} onclick={remove}><X /></Button>
+    <Button
+      variant="quiet"
+      name="swap-{question.key}"
+      aria-label={s.actionOn(s.swap, name)}
+      onclick={swap}
+    >
+      <RefreshCw /><span class="label">{s.swap}</span>
+    </Button>
+    <Button variant="quiet" aria-label={s.actionOn(kits.edit.remove, name)} onclick={remove}>
+      <X />
+    </Button>
   </div>
   {#if question.open}
     <div class="stack">
-      <QuestionFields bind:question {competencies} path="questions[{index}]" {errors} onassign={assign} />
+      <QuestionFields
+        bind:question
+        {competencies}
+        path="questions[{index}]"
+        {errors}
+        onassign={assign}
+      />
       <div class="row">
         <Button onclick={toggle}>{s.done}</Button>
-        <Button variant="quiet" name="up-{question.key}" onclick={() => move(-1, 'up')}>{kits.edit.up}</Button>
-        <Button variant="quiet" name="down-{question.key}" onclick={() => move(1, 'down')}>{kits.edit.down}</Button>
+        <Button variant="quiet" name="up-{question.key}" onclick={() => move(-1, 'up')}>
+          {kits.edit.up}
+        </Button>
+        <Button variant="quiet" name="down-{question.key}" onclick={() => move(1, 'down')}>
+          {kits.edit.down}
+        </Button>
       </div>
     </div>
   {/if}

@@ -75,7 +75,8 @@ export class Editing {
     }
     const lines = all.find(({ question }) => question.text === old.text)?.ad_lines ?? [];
     const age = (one: LibraryQuestion): number => this.swapped.lastIndexOf(one.question.text);
-    const fit = (one: LibraryQuestion): number => +one.ad_lines.some((line) => lines.includes(line));
+    const fit = (one: LibraryQuestion): number =>
+      +one.ad_lines.some((line) => lines.includes(line));
     const [next] = all
       .filter(({ question }) => !structure.hasQuestion(this.kit, question))
       .sort((a, b) => age(a) - age(b) || fit(b) - fit(a));

@@ -54,7 +54,10 @@ function linesOf(pasted: string): Line[] {
   const rows = pasted.split(/\r\n|[\r\n\u2028]/);
   const hasWord = (row = ''): boolean => /[\p{L}\p{N}]/u.test(row);
   return rows.flatMap((row, index) => {
-    const plain = row.trim().replace(/^#+\s+/, '').replace(/\*\*([^*]+)\*\*/g, '$1');
+    const plain = row
+      .trim()
+      .replace(/^#+\s+/, '')
+      .replace(/\*\*([^*]+)\*\*/g, '$1');
     const marker = MARKER.exec(plain)?.[0] ?? '';
     const text = plain.slice(marker.length).trim();
     if (!hasWord(text)) return [];
@@ -83,6 +86,7 @@ function isHeading(line: Line, next: Line): boolean {
   if (line.isMarkedHeading) return true;
   if (REQUEST.test(line.text) || line.text.split(/\s+/).length > HEADING_WORDS_MAX) return false;
   if (line.marker) return isNested(next, line);
-  if (line.text.endsWith(':') || next.marker || next.followsGap || next.isMarkedHeading) return true;
+  if (line.text.endsWith(':') || next.marker || next.followsGap || next.isMarkedHeading)
+    return true;
   return !continues(next, line) && (SENTENCE_END.test(next.text) || REQUEST.test(next.text));
 }

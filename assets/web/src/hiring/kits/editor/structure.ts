@@ -1,6 +1,12 @@
 // Adds, removes and moves the parts of a kit. Adding and removing return their own undo.
 import type { Competency, WholeQuestion } from '../../../api/hiring.ts';
-import { type CompetencyEdit, type KitEdit, newCompetency, opened, type QuestionEdit } from '../../../kits/edit.ts';
+import {
+  type CompetencyEdit,
+  type KitEdit,
+  newCompetency,
+  opened,
+  type QuestionEdit,
+} from '../../../kits/edit.ts';
 import { editorText as s } from '../../strings/kitEditor.ts';
 
 // The server's limits.
@@ -25,7 +31,11 @@ export function hasQuestion(kit: KitEdit, { text }: { text: string }): boolean {
   return kit.questions.some((one) => one.text === text);
 }
 
-export function competencyFrom({ name, about = '', anchors = s.standardLevels }: Addition['competency']): CompetencyEdit {
+export function competencyFrom({
+  name,
+  about = '',
+  anchors = s.standardLevels,
+}: Addition['competency']): CompetencyEdit {
   return { ...newCompetency(), open: false, name, about, anchors: [...anchors] };
 }
 
@@ -56,7 +66,9 @@ export function add(kit: KitEdit, additions: readonly Addition[]): Undo {
   }
   return () => {
     kit.questions = kit.questions.filter(({ key }) => !keys.has(key));
-    kit.competencies = kit.competencies.filter(({ key }) => !keys.has(key) || questionsOf(kit, key).length > 0);
+    kit.competencies = kit.competencies.filter(
+      ({ key }) => !keys.has(key) || questionsOf(kit, key).length > 0,
+    );
   };
 }
 
@@ -89,7 +101,9 @@ const rankOf = (kit: KitEdit, competency: string): number =>
 
 // The index after the last question of this competency and of those above it.
 function endOf(kit: KitEdit, competency: string): number {
-  const isAbove = kit.questions.map((one) => rankOf(kit, one.competency) <= rankOf(kit, competency));
+  const isAbove = kit.questions.map(
+    (one) => rankOf(kit, one.competency) <= rankOf(kit, competency),
+  );
   return isAbove.lastIndexOf(true) + 1;
 }
 
@@ -99,7 +113,12 @@ export function grouped(kit: KitEdit): QuestionEdit[] {
 }
 
 // Puts a question at an index among the others of a competency, by default at the end.
-export function place(kit: KitEdit, question: QuestionEdit, competency: string, index = Infinity): void {
+export function place(
+  kit: KitEdit,
+  question: QuestionEdit,
+  competency: string,
+  index = Infinity,
+): void {
   kit.questions = grouped(kit).filter(({ key }) => key !== question.key);
   const next = questionsOf(kit, competency)[index];
   question.competency = competency;

@@ -11,7 +11,12 @@ const ROUND_MINUTES_MAX = 720;
 const CALL_EXTRA_MINUTES = 5;
 
 // One interview. If the kit has questions on `screen`, `caller` first asks those by phone.
-export function defaultRounds(kit: KitText, interviewers: string[], screen = '', caller = ''): Round[] {
+export function defaultRounds(
+  kit: KitText,
+  interviewers: string[],
+  screen = '',
+  caller = '',
+): Round[] {
   const round = (n: number, title: string, competencies: string[], extra = 0): Round => {
     const asked = kit.questions.filter(({ competency }) => competencies.includes(competency));
     const steps = Math.ceil((minutesOf(asked) + extra) / STEP_MINUTES);

@@ -28,7 +28,9 @@
   const PAUSE_MS = 300;
   const form = new Form();
   const staff = loadColleagues();
-  const slot = ownDrafts('position').slot<PositionInput & { kitId: string; suggested: string }>('new');
+  const slot = ownDrafts('position').slot<PositionInput & { kitId: string; suggested: string }>(
+    'new',
+  );
   let input = $state({
     title: '',
     suggested: '',
@@ -79,20 +81,57 @@
   }
 </script>
 
-<FormDialog title={s.create.title} action={input.kitId ? s.create.submit : openingText.submit} focus="textarea" checks={{ title: needed(input.title) }} {form} {run} {onclose}>
-  <TextField name="ad" label={openingText.ad} placeholder={openingText.adExample} optional rows={5} error={form.errors['ad']} bind:value={input.ad} />
-  <TextField name="title" label={s.position.title} autocomplete="off" error={form.errors['title']} bind:value={input.title} />
+<FormDialog
+  title={s.create.title}
+  action={input.kitId ? s.create.submit : openingText.submit}
+  focus="textarea"
+  checks={{ title: needed(input.title) }}
+  {form}
+  {run}
+  {onclose}
+>
+  <TextField
+    name="ad"
+    label={openingText.ad}
+    placeholder={openingText.adExample}
+    optional
+    rows={5}
+    error={form.errors['ad']}
+    bind:value={input.ad}
+  />
+  <TextField
+    name="title"
+    label={s.position.title}
+    autocomplete="off"
+    error={form.errors['title']}
+    bind:value={input.title}
+  />
   <Loaded resource={kits}>
     {#snippet children(all)}
       <div class="stack tight">
-        <Select name="kit_id" label={s.rounds.kit} options={[{ value: '', label: openingText.newKit }, ...all.map((one) => ({ value: one.id, label: one.title }))]} error={form.errors['kit_id']} bind:value={input.kitId} />
+        <Select
+          name="kit_id"
+          label={s.rounds.kit}
+          options={[
+            { value: '', label: openingText.newKit },
+            ...all.map((one) => ({ value: one.id, label: one.title })),
+          ]}
+          error={form.errors['kit_id']}
+          bind:value={input.kitId}
+        />
         {#if kit?.practice}<p class="small soft" role="status">{s.create.practice}</p>{/if}
       </div>
     {/snippet}
   </Loaded>
   <Loaded resource={staff}>
     {#snippet children(people)}
-      <PeoplePicker name="rounds[0].interviewers" legend={s.people.interviewers} {people} error={form.errors['rounds[0].interviewers']} bind:chosen={input.interviewers} />
+      <PeoplePicker
+        name="rounds[0].interviewers"
+        legend={s.people.interviewers}
+        {people}
+        error={form.errors['rounds[0].interviewers']}
+        bind:chosen={input.interviewers}
+      />
     {/snippet}
   </Loaded>
   <LanguageSelect bind:value={input.language} />
