@@ -206,8 +206,7 @@ step('a mention opens its candidate, and a rejection is a task until the email i
   await task('not_told').waitFor({ state: 'detached' });
   await mail.read('chidi@example.org', /./);
   await link(page, 'Reply: Sofia Rossi').click();
-  await heading(page, 'Sofia Rossi').waitFor();
-  await page.getByText('Worth a call?').waitFor();
+  await page.getByText('Ivan Petrov asks you').waitFor();
 });
 
 step('a position gets a new owner, whose work is handed over when they are disabled', async () => {

@@ -5,7 +5,15 @@ import { answerTo } from '../src/candidate/apply/answers.ts';
 import { plainNumber } from '../src/candidate/apply/plainNumber.ts';
 
 test('a number is read as people write it, and refused if it has two readings', () => {
-  for (const typed of ['£31,000', '31 000 €', '31k', '$ 31 K', '31.000,00', '٣١٠٠٠', '３１０００']) {
+  for (const typed of [
+    '£31,000',
+    '31 000 €',
+    '31k',
+    '$ 31 K',
+    '31.000,00',
+    '٣١٠٠٠',
+    '３１０００',
+  ]) {
     assert.equal(plainNumber(typed), '31000', typed);
   }
   const read = ['2,5', '.5', '0,125', '32.5k', '0', '-3'].map(plainNumber);

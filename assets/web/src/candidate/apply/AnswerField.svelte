@@ -34,4 +34,7 @@
   .number :global(input) {
     max-width: 12rem;
   }
+  p {
+    margin-block-start: var(--s1);
+  }
 </style>

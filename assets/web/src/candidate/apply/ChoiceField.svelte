@@ -37,22 +37,24 @@
     {#if !question.required}<span class="soft">({t.optional})</span>{/if}
   </legend>
   {#if isMultiple}<p class="small soft">{s.chooseSeveral}</p>{/if}
-  <div class:inline={isYesNo}>
-    {#each optionsOf(question) as option (option)}
-      <label class="choice">
-        <input
-          type={isMultiple ? 'checkbox' : 'radio'}
-          {name}
-          checked={chosen.includes(option)}
-          aria-invalid={error ? 'true' : undefined}
-          aria-describedby={error ? uid : undefined}
-          onchange={(event) => choose(option, event.currentTarget.checked)}
-        />
-        <span dir="auto">{isYesNo ? s.yesNo[option] : option}</span>
-      </label>
-    {/each}
+  <div class="answer">
+    <div class:inline={isYesNo}>
+      {#each optionsOf(question) as option (option)}
+        <label class="choice">
+          <input
+            type={isMultiple ? 'checkbox' : 'radio'}
+            {name}
+            checked={chosen.includes(option)}
+            aria-invalid={error ? 'true' : undefined}
+            aria-describedby={error ? uid : undefined}
+            onchange={(event) => choose(option, event.currentTarget.checked)}
+          />
+          <span dir="auto">{isYesNo ? s.yesNo[option] : option}</span>
+        </label>
+      {/each}
+    </div>
     {#if answer && !isMultiple && !question.required}
-      <Button variant="quiet" onclick={clear}>{s.clearAnswer}</Button>
+      <Button variant="quiet" aria-label={s.clearAnswer} onclick={clear}>{s.clear}</Button>
     {/if}
   </div>
   {#if error}<p class="small error" id={uid}>{error}</p>{/if}
@@ -72,6 +74,11 @@
   legend span {
     font-weight: 400;
   }
+  .answer {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    align-items: start;
+  }
   .inline {
     display: flex;
     flex-wrap: wrap;
@@ -80,5 +87,10 @@
   .error {
     color: var(--bad);
     font-weight: 530;
+  }
+  @media (pointer: fine) {
+    .answer {
+      --target: 2rem;
+    }
   }
 </style>

@@ -33,7 +33,7 @@
 
 <div class="stack" bind:this={element}>
   {#each questions as question, n (question)}
-    <div class="stack tight">
+    <div class="question stack tight">
       <TextField
         name="questions[{n}].text"
         label={s.question(n + 1)}
@@ -91,10 +91,17 @@
 </div>
 
 <style>
+  .question {
+    padding-block-start: var(--s3);
+    border-block-start: 1px solid var(--line);
+  }
   .settings {
-    display: grid;
-    grid-template-columns: minmax(0, 11rem) 1fr auto;
+    display: flex;
+    flex-wrap: wrap;
     align-items: center;
-    column-gap: var(--s3);
+    column-gap: var(--s2);
+  }
+  .settings > :global(:last-child) {
+    margin-inline-start: auto;
   }
 </style>

@@ -27,6 +27,7 @@ export const applyText = {
   yesNo: { Yes: 'Yes', No: 'No' } as Record<string, string>,
   chooseSeveral: 'Choose all that apply.',
   chooseAnswer: 'Choose an answer.',
+  clear: 'Clear',
   clearAnswer: 'Clear answer',
   badNumber: 'Enter one number without words or thousands separators, such as 31000 or 2.5.',
   sentAs: (number: string): string => `Will be sent as ${number}`,
