@@ -1,10 +1,23 @@
 // Mentions in comments, and highlighted search words.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { findMentions, mentionOf, partialMention, suggest } from '../src/hiring/candidates/mentions.ts';
+import {
+  findMentions,
+  mentionOf,
+  partialMention,
+  suggest,
+} from '../src/hiring/candidates/mentions.ts';
 import { highlight } from '../src/shared/cv/highlight.ts';
 
-const TEAM = ['Martin Voss', 'Martina Ruiz', 'Ann Lee', 'Ann Lee', 'Ann-Marie Øst', 'Łucja Wójcik', '高森 葵'].map((display_name, n) => ({ display_name, email: `ann.${n}@example.org` }));
+const TEAM = [
+  'Martin Voss',
+  'Martina Ruiz',
+  'Ann Lee',
+  'Ann Lee',
+  'Ann-Marie Øst',
+  'Łucja Wójcik',
+  '高森 葵',
+].map((display_name, n) => ({ display_name, email: `ann.${n}@example.org` }));
 const PIECES = [...'aZß İé\u0301😀葵(*\\.\n’-', '<b>', 'me@example.org'];
 
 function generator(seed: number): () => string {
@@ -14,7 +27,11 @@ function generator(seed: number): () => string {
 
 test('a typed name counts only if it matches exactly one colleague', () => {
   const text = '@Martin, (@lucja) @Ann Lee @Mart me@martina.org x.com/@martina @ 5 @martin voss.';
-  assert.deepEqual(findMentions(text, TEAM), { people: [TEAM[0], TEAM[5]], unknown: ['Mart'], ambiguous: ['Ann'] });
+  assert.deepEqual(findMentions(text, TEAM), {
+    people: [TEAM[0], TEAM[5]],
+    unknown: ['Mart'],
+    ambiguous: ['Ann'],
+  });
 });
 
 test('colleagues are suggested by the start of any of their names', () => {
@@ -35,7 +52,10 @@ test('a picked colleague is the only one asked, whatever surrounds the name', ()
 });
 
 test('highlighting ignores case and accents, and starts at a word', () => {
-  const parts = highlight('Forklifts, Weißmüller, cafe\u0301, C++, start, 高森葵', 'forklift WEISSMULLER café c++ art 森');
+  const parts = highlight(
+    'Forklifts, Weißmüller, cafe\u0301, C++, start, 高森葵',
+    'forklift WEISSMULLER café c++ art 森',
+  );
   const marked = parts.filter((part) => part.isMatch).map((part) => part.text);
   assert.deepEqual(marked, ['Forklift', 'Weißmüller', 'cafe\u0301', 'C++', '森']);
 });

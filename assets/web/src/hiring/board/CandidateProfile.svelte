@@ -39,7 +39,8 @@
   let editing = $state(false);
 
   // Of a former candidate, only the history is left.
-  const isFormer = ({ applications, interviews }: Candidate): boolean => applications.length + interviews.length === 0;
+  const isFormer = ({ applications, interviews }: Candidate): boolean =>
+    applications.length + interviews.length === 0;
 
   function tabsOf(candidate: Candidate): Tab[] {
     const history: Tab[] = ['interviews', 'activity'];
@@ -88,7 +89,9 @@
           {@const { position, row } = application}
           <div class="row">
             <RowStatus {row} />
-            {#if row.stage !== 'new'}<span class="small soft">{roundTitle(position, row.round)}</span>{/if}
+            {#if row.stage !== 'new'}<span class="small soft">
+                {roundTitle(position, row.round)}
+              </span>{/if}
           </div>
           {#if row.status?.reason}<p class="soft" dir="auto">{row.status.reason}</p>{/if}
         {/if}

@@ -23,7 +23,8 @@
   let when = $derived(nearTime(comment.at));
   let opinion = $derived(comment.opinion ? s.opinions[comment.opinion] : '');
   let position = $derived(
-    candidate.applications.length > 1 && candidate.applications.find((one) => one.position_id === comment.position_id)?.title,
+    candidate.applications.length > 1 &&
+      candidate.applications.find((one) => one.position_id === comment.position_id)?.title,
   );
   let asked = $derived(comment.mentions.length > 0 && s.asked(comment.mentions));
 
@@ -54,7 +55,14 @@
   {/if}
 </div>
 {#if deleting}
-  <Confirm title={s.removeTitle} text={comment.text || opinion} action={s.removeConfirm} danger run={remove} onclose={() => (deleting = false)} />
+  <Confirm
+    title={s.removeTitle}
+    text={comment.text || opinion}
+    action={s.removeConfirm}
+    danger
+    run={remove}
+    onclose={() => (deleting = false)}
+  />
 {/if}
 
 <style>

@@ -12,7 +12,8 @@
   import MentionField from './MentionField.svelte';
   import { findMentions } from './mentions.ts';
 
-  let { candidate, onsaved }: { candidate: Candidate; onsaved: (saved: Candidate) => void } = $props();
+  let { candidate, onsaved }: { candidate: Candidate; onsaved: (saved: Candidate) => void } =
+    $props();
   const s = candidateText.comments;
   // The server's limits.
   const BYTES_MAX = 4000;
@@ -32,7 +33,9 @@
   let mentions = $derived(findMentions(colleagues ? draft.text || sent : '', colleagues ?? []));
   let asked = $derived(mentions.people.map((one) => one.display_name));
   let position = $derived(
-    candidate.applications.length > 1 ? candidate.applications.find((one) => one.position_id === position_id) : undefined,
+    candidate.applications.length > 1
+      ? candidate.applications.find((one) => one.position_id === position_id)
+      : undefined,
   );
 
   // After a failure, sending tries again and shows the error.
@@ -65,7 +68,11 @@
   }
 </script>
 
-<form class="stack tight no-print" novalidate onsubmit={(event) => form.submit(event, { text: check() }, add)}>
+<form
+  class="stack tight no-print"
+  novalidate
+  onsubmit={(event) => form.submit(event, { text: check() }, add)}
+>
   <FormTrouble {form} />
   <MentionField
     bind:this={field}
@@ -76,13 +83,18 @@
   />
   {#if draft.text && !isPicking}
     <div class="row">
-      <p class="small soft" aria-live="polite">{asked.length > 0 ? s.willAsk(asked) : s.about(position?.title)}</p>
+      <p class="small soft" aria-live="polite">
+        {asked.length > 0 ? s.willAsk(asked) : s.about(position?.title)}
+      </p>
       <Button submit busy={form.busy}>{form.busy ? s.adding : s.add}</Button>
     </div>
   {/if}
   {#if !isPicking}
     {#if mentions.unknown.length > 0}<Notice kind="warn" text={s.unknown(mentions.unknown)} />{/if}
-    {#if mentions.ambiguous.length > 0}<Notice kind="warn" text={s.ambiguous(mentions.ambiguous)} />{/if}
+    {#if mentions.ambiguous.length > 0}<Notice
+        kind="warn"
+        text={s.ambiguous(mentions.ambiguous)}
+      />{/if}
   {/if}
 </form>
 {#if candidate.comments_blind}<Notice text={s.blind} />{/if}

@@ -1,5 +1,6 @@
 <!-- A candidate's CV. Managers can upload, replace and delete it. -->
 <script lang="ts">
+  import Download from '@lucide/svelte/icons/download';
   import { tick } from 'svelte';
   import { type Candidate, candidates } from '../../shared/api/candidates.ts';
   import { date } from '../../formats.ts';
@@ -66,14 +67,22 @@
   }
 </script>
 
-<div class="stack" bind:this={root}>
+<div class="stack tight" bind:this={root}>
   {#if cv}
     <div class="file">
       <p class="small">
         <bdi>{cv.file_name}</bdi><br />
         <span class="soft">{cvText.uploaded(cv.by_candidate, date(cv.uploaded_at))}</span>
       </p>
-      <Button href={candidates.cvUrl(candidate)} download="">{cvText.download}</Button>
+      <Button
+        variant="quiet"
+        href={candidates.cvUrl(candidate)}
+        download=""
+        aria-label={cvText.download}
+        title={cvText.download}
+      >
+        <Download />
+      </Button>
       {#if actions.length > 0}<ActionMenu name={s.menu} {actions} />{/if}
     </div>
   {:else if !manages}
@@ -82,7 +91,13 @@
   {#if manages && (replacing || !cv)}<CvUpload replaces={cv !== null} {upload} />{/if}
   {#if cv}
     {@const url = candidates.cvUrl(candidate)}
-    <CvDocument name={candidate.display_name} {cv} {url} {search} pdf={hasViewer && !(asText && cv.text) ? pdf : null} />
+    <CvDocument
+      name={candidate.display_name}
+      {cv}
+      {url}
+      {search}
+      pdf={hasViewer && !(asText && cv.text) ? pdf : null}
+    />
   {/if}
 </div>
 {#if deleting}
@@ -101,6 +116,5 @@
     display: grid;
     grid-template-columns: minmax(0, 1fr) auto auto;
     align-items: center;
-    gap: var(--s2);
   }
 </style>

@@ -14,13 +14,18 @@
 </script>
 
 <div class:row={!open} class="apart">
-  <Disclosure title={candidateText.details.title} bind:open><Details {candidate} {details} /></Disclosure>
+  <Disclosure title={candidateText.details.title} bind:open>
+    <Details {candidate} {details} />
+  </Disclosure>
   {#if details.phone && !open}<a href={dialLink(details.phone)}><bdi>{details.phone}</bdi></a>{/if}
 </div>
 
 <style>
   div {
-    margin-block: calc(-1 * var(--s2));
+    margin-block: calc(-1 * var(--s3));
+  }
+  div :global(details) {
+    border: 0;
   }
   /* The panel has the number in its header. */
   :global(#candidate-panel) a {

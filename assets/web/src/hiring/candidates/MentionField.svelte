@@ -82,8 +82,7 @@
       oninput={typed}
       onclick={close}
       onblur={close}
-      {onkeydown}
-    ></textarea>
+      {onkeydown}></textarea>
     {#if isOpen}
       <div id={uid} role="listbox" aria-label={s.colleagues}>
         {#each options as person, n (person.person_id)}

@@ -28,7 +28,9 @@
       .filter((one) => one.position_id === candidate.position_id)
       .find((one) => (one.by === me.id ? one.opinion : one.mentions.includes(me.display_name)));
     // Names are not unique, so the row or a reply has to confirm who was meant.
-    const isMeant = row.opinions.some((one) => one.person_id === me.id) || candidate.comments.some((one) => one.by === me.id);
+    const isMeant =
+      row.opinions.some((one) => one.person_id === me.id) ||
+      candidate.comments.some((one) => one.by === me.id);
     return isMeant && newest?.by !== me.id ? newest : undefined;
   });
 

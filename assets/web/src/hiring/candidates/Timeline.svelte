@@ -11,7 +11,8 @@
   import Button from '../../ui/Button.svelte';
   import Comment from './Comment.svelte';
 
-  let { candidate, onsaved }: { candidate: Candidate; onsaved: (saved: Candidate) => void } = $props();
+  let { candidate, onsaved }: { candidate: Candidate; onsaved: (saved: Candidate) => void } =
+    $props();
   const s = candidateText.timeline;
   const FIRST = 30;
   let showsAll = $state(false);
@@ -19,7 +20,9 @@
   let events = $derived(candidate.timeline);
   // Older events are folded, but comments never are.
   let entries = $derived(
-    [...candidate.comments, ...(showsAll ? events : events.slice(0, FIRST))].sort((a, b) => Date.parse(b.at) - Date.parse(a.at)),
+    [...candidate.comments, ...(showsAll ? events : events.slice(0, FIRST))].sort(
+      (a, b) => Date.parse(b.at) - Date.parse(a.at),
+    ),
   );
 
   async function showAll(): Promise<void> {
@@ -30,42 +33,42 @@
 </script>
 
 <ol bind:this={list}>
-{#each entries as entry, n ('kind' in entry ? n : entry.id)}
-{#if 'kind' in entry}
-{@const { kind, subject, by, at, reason, email } = entry}
-    <li tabindex="-1">
-      <span class="marker" class:dot={!email}>
-        {#if email}<Mail />{/if}
-      </span>
-      {#if email}
-        <p>
-          {s.events.email(email.subject ?? emailName(email.kind))}
-          <Badge tone={email.status === 'failed' ? 'bad' : 'neutral'}>
-            {s.delivery[email.status]}
-          </Badge>
+  {#each entries as entry, n ('kind' in entry ? n : entry.id)}
+    {#if 'kind' in entry}
+      {@const { kind, subject, by, at, reason, email } = entry}
+      <li tabindex="-1">
+        <span class="marker" class:dot={!email}>
+          {#if email}<Mail />{/if}
+        </span>
+        {#if email}
+          <p>
+            {s.events.email(email.subject ?? emailName(email.kind))}
+            <Badge tone={email.status === 'failed' ? 'bad' : 'neutral'}>
+              {s.delivery[email.status]}
+            </Badge>
+          </p>
+          {#if email.status === 'failed'}
+            <p class="small">{asSentence(email.error ?? '')} {s.bounced}</p>
+          {/if}
+          {#if email.text}
+            <details>
+              <summary class="small">{s.message}</summary>
+              <p class="written" dir="auto">{email.text}</p>
+            </details>
+          {/if}
+        {:else if kind === 'moved_to_round' || kind === 'skipped_round'}
+          <p>{s.events[kind](s.roundOf(reason ?? '', subject ?? ''), by ?? '')}</p>
+        {:else}
+          <p>{s.events[kind](subject ?? '', by ?? '')}</p>
+          {#if reason}<p class="written soft"><q dir="auto">{reason}</q></p>{/if}
+        {/if}
+        <p class="small soft">
+          <time datetime={at}>{nearTime(at)}</time>{email && by ? ` · ${by}` : ''}
         </p>
-        {#if email.status === 'failed'}
-          <p class="small">{asSentence(email.error ?? '')} {s.bounced}</p>
-        {/if}
-        {#if email.text}
-          <details>
-            <summary class="small">{s.message}</summary>
-            <p class="written" dir="auto">{email.text}</p>
-          </details>
-        {/if}
-      {:else if kind === 'moved_to_round' || kind === 'skipped_round'}
-        <p>{s.events[kind](s.roundOf(reason ?? '', subject ?? ''), by ?? '')}</p>
-      {:else}
-        <p>{s.events[kind](subject ?? '', by ?? '')}</p>
-        {#if reason}<p class="written soft"><q dir="auto">{reason}</q></p>{/if}
-      {/if}
-      <p class="small soft">
-        <time datetime={at}>{nearTime(at)}</time>{email && by ? ` · ${by}` : ''}
-      </p>
-    </li>
-{:else}
-<li><div class="comment"><Comment {candidate} comment={entry} {onsaved} /></div></li>
-{/if}
+      </li>
+    {:else}
+      <li><div class="comment"><Comment {candidate} comment={entry} {onsaved} /></div></li>
+    {/if}
   {/each}
 </ol>
 {#if !showsAll && events.length > FIRST}

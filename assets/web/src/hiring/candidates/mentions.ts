@@ -27,7 +27,10 @@ function matchLength(text: string, { display_name, email }: Named): number {
   return Math.max(0, ...matches.map((one) => one.length));
 }
 
-export function findMentions<Person extends Named>(text: string, colleagues: readonly Person[]): Mentions<Person> {
+export function findMentions<Person extends Named>(
+  text: string,
+  colleagues: readonly Person[],
+): Mentions<Person> {
   const [people, unknown, ambiguous] = [new Set<Person>(), new Set<string>(), new Set<string>()];
   for (const { 1: before = '', 2: typed = '', index } of text.matchAll(MENTION)) {
     const rest = fold(text.slice(index + before.length + 1));
@@ -46,7 +49,10 @@ export function partialMention(beforeCaret: string): string | undefined {
   return AT_CARET.exec(beforeCaret)?.[1];
 }
 
-export function suggest<Person extends Named>(partial: string, colleagues: readonly Person[]): Person[] {
+export function suggest<Person extends Named>(
+  partial: string,
+  colleagues: readonly Person[],
+): Person[] {
   const start = ` ${fold(partial)}`;
   return colleagues.filter(({ display_name, email }) =>
     [display_name, email ?? ''].some((name) => ` ${fold(name)}`.includes(start)),

@@ -22,9 +22,13 @@
   let { id: routeId }: { id: string } = $props();
   const id = untrack(() => routeId);
   const context = new Resource(() =>
-    Promise.all([pipeline.position(id), pipeline.page(id, { limit: '1' })]).catch((error: unknown) => {
-      throw error instanceof ApiError && error.status === 404 ? new Error(positions.missing) : error;
-    }),
+    Promise.all([pipeline.position(id), pipeline.page(id, { limit: '1' })]).catch(
+      (error: unknown) => {
+        throw error instanceof ApiError && error.status === 404
+          ? new Error(positions.missing)
+          : error;
+      },
+    ),
   );
   let position = $derived(context.value?.[0]);
   let questions = $derived(context.value?.[1].questions ?? []);
@@ -64,7 +68,13 @@
   {#if position && queue.current?.value && !queue.problem}
     <!-- Unlike with `key`, a late response then still reaches the applicant that it is about. -->
     {#each [queue.current] as applicant (applicant)}
-      <ApplicantView {position} {questions} {applicant} search={queue.filter.q} onreopen={() => decisions.reopen()} />
+      <ApplicantView
+        {position}
+        {questions}
+        {applicant}
+        search={queue.filter.q}
+        onreopen={() => decisions.reopen()}
+      />
     {/each}
   {:else}
     <div class="message">
@@ -94,6 +104,8 @@
   .message {
     grid-area: 2 / 1 / bar-start / -1;
     place-self: center;
+    width: min(100%, 30rem);
+    text-align: center;
     padding: var(--s4);
   }
   @media screen and (width < 56rem) {
@@ -106,7 +118,11 @@
   @media screen and (min-width: 56rem) {
     .review {
       --inset: 1.5rem;
-      grid-template: 'head head' 'cv side' minmax(0, 1fr) 'cv bar' / minmax(0, 1fr) clamp(23rem, 31vw, 30rem);
+      grid-template: 'head head' 'cv side' minmax(0, 1fr) 'cv bar' / minmax(0, 1fr) clamp(
+          23rem,
+          31vw,
+          30rem
+        );
       height: 100dvh;
     }
   }

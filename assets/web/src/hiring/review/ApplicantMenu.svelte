@@ -25,14 +25,18 @@
   let rows = $derived(inPosition(position.id, [row]));
   let mark: 'keep' | 'unkeep' = $derived(row.kept ? 'unkeep' : 'keep');
   let mayReopen = $derived(
-    position.state === 'open' && row.interviews.length === 0 && (row.stage === 'to_schedule' || (row.not_told && position.may_decide)),
+    position.state === 'open' &&
+      row.interviews.length === 0 &&
+      (row.stage === 'to_schedule' || (row.not_told && position.may_decide)),
   );
   let actions: Action[] = $derived([
     { label: names[mark], run: () => applyMark(mark, rows, onchanged) },
     { label: names.copy, run: () => (adding = true) },
     ...(mayReopen ? [{ label: s.reopen, run: onreopen }] : []),
     { label: s.page, href: candidateUrl(row.person_id, position.id), divided: true },
-    ...(candidate.cv ? [{ label: s.download, href: candidates.cvUrl(candidate), download: true }] : []),
+    ...(candidate.cv
+      ? [{ label: s.download, href: candidates.cvUrl(candidate), download: true }]
+      : []),
   ]);
 </script>
 

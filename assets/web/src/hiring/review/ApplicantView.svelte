@@ -1,11 +1,11 @@
 <!-- One applicant: their answers and the team's comments, beside their CV. -->
 <script lang="ts">
   import type { Position } from '../../api/hiring.ts';
+  import { date } from '../../formats.ts';
   import Notice from '../../parts/Notice.svelte';
   import type { Candidate } from '../../shared/api/candidates.ts';
   import type { PipelinePage } from '../../shared/api/pipeline.ts';
   import Highlighted from '../../shared/cv/Highlighted.svelte';
-  import { nearDay } from '../../shared/rounds/times.ts';
   import { answerText } from '../board/answerFilters.ts';
   import RowStatus from '../board/RowStatus.svelte';
   import Comment from '../candidates/Comment.svelte';
@@ -35,7 +35,7 @@
       <div>
         <h2 id="applicant-name"><bdi>{row.display_name}</bdi></h2>
         <p class="soft">
-          {s.applied(nearDay(row.added_at))}
+          {s.applied(date(row.added_at))}
           {#if row.phone}· <a href={dialLink(row.phone)}><bdi>{row.phone}</bdi></a>{/if}
         </p>
       </div>
@@ -43,7 +43,9 @@
     </div>
     {#if applicant.problem}<Notice kind="bad" text={applicant.problem} />{/if}
     <!-- The opinions are in the comments below. -->
-    {#if row.stage !== 'new' || row.kept || row.bounced}<RowStatus row={{ ...row, opinions: [] }} />{/if}
+    {#if row.stage !== 'new' || row.kept || row.bounced}<RowStatus
+        row={{ ...row, opinions: [] }}
+      />{/if}
     <OpinionRequest {candidate} {row} {onsaved} />
     {#each row.answers as { question, answer }, n (n)}
       {@const asked = questions.find((one) => one.text === question)}

@@ -8,7 +8,8 @@
   import type { Decisions } from './decisions.svelte.ts';
   import type { Queue } from './queue.svelte.ts';
 
-  let { position, queue, decisions }: { position: Position; queue: Queue; decisions: Decisions } = $props();
+  let { position, queue, decisions }: { position: Position; queue: Queue; decisions: Decisions } =
+    $props();
   const s = reviewText.decision;
   let isDecided = $derived(decisions.row && decisions.row.stage !== 'new');
 
@@ -43,7 +44,9 @@
   {#if decisions.last}
     <div class="last">
       <p class="small soft">{decisions.last}</p>
-      <Button variant="quiet" aria-keyshortcuts="U" onclick={() => decisions.undo()}>{s.undo}{@render hint('U')}</Button>
+      <Button variant="quiet" aria-keyshortcuts="U" onclick={() => decisions.undo()}>
+        {s.undo}{@render hint('U')}
+      </Button>
     </div>
   {/if}
   {#if queue.current}

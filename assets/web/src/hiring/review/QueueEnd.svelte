@@ -12,7 +12,8 @@
   import { reviewText } from '../strings/review.ts';
   import { NO_FILTER, type Queue } from './queue.svelte.ts';
 
-  let { position, queue, onsent }: { position: Position; queue: Queue; onsent: () => void } = $props();
+  let { position, queue, onsent }: { position: Position; queue: Queue; onsent: () => void } =
+    $props();
   const s = reviewText.end;
   // One batch of booking links. More candidates are invited from the list.
   const INVITED_MAX = 50;
@@ -28,7 +29,8 @@
     return page;
   });
 
-  const newIn = (page: PipelinePage): number => page.stages.find(({ stage }) => stage === 'new')?.count ?? 0;
+  const newIn = (page: PipelinePage): number =>
+    page.stages.find(({ stage }) => stage === 'new')?.count ?? 0;
 
   function titleOf(page: PipelinePage): string {
     if (queue.people.length === 0) return isFiltered ? s.noMatch : s.none;
@@ -42,7 +44,11 @@
     };
     return [
       { count: skipped, label: s.skipped, run: () => queue.load(queue.filter) },
-      { count: newIn(page) - skipped, label: isFiltered ? s.outside : s.arrived, run: () => queue.load(NO_FILTER) },
+      {
+        count: newIn(page) - skipped,
+        label: isFiltered ? s.outside : s.arrived,
+        run: () => queue.load(NO_FILTER),
+      },
       { count: position.state === 'open' ? page.total : 0, label: s.invite, run: invite },
       { count: page.not_told, label: s.tell, run: () => (dialog = 'tell') },
     ].filter(({ count }) => count > 0);
@@ -58,10 +64,16 @@
   <Loaded resource={shortlist}>
     {#snippet children(page)}
       {@const steps = stepsOf(page)}
-      <EmptyState icon={ListChecks} title={titleOf(page)} text={steps.length > 0 ? s.nextSteps : s.nothingLeft}>
+      <EmptyState
+        icon={ListChecks}
+        title={titleOf(page)}
+        text={steps.length > 0 ? s.nextSteps : s.nothingLeft}
+      >
         <div class="stack tight">
           {#each steps as { count, label, run }, n (n)}
-            <Button big variant={n === 0 ? 'primary' : 'plain'} onclick={run}>{label(count)}</Button>
+            <Button big variant={n === 0 ? 'primary' : 'plain'} onclick={run}>
+              {label(count)}
+            </Button>
           {:else}
             <Button big variant="primary" href="/positions/{position.id}">{reviewText.back}</Button>
           {/each}
@@ -71,12 +83,25 @@
   </Loaded>
 </div>
 {#if dialog === 'invite'}
-  {@const candidates = (shortlist.value?.items ?? []).map((row) => ({ id: row.person_id, name: row.display_name, round: row.round }))}
+  {@const candidates = (shortlist.value?.items ?? []).map((row) => ({
+    id: row.person_id,
+    name: row.display_name,
+    round: row.round,
+  }))}
   <Lazy quiet load={() => import('../booking/SendBookingLinks.svelte')}>
-    {#snippet children(SendBookingLinks)}<SendBookingLinks positionId={position.id} {candidates} {ondone} {onclose} />{/snippet}
+    {#snippet children(SendBookingLinks)}<SendBookingLinks
+        positionId={position.id}
+        {candidates}
+        {ondone}
+        {onclose}
+      />{/snippet}
   </Lazy>
 {:else if dialog === 'tell'}
   <Lazy quiet load={() => import('../../shared/mail/EmailDialog.svelte')}>
-    {#snippet children(EmailDialog)}<EmailDialog position={position.id} {ondone} {onclose} />{/snippet}
+    {#snippet children(EmailDialog)}<EmailDialog
+        position={position.id}
+        {ondone}
+        {onclose}
+      />{/snippet}
   </Lazy>
 {/if}

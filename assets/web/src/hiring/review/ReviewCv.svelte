@@ -16,7 +16,9 @@
   let { cv, display_name: name } = $derived(candidate);
   // Only the text can show what a search found.
   let wantsPdf = $derived(!search && prefersPdf.read() === true);
-  let pdf = $derived(hasPdfViewer(cv) && (wantsPdf || !cv?.text) ? candidates.inlineCvUrl(candidate) : null);
+  let pdf = $derived(
+    hasPdfViewer(cv) && (wantsPdf || !cv?.text) ? candidates.inlineCvUrl(candidate) : null,
+  );
 
   const focus = (): void => region?.focus({ preventScroll: true });
 

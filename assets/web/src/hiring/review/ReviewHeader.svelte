@@ -3,6 +3,7 @@
   import ArrowLeft from '@lucide/svelte/icons/arrow-left';
   import ChevronDown from '@lucide/svelte/icons/chevron-down';
   import ChevronUp from '@lucide/svelte/icons/chevron-up';
+  import ListFilter from '@lucide/svelte/icons/list-filter';
   import { untrack } from 'svelte';
   import type { PipelinePage } from '../../shared/api/pipeline.ts';
   import Button from '../../ui/Button.svelte';
@@ -19,7 +20,13 @@
   }
   let { title, questions, queue }: Props = $props();
   let typed = $state('');
-  let query = $derived(String(new URLSearchParams(Object.entries(queue.filter).filter(([, value]) => value))));
+  // On a phone, the filter is folded to leave room for the applicant.
+  let unfolded = $state(false);
+  let answers = $derived(parseFilters(queue.filter.answers));
+  let active = $derived(answers.length + (queue.filter.q ? 1 : 0));
+  let query = $derived(
+    String(new URLSearchParams(Object.entries(queue.filter).filter(([, value]) => value))),
+  );
 
   $effect(() => {
     if (queue.filter.q !== untrack(() => typed.trim())) typed = queue.filter.q;
@@ -32,20 +39,40 @@
   function submit(event: SubmitEvent): void {
     event.preventDefault();
     search(typed.trim());
-    (document.getElementById('review-cv') ?? document.getElementById('main'))?.focus({ preventScroll: true });
+    (document.getElementById('review-cv') ?? document.getElementById('main'))?.focus({
+      preventScroll: true,
+    });
   }
 </script>
 
 <header>
   <div class="title">
-    <Button variant="quiet" href="/positions/{queue.position}{query && `?${query}`}" aria-label={s.back}><ArrowLeft /></Button>
+    <Button
+      variant="quiet"
+      href="/positions/{queue.position}{query && `?${query}`}"
+      aria-label={s.back}
+    >
+      <ArrowLeft />
+    </Button>
     <h1><bdi>{title}</bdi> <span class="soft">{s.title}</span></h1>
+    <div class="toggle">
+      <Button
+        variant="quiet"
+        aria-label={s.filter(active)}
+        aria-expanded={unfolded}
+        onclick={() => (unfolded = !unfolded)}
+      >
+        <ListFilter />{#if active > 0}<b>{active}</b>{/if}
+      </Button>
+    </div>
   </div>
-  <div class="row filter no-print">
-    <form role="search" onsubmit={submit}><SearchField label={s.search} bind:value={typed} onsearch={search} /></form>
+  <div class="row filter no-print" class:unfolded>
+    <form role="search" onsubmit={submit}>
+      <SearchField label={s.search} bind:value={typed} onsearch={search} />
+    </form>
     <AnswerFilters
       {questions}
-      value={parseFilters(queue.filter.answers)}
+      value={answers}
       onchange={(filters) => queue.load({ ...queue.filter, answers: formatFilters(filters) ?? '' })}
     />
   </div>
@@ -54,8 +81,17 @@
     {#if queue.isReady && queue.current && queue.index >= 0}
       <span class="soft number">{s.place(queue.index + 1, queue.people.length)}</span>
     {/if}
-    <Button variant="quiet" aria-label={s.previous} busy={!queue.has(-1)} onclick={() => queue.move(-1)}><ChevronUp /></Button>
-    <Button variant="quiet" aria-label={s.next} busy={!queue.has(1)} onclick={() => queue.move(1)}><ChevronDown /></Button>
+    <Button
+      variant="quiet"
+      aria-label={s.previous}
+      busy={!queue.has(-1)}
+      onclick={() => queue.move(-1)}
+    >
+      <ChevronUp />
+    </Button>
+    <Button variant="quiet" aria-label={s.next} busy={!queue.has(1)} onclick={() => queue.move(1)}>
+      <ChevronDown />
+    </Button>
   </div>
 </header>
 
@@ -65,7 +101,6 @@
     grid-area: head;
     grid-template: 'title place' 'filter filter' / minmax(0, 1fr) auto;
     align-items: center;
-    gap: 0 var(--s4);
     padding: var(--s2) var(--s3);
     border-block-end: 1px solid var(--line);
   }
@@ -94,8 +129,24 @@
   form {
     flex: 1 1 10rem;
   }
+  .toggle {
+    margin-inline-start: auto;
+  }
+  @media (width < 56rem) {
+    h1 span,
+    .filter:not(.unfolded) {
+      display: none;
+    }
+    .filter {
+      margin-block-start: var(--s2);
+    }
+  }
   @media (min-width: 56rem) {
+    .toggle {
+      display: none;
+    }
     header {
+      gap: var(--s4);
       grid-template: 'title filter place' / fit-content(35%) minmax(0, 1fr) auto;
       min-height: var(--top-bar);
     }

@@ -16,7 +16,14 @@
   };
 
   $effect(() =>
-    register(Object.entries(KEYS).map(([key, [label, run]]) => ({ id: `review-${key}`, label, keys: [key], run }))),
+    register(
+      Object.entries(KEYS).map(([key, [label, run]]) => ({
+        id: `review-${key}`,
+        label,
+        keys: [key],
+        run,
+      })),
+    ),
   );
 
   function focusComment(): void {
@@ -29,7 +36,7 @@
     // Otherwise the R of "@Martin", typed outside the field, would reject the applicant.
     if (event.key === '@') return focusComment();
     if (!(event.key in KEYS) || event.ctrlKey || event.metaKey || event.altKey) return;
-    const isMenuOpen = document.querySelector('main [aria-expanded="true"]');
+    const isMenuOpen = document.querySelector('.menu > [aria-expanded="true"]');
     if (event.repeat || isMenuOpen) event.preventDefault();
   }
 </script>

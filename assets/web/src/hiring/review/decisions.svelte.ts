@@ -107,7 +107,10 @@ export class Decisions {
   }
 
   // Reads the row first, because a colleague may have decided while the CV was being read.
-  private async save({ id, name, version }: Seen, status: Status | null): Promise<PipelineRow | 'changed' | 'failed'> {
+  private async save(
+    { id, name, version }: Seen,
+    status: Status | null,
+  ): Promise<PipelineRow | 'changed' | 'failed'> {
     const { queue } = this;
     [this.busy, this.problem] = [true, ''];
     try {

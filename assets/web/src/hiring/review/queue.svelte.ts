@@ -74,7 +74,8 @@ export class Queue {
       const fresh = await this.newIds();
       if (request !== this.requests) return;
       const before = place ? this.stored.read() : null;
-      const resumed = before?.q === filter.q && before.answers === filter.answers ? before.people : [];
+      const resumed =
+        before?.q === filter.q && before.answers === filter.answers ? before.people : [];
       this.people = [...new SvelteSet([...resumed, ...fresh])];
       this.undecided = new SvelteSet(fresh);
       this.stored.write({ ...filter, people: this.people });

@@ -83,7 +83,8 @@ export const candidateText = {
       `Nobody will be told for ${typed(names)}: no colleague on this position’s hiring team has ` +
       'that name. Interviewers cannot see applicants.',
     ambiguous: (names: string[]): string =>
-      `Nobody will be told for ${typed(names)}: several colleagues have that name. Type @ and ` + 'choose one.',
+      `Nobody will be told for ${typed(names)}: several colleagues have that name. Type @ and ` +
+      'choose one.',
     tooMany: (max: number): string => `One comment can ask up to ${max} colleagues. Remove some.`,
     asksYou: (name: string): string => `${name} asks you`,
     opinions: { yes: 'Worth a call', no: 'Not a fit' },
@@ -113,7 +114,8 @@ export const candidateText = {
       added: (position, by) => `Added to ${position}${byWhom(by)}`,
       applied: (position) => `Applied for ${position}`,
       marked_new: (position, by) => `Moved back to New for ${position}${byWhom(by)}`,
-      marked_told: (position, by) => `Marked as told about the decision for ${position}${byWhom(by)}`,
+      marked_told: (position, by) =>
+        `Marked as told about the decision for ${position}${byWhom(by)}`,
       shortlisted: (position, by) => `Shortlisted for ${position}${byWhom(by)}`,
       moved_to_round: (round, by) => `Moved to ${round}${byWhom(by)}`,
       skipped_round: (round, by) => `${round} skipped${byWhom(by)}`,

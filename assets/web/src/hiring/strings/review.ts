@@ -5,10 +5,12 @@ export const reviewText = {
   title: 'Review applicants',
   back: 'Back to candidates',
   search: 'Search CVs and answers',
+  filter: (active: number): string =>
+    active > 0 ? `Search and filter, ${active} active` : 'Search and filter',
   place: (n: number, total: number): string => `${count(n)} of ${count(total)}`,
   previous: 'Previous applicant',
   next: 'Next applicant',
-  applied: (day: string): string => `Applied: ${day}`,
+  applied: (day: string): string => `Applied ${day}`,
   comment: 'Write a comment',
 
   menu: {
@@ -30,9 +32,12 @@ export const reviewText = {
       later: (name: string): string => `${name} was left for later.`,
     },
     undone: (name: string): string => `Undone. ${name} is new.`,
-    failed: (name: string, reason: string): string => `The change to ${name} was not confirmed. ${reason}`,
-    changed: (name: string, stage: string): string => `${name} was changed elsewhere, and stays “${stage}”.`,
-    told: (name: string): string => `${name} has already been told. You can reinstate them on their candidate page.`,
+    failed: (name: string, reason: string): string =>
+      `The change to ${name} was not confirmed. ${reason}`,
+    changed: (name: string, stage: string): string =>
+      `${name} was changed elsewhere, and stays “${stage}”.`,
+    told: (name: string): string =>
+      `${name} has already been told. You can reinstate them on their candidate page.`,
     notDecider: 'Only this position’s decision makers can reject.',
     closed: 'This position is closed.',
   },

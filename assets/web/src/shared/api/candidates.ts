@@ -24,7 +24,8 @@ export const candidates = {
   show: (shown: Shown): Promise<Candidate> => http.get('/candidates/{id}', ofApplication(shown)),
   comment: (id: string, body: Schemas['CandidateCommentBody']): Promise<Candidate> =>
     http.post('/candidates/{id}/comments', { path: { id }, body }),
-  colleagues: async (id: string): Promise<Colleague[]> => (await http.get('/positions/{id}/colleagues', { path: { id } })).items,
+  colleagues: async (id: string): Promise<Colleague[]> =>
+    (await http.get('/positions/{id}/colleagues', { path: { id } })).items,
   deleteComment: (id: string, comment: string): Promise<void> =>
     http.delete('/candidates/{id}/comments/{comment}', { path: { id, comment } }),
   cvUrl: (shown: Shown): string => urlOf('/candidates/{id}/cv', ofApplication(shown)),

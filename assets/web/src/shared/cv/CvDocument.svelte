@@ -18,8 +18,10 @@
   const CAPITALS = /^\p{Lu}[\p{Lu} &]{4,}:?$/u;
   const SECTION =
     /^((work|professional|technical|key) )?(summary|profile|experience|employment|history|education|skills|projects|languages|certifications|publications|awards|interests|references):?$/i;
+  // A PDF breaks its sentences at the edge of its own page, which is not the edge of this one.
+  const WRAPPED = /^(.{60,})\n(?=\p{Ll}+[ ,.](?!\S*[@/]))/gmu;
   let lines = $derived(
-    cv.text
+    (cv.media_type === 'application/pdf' ? cv.text.replace(WRAPPED, '$1 ') : cv.text)
       .trim()
       .replace(/\n{3,}/g, '\n\n')
       .split('\n'),
@@ -28,7 +30,9 @@
   function styleOf(line: string, index: number): string {
     if (line.length > HEADING_LENGTH_MAX) return '';
     if (index === 0) return 'title';
-    return CAPITALS.test(line) || SECTION.test(line) ? 'section' : '';
+    return CAPITALS.test(line) || (SECTION.test(line) && line !== line.toLowerCase())
+      ? 'section'
+      : '';
   }
 </script>
 
@@ -39,7 +43,9 @@
   {/key}
 {:else if cv.text}
   <article aria-label={s.of(name)}>
-    {#each lines as line, n (n)}<p class={styleOf(line.trim(), n)} dir="auto"><Highlighted text={line} {search} /></p>{/each}
+    {#each lines as line, n (n)}<p class={styleOf(line.trim(), n)} dir="auto">
+        <Highlighted text={line} {search} />
+      </p>{/each}
   </article>
 {:else}
   <CvPhoto {name} {cv} {url} />

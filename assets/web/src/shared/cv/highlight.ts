@@ -7,7 +7,16 @@ export interface TextPart {
 const IGNORED = /[\u0300-\u036f]|[\u064b-\u065f]|['’\u00ad]/g;
 // Letters that Unicode does not decompose.
 const PLAIN: Record<string, string> = {
-  ß: 'ss', æ: 'ae', œ: 'oe', þ: 'th', ł: 'l', ø: 'o', đ: 'd', ð: 'd', ı: 'i', ς: 'σ',
+  ß: 'ss',
+  æ: 'ae',
+  œ: 'oe',
+  þ: 'th',
+  ł: 'l',
+  ø: 'o',
+  đ: 'd',
+  ð: 'd',
+  ı: 'i',
+  ς: 'σ',
 };
 const WORD = /[\p{L}\p{N}][\p{L}\p{M}\p{N}+#]*/gu;
 // A match starts a word, except in scripts that are written without spaces.
