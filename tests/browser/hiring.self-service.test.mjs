@@ -163,9 +163,9 @@ step('a candidate applies from a phone', async () => {
 step('Today leads the recruiter to the application, and a booking link is sent', async () => {
   await recruiter.goto(server.url);
   await task('new').getByRole('link', { name: /^Review/ }).click();
-  await openCandidate(recruiter, NAME);
-  await panel(recruiter).getByText('On the first of March.').waitFor();
+  await recruiter.getByText('On the first of March.').waitFor();
   await see(browser, recruiter, 'self-service-screen');
+  await recruiter.goto(position);
   await openView(recruiter, 'Active');
   await openCandidate(recruiter, NAME);
   await sendBookingLink('Phone screen');

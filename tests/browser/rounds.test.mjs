@@ -118,9 +118,7 @@ step('the emailed link opens the details, and the interviewer gets the number an
   const { zoe } = pages;
   const url = urlIn(await mail.read('finalist0@example.org', /Screen/), 'invite');
   // A mail scanner in another time zone opens it first.
-  const scanner = await browser.person();
-  const devtools = await scanner.context().newCDPSession(scanner);
-  await devtools.send('Emulation.setTimezoneOverride', { timezoneId: 'Pacific/Fiji' });
+  const scanner = await browser.person({ timezoneId: 'Pacific/Fiji' });
   for (const reader of [scanner, zoe]) {
     await reader.goto(url);
     await heading(reader, 'Your phone interview').waitFor();

@@ -19,10 +19,6 @@ export type KitReading = Schemas['KitPreviewResponse'];
 export type KitFormat = 'toml' | 'yaml' | 'csv';
 
 export type Round = Schemas['Round'];
-export type PositionText = Omit<
-  Pick<PositionLine, keyof Schemas['PositionBody'] & keyof PositionLine>,
-  'restricted' | 'team' | 'deciders_only'
->;
 export type PositionLine = Schemas['PositionSummary'];
 export type Position = Schemas['PositionResponse'];
 export type Applicant = Schemas['PositionCandidate'];

@@ -1,5 +1,6 @@
 // Text of the dialog that emails candidates.
 import type { Outcome } from '../../api/hiring.ts';
+import { whole } from '../../formats.ts';
 import { count, many, someNames, who } from '../strings/board.ts';
 
 const either = new Intl.ListFormat('en', { type: 'disjunction' });
@@ -28,7 +29,7 @@ export const emailText = {
 
   recipients: 'Recipients',
   selectAll: 'Select all',
-  to: (n: number, all: number): string => `To ${n === all ? '' : `${n} of `}${count(all)}`,
+  to: (n: number, all: number): string => `To ${n === all ? '' : `${whole(n)} of `}${count(all)}`,
   showMore: (n: number): string => `Show more (${count(n)} left)`,
   noAddress: 'Cannot be emailed. Tell them yourself.',
   earlier: (when: string, subject: string): string => `Emailed on ${when}: ${subject}`,
@@ -57,7 +58,7 @@ export const emailText = {
 
   preview: 'Preview',
   previewFor: (name: string): string => `Preview for ${name}`,
-  place: (n: number, all: number): string => `${n} of ${all}`,
+  place: (n: number, all: number): string => `${whole(n)} of ${whole(all)}`,
   previous: 'Previous recipient',
   next: 'Next recipient',
   noMail: 'Email is not set up on this server. Copy the text and send it yourself.',
@@ -72,7 +73,7 @@ export const emailText = {
   sendRest: 'Send the rest',
   mark: 'Mark as told',
   done: 'Done',
-  progress: (done: number, all: number): string => `${done} of ${count(all)} done`,
+  progress: (done: number, all: number): string => `${whole(done)} of ${count(all)} done`,
   retry: 'Nobody gets this email twice.',
   queued: (n: number): string => `${many(n, 'email is', 'emails are')} queued.`,
   marked: (n: number): string => `${many(n, 'candidate is', 'candidates are')} marked as told.`,
