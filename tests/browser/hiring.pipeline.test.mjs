@@ -243,7 +243,7 @@ step('a closed position shows its untold candidates, and is reopened', async () 
   await steps.positionAction(page, 'Close position');
   await dialog().getByText(/^Email is not set up/).waitFor();
   await see(browser, page, 'pipeline-close');
-  await button(dialog(), 'Close, tell later').click();
+  await button(dialog(), 'Close position only').click();
   await button(page, 'Tell candidates').click();
   const withNote = (hasText) => dialog().getByRole('listitem').filter({ hasText });
   const hidden = withNote('you cannot see whether they have an offer');

@@ -176,6 +176,7 @@ step('answer filters and ticks survive a reload, and the export and the review s
   await openView(page, 'Keep in mind 1');
   const panel = await openCandidate(page, 'Nadia Eastwick');
   await panel.locator('header [href="tel:07700900118"]').waitFor();
+  await browser.accessible(page, 'screening-phone');
 });
 
 step('more candidates than one request holds are rejected, and are Not told until marked or emailed', async () => {

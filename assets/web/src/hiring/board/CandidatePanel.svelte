@@ -93,7 +93,7 @@
     --avatar: 2.5rem;
     display: grid;
     grid-template-columns: auto minmax(0, 1fr) auto;
-    column-gap: var(--s3);
+    gap: 0.375rem var(--s3);
     overflow-wrap: anywhere;
   }
   header > :global(:first-child) {

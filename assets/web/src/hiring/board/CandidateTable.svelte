@@ -122,7 +122,7 @@
   }
   table {
     /* The columns of text share what the name, the status and the times leave. */
-    --share: min(22cqi, (80cqi - 21rem) / var(--texts) - 1rem);
+    --share: clamp(2.5rem, (80cqi - 21rem) / var(--texts) - 1rem, 22cqi);
     font-variant-numeric: normal;
   }
   thead span {

@@ -71,6 +71,7 @@ export class CandidateList {
       group: this.group === 'all' ? '' : this.group,
       stage: this.stage,
       round: this.round,
+      new_in_rounds: 'false',
       ...this.screening,
       ...(this.mark && { [this.mark]: 'true' }),
       sort: this.sort || 'active',
