@@ -76,6 +76,7 @@ before(async () => {
     ['technical', 'Technical', ids.ivan, ids.mei],
     ['final', 'Final', ids.nora, ids.ivan, ids.mei],
   ].map(([id, title, ...interviewers]) => ({ id, title, minutes: 45, interviewers }));
+  rounds[0].format = 'phone';
   const opening = { title: 'Senior backend engineer', kit_id: 'backend-engineer', rounds };
   position = `/positions/${(await call('nora', 'POST', '/positions', opening)).id}`;
   const names = { lucja: 'Łucja Nowak', omar: 'Omar Haddad', priya: 'Priya Raman', maria: LONG_NAME };
@@ -88,6 +89,7 @@ before(async () => {
   await call('nora', 'PUT', `${position}/pipeline/status`, { people: [ids.sofia, ids.chidi], status: 'new' });
   await sendLink('unknown');
   await call(null, 'POST', '/booking/no-time', { token: await sendLink('maria'), note: 'I am away until the 12th.' });
+  await call('nora', 'PATCH', `/candidates/${ids.priya}`, { phone: '0113 496 0123' });
   await sendLink('priya');
   const email = await mail.read('priya@example.org', /^Choose a time/);
   tokens.link = /\/book#(\S+)/.exec(email.plain)[1];
@@ -178,6 +180,7 @@ step('a typed decision survives a look at another round, and replaces no newer o
 step('an interviewer declines, and the owner swaps in a colleague who is free', async () => {
   const weekly = [1, 2, 3, 4, 5, 6, 7].map((day) => ({ day, from: '09:00', to: '17:00' }));
   await call('mei', 'PUT', '/me/availability', { time_zone: 'UTC', weekly });
+  assert.equal(await link(page, '0113 496 0123').getAttribute('href'), 'tel:01134960123');
   await button(page, 'Decline: Priya Raman').click();
   await button(page, 'Decline interview').click();
   await task('replace_interviewer').getByText('Nora Adler declined').waitFor();

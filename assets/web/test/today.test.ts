@@ -15,6 +15,7 @@ const interview = (hours: number | null): TodayInterview => ({
   candidates: [],
   at: hours === null ? null : new Date(NOW + hours * 3_600_000).toISOString(),
   minutes: 45,
+  format: 'video',
   has_adjustments: false,
 });
 

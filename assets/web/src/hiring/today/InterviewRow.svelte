@@ -7,8 +7,10 @@
   import Scale from '@lucide/svelte/icons/scale';
   import UserX from '@lucide/svelte/icons/user-x';
   import type { InterviewTask } from '../../shared/api/today.ts';
+  import PhoneNumber from '../../shared/rounds/PhoneNumber.svelte';
   import { nearTime } from '../../shared/rounds/times.ts';
   import { attendAgain } from '../../shared/staffing/attendance.ts';
+  import { formatText } from '../../shared/strings/formats.ts';
   import { staffingText } from '../../shared/strings/staffing.ts';
   import { todayText as s } from '../../shared/strings/today.ts';
   import type { TaskDialog } from './dialogs.ts';
@@ -39,6 +41,7 @@
   let when = $derived([
     interview.at ? nearTime(interview.at) : s.untimed,
     interview.minutes ? s.minutes(interview.minutes) : '',
+    interview.format === 'video' ? '' : formatText.names[interview.format],
   ]);
   let reasons = $derived(
     task.vacancies?.map((one) => s.vacancies[one.reason](one.person?.display_name ?? '')),
@@ -84,4 +87,6 @@
     : interview.has_adjustments
       ? s.adjustment.states.requested
       : undefined}
-/>
+>
+  {#if interview.phone}<p><PhoneNumber phone={interview.phone} /></p>{/if}
+</TaskRow>
