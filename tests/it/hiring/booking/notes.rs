@@ -59,7 +59,7 @@ async fn note_reaches_only_its_candidate_once_and_is_exported_erased_and_expired
     org.admin.api.put("/api/v1/admin/retention", rules).await.ok(200);
     until("the position to expire", async || {
         let position = org.admin.api.get(&opening.path("")).await.ok(200);
-        position["totals"].is_object().then_some(())
+        (position["people"] == json!([])).then_some(())
     })
     .await;
     assert!(!is_exported(&sam.api.at(org.node.address())).await);
