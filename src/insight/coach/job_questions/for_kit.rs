@@ -43,7 +43,7 @@ pub(crate) struct LineMatch {
 pub(crate) struct JobTopics {
     /// The best first. A question can appear several times.
     pub(crate) matches: Vec<LineMatch>,
-    /// The texts of all questions of the trades that the title names.
+    /// The texts of all questions of the trades that the title names and that have a kit.
     pub(crate) trade_questions: Vec<String>,
     /// The ids of those trades' kits.
     pub(crate) trade_kits: Vec<&'static str>,
@@ -60,7 +60,10 @@ pub(crate) fn read(engine: &Engine, sources: &Sources<'_>, title: &str) -> JobTo
     for trade in trades.iter().copied().filter(|trade| !trade.is_general()) {
         let names = trade.topics.iter().flat_map(|(names, _)| names.split(' '));
         let questions = names.filter_map(|name| trade.question(sources, name));
-        trade_questions.extend(questions.map(|question| question.text));
+        // A trade without a kit only borrows questions: a veterinary nurse those of a ward nurse.
+        if !trade.kit.is_empty() {
+            trade_questions.extend(questions.map(|question| question.text));
+        }
         trade_kits.push(trade.kit.as_str());
     }
     if !trade_kits.is_empty() {
@@ -104,7 +107,7 @@ fn quoted(lines: &[&AdLine], title: &[&str]) -> Vec<LineMatch> {
             line.reason == Reason::Duty || line.words.has("experience|knowledge|ability to");
         is_work
             && QUOTED_WORDS.contains(&line.document.tokens.len())
-            && !line.words.has("year|years|we|we're|us|duties|hours")
+            && !line.words.has("year|years|we|we're|us|duties|hours|attend")
     });
     lines.sort_by_cached_key(|line| {
         let words = words_of(&line.document);
