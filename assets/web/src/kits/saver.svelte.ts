@@ -18,7 +18,7 @@ export interface Conflict extends Stored {
   base: KitText;
 }
 
-// Edits on this device, with the ETag of the text that they began from.
+// Edits on this device. After a reload they have the ETag of the text that they began from.
 type Unsaved = KitDraft & { tag?: Expected };
 
 export class Saver {
@@ -62,7 +62,7 @@ export class Saver {
 
   // Keeps unsaved edits on this device when the page is reloaded or closed.
   suspend(): void {
-    this.keep(this.text);
+    this.keep(this.text, this.tag);
   }
 
   // Begins anew with a text that needs no saving: after publishing, or without the draft.
@@ -168,8 +168,8 @@ export class Saver {
   }
 
   // For the next visit; then its writer chooses.
-  private keep(kit: KitText): false {
-    const own: Unsaved = { kit, at: new Date().toISOString(), by: '', wrong: [], tag: this.tag };
+  private keep(kit: KitText, tag: Expected = null): false {
+    const own: Unsaved = { kit, at: new Date().toISOString(), by: '', wrong: [], tag };
     this.device.write(this.key, JSON.stringify(own));
     this.saving = this.conflict ? 'conflict' : 'failed';
     return false;

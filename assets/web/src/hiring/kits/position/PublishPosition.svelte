@@ -54,7 +54,7 @@
       {@const assessed = kit.competencies.filter(({ id }) => round.competencies.includes(id))}
       <li>
         <strong>{index + 1}. {s.round(round.title, round.minutes)}</strong>
-        <p class="soft">{assessed.map(({ name }) => name).join(' · ')}</p>
+        <p class="soft">{assessed.map(({ name }) => name).join(', ')}</p>
       </li>
     {/each}
   </ol>
