@@ -9,9 +9,9 @@
   import { candidateText } from '../strings/candidates.ts';
   import Avatar from '../../ui/Avatar.svelte';
   import Button from '../../ui/Button.svelte';
+  import Lazy from '../../ui/Lazy.svelte';
   import { dialLink } from '../../shared/rounds/format.ts';
   import { candidateUrl } from './address.ts';
-  import CandidateProfile from './CandidateProfile.svelte';
   import type { Panel } from './panel.svelte.ts';
   import type { Profile } from './profile.svelte.ts';
   import type { Workflow } from './workflow.svelte.ts';
@@ -70,15 +70,19 @@
       {@render control(X, s.close, 'Esc', true, () => panel.close())}
     </div>
   </header>
-  <!-- Unlike with `key`, a late response then still reaches the candidate that it is about. -->
-  {#each [profile] as shown (shown)}
-    <CandidateProfile
-      profile={shown}
-      application={shown.row && { position, row: shown.row, workflow }}
-      bind:tab={panel.tab}
-      onchanged={() => workflow.ondone([])}
-    />
-  {/each}
+  <Lazy load={() => import('./CandidateProfile.svelte')}>
+    {#snippet children(CandidateProfile)}
+      <!-- Unlike with `key`, a late response then still reaches the candidate that it is about. -->
+      {#each [profile] as shown (shown)}
+        <CandidateProfile
+          profile={shown}
+          application={shown.row && { position, row: shown.row, workflow }}
+          bind:tab={panel.tab}
+          onchanged={() => workflow.ondone([])}
+        />
+      {/each}
+    {/snippet}
+  </Lazy>
 </section>
 
 <style>
