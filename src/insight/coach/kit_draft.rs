@@ -19,6 +19,8 @@ const LEADING: [&str; 2] = ["leadership-2", "leadership-3"];
 const LEADERS: [&str; 7] =
     ["supervisor", "leader", "foreman", "foreperson", "superintendent", "head", "director"];
 
+const SAFETY: &str = "safety-honesty";
+
 /// Questions that complete a draft if the ad calls for too few.
 const FALLBACK: [&str; 7] = [
     "proud-of",
@@ -159,16 +161,18 @@ fn choose(all: &[Suggestion<'_>], title: &str) -> Selection {
     if has_word(title, &LEADERS) || !has_trade && has_word(title, &["manager"]) {
         chosen.fill(LEADING.into_iter().filter_map(named), QUESTIONS_MAX);
     }
-    // A trade's own questions are better than those that only quote the ad.
-    let all = all.iter().filter(|one| !has_trade || !one.quotes_ad());
+    // A written question is better than one that only quotes the ad.
+    let quoting = all.iter().filter(|one| !has_trade && one.quotes_ad());
+    let all = all.iter().filter(|one| !one.quotes_ad());
     let specific = all
         .clone()
         .filter(|one| one.entry.trade.is_some() || one.entry.competency.id == JOB_SKILLS);
     chosen.fill(specific.clone(), QUESTIONS_MAX - GENERAL_PLACES);
-    // What an ad asks for in several lines matters most.
+    // Safety matters most, and then what an ad asks for in several lines.
     let mut on_ad: Vec<_> = all.filter(|one| !one.lines.is_empty()).collect();
-    on_ad.sort_by_key(|one| std::cmp::Reverse(one.lines.len()));
-    chosen.fill(on_ad.into_iter().chain(specific), QUESTIONS_MAX);
+    on_ad
+        .sort_by_key(|one| std::cmp::Reverse((one.entry.competency.id == SAFETY, one.lines.len())));
+    chosen.fill(on_ad.into_iter().chain(specific).chain(quoting), QUESTIONS_MAX);
     chosen.fill(FALLBACK.into_iter().filter_map(named), QUESTIONS_MAX);
     chosen
 }
