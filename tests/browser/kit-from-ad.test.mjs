@@ -95,7 +95,7 @@ step('an ad becomes a published position within 15 actions, and reloads lose not
   assert.deepEqual(rounds.map(({ format }) => format ?? 'video'), ['phone', 'video']);
   assert.deepEqual((await api(`/kits/${kit_id}`)).questions.map(({ text }) => text), chosen);
   const visitor = await browser.person();
-  await visitor.goto((await api(`${path}/application-page`)).url);
+  await visitor.goto(await page.getByLabel('Link to the page').inputValue());
   await visitor.getByText('Plan rotas for peak weeks').waitFor();
 });
 

@@ -1,6 +1,6 @@
 <!-- Publishes a position's application page, and shows its link. -->
 <script lang="ts">
-  import { tick } from 'svelte';
+  import { tick, untrack } from 'svelte';
   import {
     type ApplicationPage,
     applications,
@@ -24,13 +24,15 @@
 
   interface Props {
     positionId: string;
+    // Whether a published page opens with its form instead of its link.
+    edit: boolean;
     onclose: () => void;
     ondone: () => void;
   }
-  let { positionId, onclose, ondone }: Props = $props();
+  let { positionId, edit, onclose, ondone }: Props = $props();
   const resource = new Resource(() => applications.page(positionId));
   const form = new Form();
-  let isEditing = $state(false);
+  let isEditing = $state(untrack(() => edit));
   let isChanged = false;
   let source = $state('');
   let query = $derived(source.trim() ? `?source=${encodeURIComponent(source.trim())}` : '');

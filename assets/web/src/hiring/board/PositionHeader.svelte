@@ -1,6 +1,7 @@
 <!-- A position's title and its own actions, with their dialogs. -->
 <script lang="ts" module>
-  export type PositionDialog = 'add' | 'cvs' | 'page' | 'scorecards' | 'close' | 'tell' | null;
+  export type PositionDialog =
+    'add' | 'cvs' | 'page' | 'edit-page' | 'scorecards' | 'close' | 'tell' | null;
 </script>
 
 <script lang="ts">
@@ -158,10 +159,15 @@
       <ImportCvs positionId={position.id} {files} {ondone} {onclose} />
     {/snippet}
   </Lazy>
-{:else if dialog === 'page'}
+{:else if dialog === 'page' || dialog === 'edit-page'}
   <Lazy quiet load={() => import('../applications/ApplicationPageSettings.svelte')}>
     {#snippet children(ApplicationPageSettings)}
-      <ApplicationPageSettings positionId={position.id} {ondone} {onclose} />
+      <ApplicationPageSettings
+        positionId={position.id}
+        edit={dialog === 'edit-page'}
+        {ondone}
+        {onclose}
+      />
     {/snippet}
   </Lazy>
 {:else if dialog === 'scorecards'}

@@ -1,11 +1,11 @@
 <!-- One position: its candidates, with the open one beside them, or its settings. -->
 <script lang="ts">
-  import Users from '@lucide/svelte/icons/users';
   import { untrack } from 'svelte';
   import { ApiError } from '../../api/client.ts';
   import { pipeline, type PipelineRow } from '../../shared/api/pipeline.ts';
   import CandidatePanel from '../board/CandidatePanel.svelte';
   import CandidateViews from '../board/CandidateViews.svelte';
+  import EmptyPipeline from '../board/EmptyPipeline.svelte';
   import { recoverFocus } from '../board/focus.ts';
   import { CandidateList } from '../board/list.svelte.ts';
   import { Panel } from '../board/panel.svelte.ts';
@@ -23,7 +23,6 @@
   import { t } from '../../strings.ts';
   import { refreshToday } from '../../shared/today/today.svelte.ts';
   import Button from '../../ui/Button.svelte';
-  import EmptyState from '../../ui/EmptyState.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';
 
   let { id: routeId }: { id: string } = $props();
@@ -40,6 +39,7 @@
   );
 
   let dialog = $state<PositionDialog>(queryParam('view') === 'close' ? 'close' : null);
+  let empty = $state<{ reload: () => void }>();
   let position = $derived(resource.value);
   let problem = $derived(resource.problem || list.problem);
   let showsSettings = $derived(queryParam('view') === 'settings');
@@ -69,6 +69,7 @@
   }
   async function reload(): Promise<void> {
     panel.rememberPlace();
+    empty?.reload();
     await Promise.all([resource.load(), list.load(), panel.profile?.load()]);
   }
   async function changed(rows: PipelineRow[] = []): Promise<void> {
@@ -136,13 +137,13 @@
           onopen={(person) => panel.open(person)}
         />
       {:else if list.page && position.state === 'open'}
-        <EmptyState icon={Users} title={s.list.emptyTitle} text={s.list.emptyAbout}>
-          <Button variant="primary" onclick={() => (dialog = 'add')}>{positions.people.add}</Button>
-          <Button onclick={() => (dialog = 'page')}>{s.list.publish}</Button>
-          {#if position.rounds.some((round) => round.interviewers.length === 0)}
-            <Button href="/positions/{id}?view=settings">{s.position.chooseInterviewers}</Button>
-          {/if}
-        </EmptyState>
+        <EmptyPipeline
+          bind:this={empty}
+          {id}
+          needsInterviewers={position.rounds.some((round) => round.interviewers.length === 0)}
+          onadd={() => (dialog = 'add')}
+          onpage={(isPublic) => (dialog = isPublic ? 'edit-page' : 'page')}
+        />
       {/if}
       {#if position.totals}
         <p class="soft">{positions.people.gone(position.totals.candidates)}</p>

@@ -102,6 +102,8 @@ export const boardText = {
     bounced: 'Email not delivered',
     emptyTitle: 'No candidates yet',
     emptyAbout: 'Publish an application page, add people by name, or drop a folder of CVs here.',
+    share: 'The application page is public. Share its link, and applicants appear here.',
+    addQuestions: 'Add screening questions',
     publish: 'Set up the application page',
     noMatch: 'No candidates match these filters.',
     noneIn: {

@@ -1,0 +1,54 @@
+<!-- An open position without candidates: how to get some, or the link to share. -->
+<script lang="ts">
+  import Users from '@lucide/svelte/icons/users';
+  import CopyField from '../../parts/CopyField.svelte';
+  import { applications } from '../../shared/api/applications.ts';
+  import Button from '../../ui/Button.svelte';
+  import EmptyState from '../../ui/EmptyState.svelte';
+  import Loaded from '../../ui/Loaded.svelte';
+  import { Resource } from '../../ui/resource.svelte.ts';
+  import { pageText } from '../strings/applications.ts';
+  import { boardText as s } from '../../shared/strings/board.ts';
+  import { positions } from '../../strings/positions.ts';
+
+  interface Props {
+    id: string;
+    needsInterviewers: boolean;
+    onadd: () => void;
+    onpage: (isPublic: boolean) => void;
+  }
+  let { id, needsInterviewers, onadd, onpage }: Props = $props();
+  const resource = new Resource(() => applications.page(id));
+
+  export function reload(): void {
+    void resource.load();
+  }
+</script>
+
+<Loaded {resource}>
+  {#snippet children({ enabled, url, questions })}
+    {@const edit = questions.length > 0 ? pageText.edit : s.list.addQuestions}
+    <EmptyState
+      icon={Users}
+      title={s.list.emptyTitle}
+      text={enabled ? s.list.share : s.list.emptyAbout}
+    >
+      {#if enabled}<div class="link"><CopyField label={pageText.link} value={url} /></div>{/if}
+      <Button variant={enabled ? 'plain' : 'primary'} onclick={onadd}>
+        {positions.people.add}
+      </Button>
+      <Button onclick={() => onpage(enabled)}>{enabled ? edit : s.list.publish}</Button>
+      {#if needsInterviewers}
+        <Button href="/positions/{id}?view=settings">{s.position.chooseInterviewers}</Button>
+      {/if}
+    </EmptyState>
+  {/snippet}
+</Loaded>
+
+<style>
+  .link {
+    flex-basis: 100%;
+    min-width: 0;
+    text-align: start;
+  }
+</style>
