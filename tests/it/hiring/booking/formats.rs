@@ -92,7 +92,10 @@ async fn on_site_round_gives_its_address_and_asks_for_scorecards_without_a_room(
     link.book("09:00").await.ok(201);
     let sent = email(&smtp, CLEO, 1).await;
     assert!(sent.contains(&format!("Format: In person\r\nWhere: {address}")), "{sent}");
-    assert!(sent.contains(&format!("LOCATION:{address}")) && !sent.contains("Join"), "{sent}");
+    assert!(
+        sent.contains("LOCATION:Quay 4\\, Leeds. Ring twice") && !sent.contains("Join"),
+        "{sent}"
+    );
 
     let schedule = async |minutes_ago: i64| {
         let starts_at = Time::parse(&in_days(0)).unwrap().plus_ms(-minutes_ago * 60_000);

@@ -70,11 +70,13 @@ async fn a_decision_to_decline_counts_once_the_owner_may_know_it() {
     decide(&team.colleague.api, &live, "decline").await.ok(200);
     assert_eq!(team.row(&team.colleague, &cleo).await["not_told"], true);
     assert_eq!(waiting(&team).await, "");
+    assert_eq!(tasks(&team.colleague, "not_told").await[0]["count"], 1);
     rate(&team.owner, &live).await;
+    assert!(tasks(&team.colleague, "not_told").await.is_empty());
     assert_eq!(waiting(&team).await, "Cleo");
     write(&team, &cleo).await;
     assert_eq!(waiting(&team).await, "");
-    for (outcome, names) in [("hold", ""), ("decline", "Cleo")] {
+    for (outcome, names) in [("decline", ""), ("hold", ""), ("decline", "Cleo")] {
         decide(&team.owner.api, &live, outcome).await.ok(200);
         assert_eq!(waiting(&team).await, names);
     }
