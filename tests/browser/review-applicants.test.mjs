@@ -93,7 +93,7 @@ after(async () => {
 step('one key decides and moves on, also after a click in a PDF, and a held key counts once', async () => {
   const answers = JSON.stringify([{ question: QUESTION, any_of: ['Yes'] }]);
   await page.goto(`${server.url}${position}/review?${new URLSearchParams({ answers })}`);
-  await button(page, 'Show the original').click();
+  await button(page, 'Show as text').waitFor();
   const lists = [];
   page.on('request', (request) => /\/pipeline(\/ids)?\?/.test(request.url()) && lists.push(request.url()));
   await page.locator('iframe').click();

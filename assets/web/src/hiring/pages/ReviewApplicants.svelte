@@ -10,6 +10,7 @@
   import Button from '../../ui/Button.svelte';
   import { frame } from '../../ui/frame.svelte.ts';
   import { Resource } from '../../ui/resource.svelte.ts';
+  import { toast } from '../../ui/toast.svelte.ts';
   import ApplicantView from '../review/ApplicantView.svelte';
   import DecisionBar from '../review/DecisionBar.svelte';
   import { Decisions } from '../review/decisions.svelte.ts';
@@ -43,6 +44,12 @@
   $effect(() => {
     void router.visit;
     untrack(() => void queue.readAddress());
+  });
+  // A toast about the last applicant would cover the CV, and offer a second Undo.
+  $effect(() => {
+    void queue.current;
+    const shown = untrack(() => toast.current);
+    if (shown && !shown.failed) untrack(() => toast.dismiss(shown));
   });
   // A colleague is reviewing too.
   $effect(() => {
@@ -105,8 +112,10 @@
     grid-area: 2 / 1 / bar-start / -1;
     place-self: center;
     width: min(100%, 30rem);
-    text-align: center;
     padding: var(--s4);
+  }
+  .message > p {
+    text-align: center;
   }
   @media screen and (width < 56rem) {
     /* Toasts and the focus stay clear of the buttons. */

@@ -14,8 +14,8 @@
   const prefersPdf = deviceStore.slot<boolean>('greenroom.review.pdf');
   let region = $state<HTMLElement>();
   let { cv, display_name: name } = $derived(candidate);
-  // Only the text can show what a search found.
-  let wantsPdf = $derived(!search && prefersPdf.read() === true);
+  // Only the text can show what a search found, but it may mix up columns.
+  let wantsPdf = $derived(!search && prefersPdf.read() !== false);
   let pdf = $derived(
     hasPdfViewer(cv) && (wantsPdf || !cv?.text) ? candidates.inlineCvUrl(candidate) : null,
   );

@@ -17,7 +17,7 @@
   const HEADING_LENGTH_MAX = 40;
   const CAPITALS = /^\p{Lu}[\p{Lu} &]{4,}:?$/u;
   const SECTION =
-    /^((work|professional|technical|key) )?(summary|profile|experience|employment|history|education|skills|projects|languages|certifications|publications|awards|interests|references):?$/i;
+    /^((work|professional|technical|key|core|career) )?(summary|profile|experience|employment|history|education|skills|projects|languages|certifications|publications|awards|highlights|accomplishments|achievements|qualifications|training|licen[cs]es|interests|references):?$/i;
   // A PDF breaks its sentences at the edge of its own page, which is not the edge of this one.
   const WRAPPED = /^(.{60,})\n(?=\p{Ll}+[ ,.](?!\S*[@/]))/gmu;
   let lines = $derived(

@@ -13,8 +13,14 @@ export async function createPosition(
     kit_id: kitId,
     rounds,
     restricted,
-    ...(ad.trim() && { description: ad.trim() }),
+    ...(ad.trim() && { description: withoutTitle(ad, title) }),
     ...(language && { spoken_language: language }),
   });
   return created.id;
+}
+
+// The application page shows the title above the description.
+function withoutTitle(ad: string, title: string): string {
+  const [first = '', ...rest] = ad.trim().split('\n');
+  return (first.trim() === title.trim() ? rest.join('\n') : ad).trim();
 }
