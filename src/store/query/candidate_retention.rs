@@ -137,7 +137,10 @@ pub fn is_unused(db: &Connection, person: PersonId) -> Result<bool, Fault> {
 pub fn blocks_erasure(db: &Connection, person: PersonId) -> Result<bool, Fault> {
     for (table, column) in crate::tables::staff_texts() {
         let sql = format!("SELECT EXISTS (SELECT 1 {} AND {IS_HELD})", mentions(table, column));
-        if position_access::known(db)? && exists(db, &sql, &person.to_string())? {
+        if position_access::known(db)?
+            && crate::tables::has(db, table)?
+            && exists(db, &sql, &person.to_string())?
+        {
             return Ok(true);
         }
     }

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::{count, follow_link, interview, outside, room_cv, set_status, upload_cv};
+use super::{count, follow_link, interview, legal_hold, outside, room_cv, set_status, upload_cv};
 use crate::api::text;
 use crate::fixtures;
 use crate::hiring::candidate_page::{column, enter, page, put_file};
@@ -62,4 +62,14 @@ async fn profiles_and_statuses_survive_the_upgrade_and_its_undoing() {
         json!(["Newest", "555 0101"])
     );
     assert_eq!(count(&org.node, "SELECT count(*) FROM file_part"), 2);
+}
+
+#[tokio::test]
+async fn a_person_is_erased_beside_a_hold_before_the_upgrade_is_finalized() {
+    let org = Org::start().await;
+    let admin = &org.admin.api;
+    admin.post("/api/v1/admin/upgrade/undo", json!({"accept_loss": true})).await.ok(200);
+    legal_hold(&org, &org.person("candidate").await.id).await;
+    let leaver = org.person("manager").await;
+    admin.delete(&format!("/api/v1/people/{}", leaver.id)).await.ok(204);
 }
