@@ -12,6 +12,9 @@ use crate::time::Time;
 /// The colleagues whom one comment asks. Each gets an email.
 pub const MENTIONS_MAX: usize = 10;
 
+/// The emails about mentions that one person causes for a colleague in an hour. Tasks have no limit.
+pub const MENTION_EMAILS_PER_HOUR: u32 = 10;
+
 /// The event of the email about a mention. Its reference is the comment.
 pub const MENTION_EVENT: &str = "screening.mention";
 

@@ -7,7 +7,7 @@ use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::mail::QueuedEmail;
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::screening::{MENTION_EVENT, ScreeningCommand};
+use greenroom_domain::screening::{MENTION_EMAILS_PER_HOUR, MENTION_EVENT, ScreeningCommand};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 use uuid::Uuid;
@@ -16,6 +16,8 @@ use super::{ApplyResult, outbox};
 use crate::query;
 use crate::query::position_access::{self, owner};
 use crate::query::screening::{kept, mentions};
+
+const HOUR_MS: i64 = 60 * 60 * 1_000;
 
 type Application = (PositionId, PersonId);
 
@@ -113,7 +115,14 @@ fn ask(
         let text = "only the position's hiring team can be asked; remove the other names";
         return Err(Refusal::field("mentions", text).into());
     }
-    if mentions::open(db, application, colleague)?.is_none_or(|open| open.at != at) {
+    let recent: u32 = db
+        .prepare_cached(
+            "SELECT count(*) FROM email_log WHERE person = ?1 AND at > ?2 AND by = ?3 AND event = ?4",
+        )?
+        .query_row(params![colleague, at.0 - HOUR_MS, by, MENTION_EVENT], |row| row.get(0))?;
+    if recent >= MENTION_EMAILS_PER_HOUR
+        || mentions::open(db, application, colleague)?.is_none_or(|open| open.at != at)
+    {
         return Ok(());
     }
     let email = QueuedEmail {

@@ -18,7 +18,7 @@ pub(super) const POSITIONS: &[Table] = &[
 ];
 
 pub(super) const CANDIDATES: &[Table] = &[
-    // Where the table has no `kept_at` yet, the name refers to the outer NULL.
+    // Where the table has no `kept_at` and `told_at` yet, the names refer to the outer NULLs.
     record("applicant", &[PERSON])
         .erasure(&[IdStays])
         .clock(Custom("told_at"))
@@ -26,8 +26,10 @@ pub(super) const CANDIDATES: &[Table] = &[
         .export(Query(
             "applications",
             "SELECT p.id AS position_id, p.body ->> 'title' AS position, a.at, p.closed_at,
-         (SELECT kept_at FROM applicant WHERE position = p.id AND person = ?1) AS kept_in_mind_at
-         FROM applicant AS a JOIN position AS p ON p.id = a.position, (SELECT NULL AS kept_at)
+         (SELECT kept_at FROM applicant WHERE position = p.id AND person = ?1) AS kept_in_mind_at,
+         (SELECT told_at FROM applicant WHERE position = p.id AND person = ?1) AS last_told_at
+         FROM applicant AS a JOIN position AS p ON p.id = a.position,
+         (SELECT NULL AS kept_at, NULL AS told_at)
          WHERE a.person = ?1 ORDER BY a.at",
         )),
     record("applicant_status", &[Via("applicant")])

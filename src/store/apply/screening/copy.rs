@@ -5,6 +5,7 @@
 
 use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::privacy::RetentionKind;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
@@ -88,6 +89,13 @@ fn copy_profile(
              links = iif(links = '[]', excluded.links, links)",
     )?
     .execute(params![person, from, to, SOURCE, at.0])?;
+    for rule in query::privacy::retention(db)?.iter().filter(|rule| rule.kind == RetentionKind::Cv)
+    {
+        let expired = query::candidate_retention::old_cv_scopes(db, person, (at, rule.days))?;
+        if expired.contains(&Some(from.to_string())) {
+            return Ok(());
+        }
+    }
     db.prepare_cached(
         "INSERT OR IGNORE INTO candidate_cv (person, scope, file, by, at, text)
          SELECT person, ?3, file, by, at, text FROM candidate_cv WHERE person = ?1 AND scope = ?2",

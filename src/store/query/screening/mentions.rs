@@ -108,6 +108,10 @@ pub fn tasks(db: &Connection, asked: PersonId, items_max: usize) -> Result<Vec<M
          AND instr(c.mentions, ?1) AND NOT EXISTS (
              SELECT 1 FROM candidate_comment INDEXED BY candidate_comment_of_person
              WHERE person = c.person AND position = c.position AND by = ?1 AND at > c.at)
+         AND NOT EXISTS (
+             SELECT 1 FROM pipeline_entry INDEXED BY pipeline_entry_of_person
+             WHERE person = c.person AND position = c.position AND viewer = ''
+             AND hidden_from IS NULL AND archived AND waiting_since >= c.at)
          GROUP BY 1, 2 ORDER BY min(c.at), 1, 2",
     )?;
     let mut rows = statement.query([asked])?;

@@ -108,3 +108,13 @@ async fn an_opinion_after_a_phone_call_is_hidden_although_no_room_was_started() 
         assert_eq!(row["opinions"].as_array().unwrap().len(), visible, "{name}");
     }
 }
+
+#[tokio::test]
+async fn one_person_causes_ten_emails_to_a_colleague_in_an_hour_and_all_tasks() {
+    let team = Team::new().await;
+    for n in 0..11 {
+        ask(&team, &team.colleague, &team.add(&format!("Cleo{n}")).await).await.ok(201);
+    }
+    assert_eq!(team.review_emails(&team.colleague).await.len(), 10);
+    assert_eq!(tasks(&team.colleague, "mentions").await.len(), 11);
+}
