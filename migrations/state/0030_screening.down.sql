@@ -20,3 +20,5 @@ DROP TABLE email_note;
 DROP TABLE day_off;
 ALTER TABLE appointment DROP COLUMN format;
 ALTER TABLE position DROP COLUMN round_formats;
+UPDATE email_template SET subject = replace(subject, '{first_name}', '{name}'),
+    text = replace(text, '{first_name}', '{name}');

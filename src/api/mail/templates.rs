@@ -5,6 +5,7 @@ use axum::extract::{Path, State};
 use greenroom_domain::mail::{EmailTemplate, MailCommand, TemplateText};
 use greenroom_domain::person::{Person, Role};
 use greenroom_domain::refusal::Refusal;
+use greenroom_domain::schema_version::SCREENING;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::Reply;
@@ -64,7 +65,13 @@ pub(crate) async fn save(
 ) -> Result<Reply<EmailTemplateResponse>, ApiError> {
     let found = editable_by(write.caller.person()?).into_iter().find(|t| t.as_str() == name);
     let template = found.ok_or_else(|| Refusal::not_found("email template"))?;
-    let current = template.validate(&write.body.subject, &write.body.text)?;
+    let mut current = template.validate(&write.body.subject, &write.body.text)?;
+    // A leader of an earlier release would send this placeholder as it is.
+    if current != default_text(template) && !app.has_schema(SCREENING).await? {
+        for text in [&mut current.subject, &mut current.text] {
+            *text = text.replace("{first_name}", "{name}");
+        }
+    }
     // The default is not stored, so that it can improve with a release.
     let edited = |text: &TemplateText| (*text != default_text(template)).then(|| text.clone());
     let stored = app.replica.read(move |db| query::mail::template(db, template)).await?;

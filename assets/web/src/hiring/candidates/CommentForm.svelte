@@ -61,7 +61,9 @@
     field?.focus();
     const { people } = findMentions(text, hasMention ? await loadColleagues() : []);
     const ids = people.map((one) => one.person_id);
-    onsaved(await candidates.comment(id, { text, position_id, mentions: ids }));
+    onsaved(
+      await candidates.comment(id, { text, position_id, ...(ids.length > 0 && { mentions: ids }) }),
+    );
     if (draft.text === text) draft.text = '';
     sent = text;
     announce(s.added);
