@@ -135,8 +135,11 @@ step('a search is highlighted, and typing a mention decides nothing', async () =
 });
 
 step('a failed request stays on the applicant, and keys are dropped while one is under way', async () => {
-  await page.route('**/pipeline/status', (route) => route.abort());
+  let release;
+  const typed = new Promise((resolve) => (release = resolve));
+  await page.route('**/pipeline/status', (route) => typed.then(() => route.abort()));
   await page.keyboard.type('rjs');
+  release();
   await page.getByRole('alert').getByText('The change to Bo was not confirmed.').waitFor();
   await page.unrouteAll();
   await shows('Bo');

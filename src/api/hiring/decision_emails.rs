@@ -91,6 +91,8 @@ pub(crate) struct DecisionRecipient {
     /// The time of that decision.
     #[schema(required)]
     decided_at: Option<Time>,
+    /// Whether they are rejected, and have been emailed since or marked as told.
+    told: bool,
     /// The emails so far, newest first. Those that could reveal a hidden decision are left out.
     sent: Vec<SentDecisionEmail>,
 }
@@ -215,7 +217,7 @@ fn recipient(
     let Some(person) = query::person::by_id(db, id)?.filter(|_| is_candidate) else {
         return Ok(None);
     };
-    let mut latest = None;
+    let (mut latest, mut told) = (None, false);
     for item in interviews.iter().filter(|item| item.decision.is_some()) {
         let Some(room) = query::room::load(db, item.interview)? else { continue };
         let progress = query::scorecard::standing(db, item.interview)?;
@@ -224,6 +226,11 @@ fn recipient(
         latest = latest.into_iter().chain(last).max_by_key(|(at, _)| *at);
     }
     if let Some(application) = query::pipeline::application(db, position, id)? {
+        let placement =
+            application.placement_for(viewer.id, &query::position::rounds(db, position)?);
+        told = query::screening::known(db)?
+            && application.rejection(viewer.id, &placement).is_some()
+            && !application.is_not_told(viewer.id, &placement);
         let status = application.status_for(viewer.id);
         let rejection = status.filter(|stored| stored.status == CandidateStatus::Rejected);
         latest = rejection.map(|stored| (stored.at, HiringDecision::Decline)).or(latest);
@@ -248,6 +255,7 @@ fn recipient(
         display_name: person.display_name,
         outcome: latest.map(|(_, outcome)| outcome),
         decided_at: latest.map(|(at, _)| at),
+        told,
         sent,
     }))
 }

@@ -45,6 +45,8 @@ async fn only_a_delivered_email_or_a_mark_after_the_rejection_tells_a_person() {
     assert_eq!(waiting(&team).await, "Gone");
     for (is_told, names) in [(true, ""), (false, "Gone"), (true, "")] {
         assert_eq!(team.mark(&gone, "told", is_told).await["not_told"], !is_told);
+        let recipients = team.get(&format!("/decision-emails?people={gone}")).await;
+        assert_eq!(recipients["items"][0]["told"], is_told);
         assert_eq!(waiting(&team).await, names);
     }
     let profile = team.owner.api.get(&page(&gone, "")).await.ok(200);

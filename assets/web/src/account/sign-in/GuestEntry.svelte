@@ -5,6 +5,7 @@
   import { saying } from '../../api/client.ts';
   import { api } from '../../api/routes.ts';
   import type { Invitation } from '../../api/types.ts';
+  import { forgetPerson } from '../../lib/storage.ts';
   import Door from '../../parts/Door.svelte';
   import Notice from '../../parts/Notice.svelte';
   import { go } from '../../router.svelte.ts';
@@ -40,6 +41,8 @@
     }
     if (other || session.me?.interview !== interview.id) {
       await api.accept({ token });
+      // Their drafts must not stay in the browser that the guest now uses.
+      if (other) forgetPerson();
       await enter();
     }
     go(`/rooms/${interview.id}`, { replace: true });

@@ -72,12 +72,18 @@
     message: EmailText | null,
     onprogress: OnProgress,
   ): Promise<void> {
+    // A colleague may have told or reinstated some, or made an offer, since the dialog opened.
+    let left = await pipeline.closing(id);
+    const shown = new Map(waiting.map((one) => [one.person_id, one.stage]));
+    const isMoved = ({ person_id, stage }: ClosingCandidate): boolean =>
+      stage !== shown.get(person_id) && (stage === 'offer' || shown.get(person_id) === 'rejected');
+    const moved = left.items.filter(isMoved);
+    const changed = chosen.find((one) => moved.some((other) => other.person_id === one.person_id));
+    if (changed) throw new Error(s.changed(changed.display_name));
     const people = chosen.map((one) => one.person_id);
     const ids = new Set(people);
     const chosenIn = (state: Closing): number =>
       waitingIn(state).filter((one) => ids.has(one.person_id)).length;
-    // A colleague may have told some since the dialog opened.
-    let left = await pipeline.closing(id);
     const before = chosenIn(left);
     for (let n = 0; n < people.length; n += BATCH) {
       onprogress(n);

@@ -62,7 +62,9 @@
   let showsMore = $state(false);
   let restoredRound = '';
   let format = $derived(round?.format ?? 'video');
-  const reader = untrack(() => (candidates.length === 1 ? candidates[0]?.id : 'many'));
+  const reader = untrack(() =>
+    candidates.length === 1 ? candidates[0]?.id : `many.${candidates.at(-1)?.id}`,
+  );
   const note = new Draft(`booking.${untrack(() => position.id)}.${reader}`);
   let noteError = $state<string>();
   let element = $state<HTMLElement>();

@@ -4,6 +4,7 @@ import { ApiError, saying } from '../../api/client.ts';
 import type { Position } from '../../api/hiring.ts';
 import { type Slot, tabStore } from '../../lib/storage.ts';
 import { announce } from '../../parts/announce.svelte.ts';
+import { session } from '../../session.svelte.ts';
 import { pipeline, type PipelineRow, type Status } from '../../shared/api/pipeline.ts';
 import { param } from '../board/address.ts';
 import { allows } from '../board/rules.ts';
@@ -40,7 +41,7 @@ export class Decisions {
   constructor(queue: Queue, position: () => Position | undefined) {
     this.queue = queue;
     this.position = position;
-    this.stored = tabStore.slot(`greenroom.review.${queue.position}.steps`);
+    this.stored = tabStore.slot(`greenroom.review.${session.me?.id}.${queue.position}.steps`);
     this.remember((param('candidate') && this.stored.read()) || []);
   }
 

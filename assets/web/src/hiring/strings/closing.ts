@@ -42,6 +42,8 @@ export const closingText = {
     later: 'Close position only',
   },
   closed: (position: string): string => `${position} was closed.`,
+  changed: (name: string): string =>
+    `${name} was just reinstated or got an offer. Untick them, or open this dialog again.`,
   alreadyDone: 'These candidates were already told, so nothing more was sent.',
   untold: (n: number): string => `${are(n)} still active in this closed position.`,
   tell: 'Tell candidates',

@@ -38,14 +38,15 @@
   const addressees = people.map((one) => ({ ...one, note: history(one) }));
   const unselected = people.filter(hasHeard).map((one) => one.person_id);
 
-  // Each template has its own draft, and what was written to one person is never offered to another.
+  // Each template has its own draft, and so has each person or group. A group is known by its last
+  // member, who is still waiting if the sending was interrupted.
   function draftFor(wanted: Group['outcome']): MessageDraft {
     const found = templates.find(({ name }) => wanted !== 'blank' && name === TEMPLATE_OF[wanted]);
-    const reader = people.length === 1 ? people[0]?.person_id : 'many';
+    const reader = people.length === 1 ? people[0]?.person_id : `many.${people.at(-1)?.person_id}`;
     return new MessageDraft('email', `${position}.${reader}.${wanted}`, found?.current ?? s.blank);
   }
-  function history({ sent: [last] }: Recipient): string {
-    if (!last) return '';
+  function history({ sent: [last], told }: Recipient): string {
+    if (!last) return told ? s.told : '';
     const when = dateTime(last.at);
     return last.mail === 'failed' ? s.failed(when) : s.earlier(when, last.subject);
   }

@@ -88,8 +88,9 @@ export class Mailing {
       const { person_id } = one;
       const before = this.loaded.get(person_id);
       const wasEmailed = one.sent[0]?.at !== before?.sent[0]?.at;
+      const hasChanged = one.outcome !== before?.outcome || (one.told && !before.told);
       if (wasEmailed && this.unconfirmed?.people.includes(person_id)) this.queued.add(person_id);
-      else if (wasEmailed || one.outcome !== before?.outcome) this.skipped.add(person_id);
+      else if (wasEmailed || hasChanged) this.skipped.add(person_id);
       else emails.push({ person_id, ...emailTo(one, message, current) });
     }
     if (emails.length === 0) return;

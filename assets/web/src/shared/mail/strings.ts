@@ -32,6 +32,7 @@ export const emailText = {
   to: (n: number, all: number): string => `To ${n === all ? '' : `${whole(n)} of `}${count(all)}`,
   showMore: (n: number): string => `Show more (${count(n)} left)`,
   noAddress: 'Cannot be emailed. Tell them yourself.',
+  told: 'Already marked as told.',
   earlier: (when: string, subject: string): string => `Emailed on ${when}: ${subject}`,
   failed: (when: string): string => `The email of ${when} could not be sent.`,
   needRecipient: 'Select at least one candidate.',

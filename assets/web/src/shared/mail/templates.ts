@@ -28,9 +28,9 @@ export function byOutcome(all: readonly Recipient[]): Group[] {
     .filter(({ people }) => people.length > 0);
 }
 
-// Whether an email went out since the latest decision.
-export function isInformed({ sent, decided_at }: Recipient): boolean {
-  return sent.some(({ at, mail }) => mail !== 'failed' && at >= (decided_at ?? ''));
+// Whether they have heard of the latest decision.
+export function isInformed({ sent, decided_at, told }: Recipient): boolean {
+  return told || sent.some(({ at, mail }) => mail !== 'failed' && at >= (decided_at ?? ''));
 }
 
 export function mailTo(email: string, { subject, text }: EmailText): string {

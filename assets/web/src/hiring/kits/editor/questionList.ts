@@ -51,7 +51,7 @@ export function readQuestions(pasted: string): ListedQuestion[] {
 }
 
 function linesOf(pasted: string): Line[] {
-  const rows = pasted.split(/\r\n|[\r\n\u2028]/);
+  const rows = pasted.replaceAll('\u00a0', ' ').split(/\r\n|[\r\n\u2028]/);
   const hasWord = (row = ''): boolean => /[\p{L}\p{N}]/u.test(row);
   return rows.flatMap((row, index) => {
     const plain = row
