@@ -318,9 +318,12 @@ impl<'a> PipelineView<'a> {
                 values.push(Cell::Text(fold(word)));
                 in_name.push(format!("instr(search_text, ?{}) > 0", values.len()));
             }
-            values.push(json!(self.found).to_string().into());
-            let found = format!("+person IN (SELECT value FROM json_each(?{}))", values.len());
-            sql += &format!(" AND ({} OR {found})", in_name.join(" AND "));
+            let mut any = in_name.join(" AND ");
+            if !self.found.is_empty() {
+                values.push(json!(self.found).to_string().into());
+                any += &format!(" OR +person IN (SELECT value FROM json_each(?{}))", values.len());
+            }
+            sql += &format!(" AND ({any})");
         }
         (format!("{sql} AND {VISIBLE}"), values)
     }

@@ -66,8 +66,18 @@ pub struct Hit {
 impl CandidateSearch {
     /// The next matches.
     pub fn page(
+        self,
+        db: &Connection,
+        after: Option<Hit>,
+        items_max: usize,
+    ) -> Result<Vec<Hit>, Fault> {
+        self.in_tiers(db, &TIERS, after, items_max)
+    }
+
+    fn in_tiers(
         mut self,
         db: &Connection,
+        tiers: &[Tier],
         after: Option<Hit>,
         items_max: usize,
     ) -> Result<Vec<Hit>, Fault> {
@@ -79,7 +89,7 @@ impl CandidateSearch {
         let marked = self.kept_for.map(|_| kept::search_entries(db)).transpose()?;
         let marked = marked.map(BTreeSet::from_iter);
         let mut hits = Vec::new();
-        for tier in TIERS {
+        for &tier in tiers {
             let start = match after {
                 Some(hit) if hit.tier > tier => continue,
                 Some(hit) if hit.tier == tier => self.entry_after(db, hit)?,
@@ -108,7 +118,8 @@ impl CandidateSearch {
         Ok(hits)
     }
 
-    /// The candidates of one position who match all these [`terms::words`].
+    /// The candidates of one position who match these [`terms::words`] only with their CV or
+    /// answers. The pipeline compares names itself, which costs less.
     pub fn in_position(
         db: &Connection,
         position: PositionId,
@@ -119,7 +130,8 @@ impl CandidateSearch {
         }
         let (position, hidden) = (Some(position), BTreeSet::new());
         let search = CandidateSearch { words, position, hidden, kept_for: None };
-        Ok(search.page(db, None, ALL)?.into_iter().map(|hit| hit.person).collect())
+        let hits = search.in_tiers(db, &[Tier::CvWord, Tier::CvPrefix], None, ALL)?;
+        Ok(hits.into_iter().map(|hit| hit.person).collect())
     }
 
     fn lacks_mark(&self, db: &Connection, hit: Hit) -> Result<bool, Fault> {
