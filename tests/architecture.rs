@@ -24,7 +24,7 @@ fn the_built_app_loads_nothing_from_other_origins() {
     for path in tree::files("assets/web/dist") {
         if web::is_text(&path) {
             demand(web::check(&path, &tree::read(&path)));
-        } else if path.ends_with(".js.gz") {
+        } else if path.strip_suffix(".gz").is_some_and(web::is_text) {
             demand(web::check(path.trim_end_matches(".gz"), &tree::read_gzip(&path)));
         }
     }

@@ -179,7 +179,13 @@ fn with_styles(mut assets: BTreeSet<String>) -> BTreeSet<String> {
 fn built_assets() -> Vec<String> {
     let built = std::fs::read_dir(format!("{}/{DIST}/assets", env!("CARGO_MANIFEST_DIR")));
     let names = built.into_iter().flatten().flatten().map(|file| file.file_name());
-    names.map(|name| name.to_string_lossy().into_owned()).collect()
+    names.map(|name| name.to_string_lossy().trim_end_matches(".gz").to_owned()).collect()
+}
+
+/// The text of an asset, which the build keeps only compressed unless it is very small.
+fn read_asset(name: &str) -> String {
+    let path = format!("{DIST}/assets/{name}");
+    tree::read_if_there(&path).unwrap_or_else(|| tree::read_gzip(&format!("{path}.gz")))
 }
 
 /// The size of a built file as served. The build leaves very small files uncompressed.
@@ -196,10 +202,10 @@ mod tests {
     #[test]
     fn the_editor_with_one_language_is_within_its_limit() {
         let html = tree::read(&format!("{DIST}/index.html"));
-        let read = |name: &str| tree::read(&format!("{DIST}/assets/{name}"));
         let built = built_assets();
         let editors = built.iter().filter(|name| is_editor(name) && name.ends_with(".js"));
-        for assets in editors.flat_map(|editor| editor_loads(&html, editor, &read)) {
+        assert!(built.is_empty() || editors.clone().count() >= EDITORS.len(), "{built:?}");
+        for assets in editors.flat_map(|editor| editor_loads(&html, editor, &read_asset)) {
             let assets = with_styles(assets);
             let bytes: u64 =
                 assets.iter().map(|name| served_bytes(&format!("assets/{name}"))).sum();

@@ -15,8 +15,8 @@ let brotli = 0;
 for (const file of files(DIST)) {
   if (!TEXT.test(file) || statSync(file).size < WORTHWHILE_BYTES) continue;
   const body = readFileSync(file);
-  // The server unpacks a script for the rare client that takes no compression.
-  if (file.endsWith('.js')) rmSync(file);
+  // The server unpacks these for the rare client that takes no compression.
+  if (/^(assets|help)\/|\.js$/.test(file.slice(DIST.length))) rmSync(file);
   if (existsSync(`${file}.gz`) && gunzipSync(readFileSync(`${file}.gz`)).equals(body)) continue;
   const gz = gzipSync(body, { level: 9 });
   const br = brotliCompressSync(body, {
