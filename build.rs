@@ -12,8 +12,16 @@ use std::process::Command;
 
 const WEB: &str = "assets/web";
 const PACKAGES: [&str; 2] = ["package.json", "package-lock.json"];
-const APP: [&str; 7] =
-    ["build", "public", "src", "index.html", "svelte.config.js", "tsconfig.json", "vite.config.ts"];
+const APP: [&str; 8] = [
+    "build",
+    "messages",
+    "public",
+    "src",
+    "index.html",
+    "svelte.config.js",
+    "tsconfig.json",
+    "vite.config.ts",
+];
 
 /// The handbook's contents, which links to every page.
 const INDEX: &str = "docs/handbook/index.md";

@@ -16,7 +16,8 @@ venv=target/lint/venv
 # Uses find rather than git, so that an unpacked archive and uncommitted files are checked too.
 new_files() {
   find . \( -name .git -o -name node_modules -o -name target -o -name .venv \
-    -o -path ./assets/web/dist -o -path ./greenroom-data \) -prune -o -type f -printf '%P\n' |
+    -o -path ./assets/web/dist -o -path ./assets/web/generated -o -path ./greenroom-data \) \
+    -prune -o -type f -printf '%P\n' |
     grep -vxFf "$legacy" | sort
 }
 

@@ -1,24 +1,24 @@
 // Records the scripts that a page loads, to check that candidates get no admin or hiring code.
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
+import { messagesOf } from './messages.mjs';
 
 const SOURCES = new URL('../../assets/web/src/', import.meta.url);
 const FILES = readdirSync(SOURCES, { recursive: true });
 // Scripts are named after their components.
 const PAGES = FILES.flatMap((file) => /\bpages\/(\w+)\.svelte$/.exec(file)?.[1] ?? []);
-// Staff screens take their text from these files, so a script with staff code contains or imports
-// one of them.
+// Staff screens take their text from these groups of the catalogue.
 const STAFF_TEXT = {
   admin: 'Erasure receipts',
   audit: 'Filter by action',
   debrief: 'Change decision',
+  formText: 'Add a round',
   guide: 'End for everyone',
   kits: 'Duplicate to edit',
   operation: 'Transfer leadership',
-  positionForms: 'Add a round',
   positions: 'No open positions',
   rating: 'Quote selected text',
-  staff: 'Interviewer insights',
+  staffText: 'Interviewer insights',
 };
 
 // Paths that only the API clients of staff pages have.
@@ -26,12 +26,13 @@ const STAFF_PATHS = ['/admin/overview', '/admin/audit', '/me/today', '/interview
 
 /**
  * @param {import('playwright-core').Page} page
- * @returns {Set<string>} The URLs of its scripts, updated as the page loads more.
+ * @returns {Set<string>} The URLs of its scripts and messages, updated as the page loads more.
  */
 export function watchScripts(page) {
   const urls = new Set();
   page.on('request', (request) => {
-    if (request.resourceType() === 'script') urls.add(request.url());
+    const isMessages = /\/assets\/.*\.json$/.test(request.url());
+    if (request.resourceType() === 'script' || isMessages) urls.add(request.url());
   });
   return urls;
 }
@@ -47,10 +48,9 @@ export async function assertNoStaffCode(urls, pages) {
   for (const path of STAFF_PATHS) {
     assert.ok(!scripts.some((script) => script.includes(path)), `loaded a call to ${path}`);
   }
-  for (const [file, phrase] of Object.entries(STAFF_TEXT)) {
-    const path = FILES.find((one) => one.endsWith(`strings/${file}.ts`));
-    const source = readFileSync(new URL(path, SOURCES), 'utf8');
-    assert.ok(source.includes(phrase), `strings/${file}.ts no longer says “${phrase}”`);
-    assert.ok(!scripts.some((script) => script.includes(phrase)), `loaded strings/${file}.ts`);
+  const messages = messagesOf('en');
+  for (const [group, phrase] of Object.entries(STAFF_TEXT)) {
+    assert.ok(JSON.stringify(messages[group]).includes(phrase), `${group} lacks “${phrase}”`);
+    assert.ok(!scripts.some((script) => script.includes(phrase)), `loaded messages of ${group}`);
   }
 }

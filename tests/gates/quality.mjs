@@ -9,6 +9,7 @@ import { brotliDecompressSync, gunzipSync } from 'node:zlib';
 import { behaviour } from './behaviour.mjs';
 import { isDebugBuild, OUT, ROOT } from './gate.mjs';
 import { keep, pages } from './promises.mjs';
+import { LANGUAGES } from '../browser/messages.mjs';
 import { Site } from './site.mjs';
 import { soak } from './soak.mjs';
 import { stress } from './stress.mjs';
@@ -117,6 +118,8 @@ const LOADED_TOGETHER = [
 const EDITORS = new Set(['CodePad', 'CodeReview', 'CodeView']);
 const STYLE = /"(assets\/[^"]+\.css)"/g;
 const FONT = /(assets\/[\w-]+\.woff2)/g;
+const SHELL_MESSAGES = /<meta name="messages" content="(\w+)"/;
+const MESSAGES = /\(["`](\w+)["`],\(\)=>import\(["`]\.([^"`]+)/g;
 const stem = (url) => url.split('/').at(-1).split('-')[0];
 
 // The scripts of these lazily loaded components, each found through those before it.
@@ -140,6 +143,21 @@ async function loadStyled(start, scripts) {
   return new Map([...files, ...(await loadAll(more))]);
 }
 
+// The bytes of the messages that load with the shell and these scripts, in the longest language.
+async function messageBytes(start, files, scripts) {
+  const text = files.map((file) => file.text).join('\n');
+  const lazy = [...text.matchAll(MESSAGES)];
+  const own = lazy.filter(([, , script]) => scripts.some((url) => url.endsWith(script)));
+  if (lazy.length === 0) throw new Error('no script loads messages');
+  const names = new Set([SHELL_MESSAGES.exec(text), ...own].map(([, name]) => name));
+  let most = 0;
+  for (const language of LANGUAGES) {
+    const loaded = await loadAll([...names].map((name) => `${start}assets/${language}/${name}.json`));
+    most = Math.max(most, [...loaded.values()].reduce((sum, { length }) => sum + length, 0));
+  }
+  return most;
+}
+
 // The largest first visit with an empty cache: the shell, one page and its lazy parts.
 export async function firstPage(gate) {
   const site = await Site.open();
@@ -154,7 +172,8 @@ export async function firstPage(gate) {
     let largest = { kilobytes: null, name: 'no page found' };
     for (const scripts of visits) {
       const files = [...(await loadStyled(start, scripts)).values()];
-      const kilobytes = files.reduce((sum, { length }) => sum + length, 0) / 1000;
+      const messages = await messageBytes(start, files, scripts);
+      const kilobytes = files.reduce((sum, { length }) => sum + length, messages) / 1000;
       const name = scripts.map((url) => url.split('/').at(-1)).join(' and ');
       if (kilobytes > (largest.kilobytes ?? 0)) largest = { kilobytes, name };
     }

@@ -58,15 +58,17 @@ test('API routes exist', () => {
 });
 
 test('bold labels in the handbook are texts of the web app', () => {
-  const catalogues = files.filter((path) => /^assets\/web\/src\/.*strings.*\.ts$/i.test(path));
+  const catalogues = files.filter((path) => path.startsWith('assets/web/messages/en/'));
   const kits = files.filter((path) => path.startsWith('assets/kits/'));
   const kitTitles = kits.flatMap((path) => captures(read(path), /^title = "(.+)"/gm));
   const strings = catalogues.map(read).join('\n');
   // A label may contain a value ("Install the speech model") or omit a final one ("Compare").
-  const templates = [...strings.matchAll(/`([A-Z][\w ]+)\$\{\w+\}([\w ]+)`/g)];
+  const templates = [...strings.matchAll(/"([A-Z][\w ]+)\{\w+\}([\w ]+)"/g)];
   const exists = (label) =>
     templates.some(([, start, end]) => label.startsWith(start) && label.endsWith(end)) ||
-    [`'${label}'`, `'${label}…'`, `\`${label} \${`].some((text) => strings.includes(text));
+    [`"${label}"`, `"${label}…"`, `"${label} {`, `{${label}}`, `{${label} #`].some((text) =>
+      strings.includes(text),
+    );
   // Bold text that starts a line or a list item, or ends a sentence, is emphasis.
   const missing = (text) =>
     captures(text.replaceAll(/^ *(?:- |\d+\. )?\*\*.+?\*\*/gm, ''), /\*\*(.+?)\*\*/g)

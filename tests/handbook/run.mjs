@@ -176,7 +176,7 @@ function sentences(folder) {
   return readdirSync(join(ROOT, folder), { withFileTypes: true }).map((entry) => {
     const path = join(folder, entry.name);
     if (entry.isDirectory()) return sentences(path);
-    if (!/\.(rs|ts|html)$/.test(entry.name)) return '';
+    if (!/\.(rs|ts|html|json|ftl)$/.test(entry.name)) return '';
     const text = readFileSync(join(ROOT, path), 'utf8');
     return text.replace(/\\\n\s*/g, '').replace(/' \+\n\s*'/g, '').replaceAll('\\"', '"');
   }).join('\n');
@@ -191,7 +191,7 @@ function links(page, pages) {
 
 try {
   const pages = handbook();
-  const program = sentences('src') + sentences('assets/web/src');
+  const program = ['src', 'assets/web/src', 'assets/web/messages/en'].map(sentences).join('\n');
   const files = ['docs/handbook', 'docs/reference'].flatMap((folder) =>
     readdirSync(join(ROOT, folder)).map((name) => `${folder}/${name}`));
   const unlisted = files.filter((file) => !pages.some((page) => page.file === file));

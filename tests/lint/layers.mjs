@@ -19,30 +19,28 @@ const LEGACY = {
     'parts/Career.svelte',
   ],
   hiring: [
-    'kits/', 'positions/', 'strings/kits.ts',
+    'kits/', 'positions/',
   ],
   interview: [
     'debrief/', 'rating/', 'visit/', 'report/Interviewer.svelte', 'room/Asking.svelte',
-    'strings/rating.ts',
   ],
   admin: [
-    'operation/', 'pages/Operation.svelte', 'parts/ServerNotices.svelte', 'strings/audit.ts',
-    'strings/operation.ts',
+    'operation/', 'pages/Operation.svelte', 'parts/ServerNotices.svelte',
   ],
   shared: [
-    'report/', 'strings/', 'debrief/RatingMark.svelte', 'debrief/allowed.ts', 'debrief/measures.ts',
+    'report/', 'debrief/RatingMark.svelte', 'debrief/allowed.ts', 'debrief/measures.ts',
     'debrief/rows.ts', 'parts/AddPeople.svelte', 'parts/Meter.svelte', 'parts/Print.svelte',
     'parts/retention.ts', 'positions/WrongLines.svelte', 'visit/line.ts',
   ],
   realtime: [
-    'room/', 'speech/', 'strings/speech.ts', 'strings/spoken.ts',
+    'room/', 'speech/',
   ],
   ui: [
     'parts/',
   ],
   lib: [
     'api/', 'commands.svelte.ts', 'formats.ts', 'modes.ts', 'positions/zone.ts', 'router.svelte.ts',
-    'session.svelte.ts', 'strings.ts', 'theme.svelte.ts', 'visit/when.ts', 'vite-env.d.ts',
+    'session.svelte.ts', 'theme.svelte.ts', 'visit/when.ts', 'vite-env.d.ts',
   ],
 };
 const HOMES = new Map(

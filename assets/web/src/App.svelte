@@ -6,11 +6,12 @@
   import { announced } from './parts/announce.svelte.ts';
   import Lazy from './ui/Lazy.svelte';
   import Notice from './parts/Notice.svelte';
+  import { checkLanguage } from './lib/pageLanguage.ts';
   import { showsHiring } from './lib/roles.ts';
   import { go, router } from './router.svelte.ts';
   import { isOpen, load, session, signOut } from './session.svelte.ts';
   import Shell from './app/shell/Shell.svelte';
-  import { t } from './strings.ts';
+  import { t } from '#messages';
   import { theme } from './theme.svelte.ts';
 
   let palette = $state(false);
@@ -103,7 +104,7 @@
       <p class="soft" role="status">{t.loading}</p>
     {:else}
       {#key key}
-        <Lazy load={() => loadPage(page, session.me?.role)}>
+        <Lazy load={() => checkLanguage(session.me?.id).then(() => loadPage(page, session.me?.role))}>
           {#snippet children(Page)}<Page id={'id' in route ? route.id : ''} />{/snippet}
         </Lazy>
       {/key}

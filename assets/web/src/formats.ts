@@ -1,65 +1,107 @@
-// Numbers and times for people, by the browser's own language rules.
+// Dates, numbers and lists in the page's language and the reader's region.
+import { locale } from './lib/locale.ts';
 
-const DATE_TIME = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'short' });
-const DATE = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium' });
-const DAY = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeZone: 'UTC' });
-const CLOCK = new Intl.DateTimeFormat(undefined, { timeStyle: 'short' });
-const ONE = new Intl.NumberFormat(undefined, { maximumFractionDigits: 1 });
-const POINTS = new Intl.NumberFormat(undefined, {
-  minimumFractionDigits: 1,
-  maximumFractionDigits: 1,
-  signDisplay: 'exceptZero',
+// Creating a formatter is slow, so each set of options gets one.
+function cached<Options, Formatter>(
+  create: (tag: string, options?: Options) => Formatter,
+): (options?: Options) => Formatter {
+  const made = new Map<string, Formatter>();
+  return (options) => {
+    const key = locale.tag + JSON.stringify(options);
+    const formatter = made.get(key) ?? create(locale.tag, options);
+    made.set(key, formatter);
+    return formatter;
+  };
+}
+
+export const dateFormat = cached(
+  (tag, options?: Intl.DateTimeFormatOptions) => new Intl.DateTimeFormat(tag, options),
+);
+export const numberFormat = cached(
+  (tag, options?: Intl.NumberFormatOptions) => new Intl.NumberFormat(tag, options),
+);
+export const pluralRules = cached(
+  (tag, options?: Intl.PluralRulesOptions) => new Intl.PluralRules(tag, options),
+);
+const listFormat = cached((tag, type?: Intl.ListFormatType) => new Intl.ListFormat(tag, { type }));
+const relativeFormat = cached((tag) => new Intl.RelativeTimeFormat(tag, { numeric: 'auto' }));
+const displayNames = cached(
+  (tag, type: Intl.DisplayNamesType = 'region') => new Intl.DisplayNames(tag, { type }),
+);
+const decimals = (digits: number): Intl.NumberFormatOptions => ({
+  minimumFractionDigits: digits,
+  maximumFractionDigits: digits,
 });
-const EXACT = new Intl.NumberFormat(undefined, {
-  minimumFractionDigits: 3,
-  maximumFractionDigits: 3,
-});
-const FIGURE = new Intl.NumberFormat(undefined, {
-  minimumFractionDigits: 2,
-  maximumFractionDigits: 2,
-});
-const PERCENT = new Intl.NumberFormat(undefined, { style: 'percent', maximumFractionDigits: 0 });
+
+// "Ada, Ben and Cleo".
+export function list(items: readonly string[]): string {
+  return listFormat().format(items);
+}
+
+// "Ada, Ben or Cleo".
+export function alternatives(items: readonly string[]): string {
+  return listFormat('disjunction').format(items);
+}
+
+// "yesterday", "in 3 days".
+export function relativeDay(days: number): string {
+  return relativeFormat().format(days, 'day');
+}
+
+export function regionName(code: string): string {
+  return displayNames('region').of(code) ?? code;
+}
+
+export function languageName(code: string): string {
+  return displayNames('language').of(code) ?? code;
+}
+
+// For the start of a line: French and Spanish write weekdays, months and languages in lower case.
+export function capitalised(text: string): string {
+  return text.replace(/^./u, (first) => first.toLocaleUpperCase(locale.tag));
+}
 
 export function dateTime(time: string | null | undefined): string {
-  return time ? DATE_TIME.format(new Date(time)) : '–';
+  const format = dateFormat({ dateStyle: 'medium', timeStyle: 'short' });
+  return time ? format.format(new Date(time)) : '–';
 }
 
 export function date(time: string | null | undefined): string {
-  return time ? DATE.format(new Date(time)) : '–';
+  return time ? dateFormat({ dateStyle: 'medium' }).format(new Date(time)) : '–';
 }
 
 // A day by itself (`2026-11-24`): the same one wherever the browser is.
 export function day(day: string): string {
-  return DAY.format(new Date(day));
+  return dateFormat({ dateStyle: 'medium', timeZone: 'UTC' }).format(new Date(day));
 }
 
 export function clock(time: string): string {
-  return CLOCK.format(new Date(time));
+  return dateFormat({ timeStyle: 'short' }).format(new Date(time));
 }
 
 export function number(value: number): string {
-  return ONE.format(value);
+  return numberFormat({ maximumFractionDigits: 1 }).format(value);
 }
 
 // Scores and their parts are shown without decimals.
 export function whole(value: number): string {
-  return ONE.format(Math.round(value) || 0);
+  return number(Math.round(value) || 0);
 }
 
 export function points(value: number): string {
-  return POINTS.format(value);
+  return numberFormat({ ...decimals(1), signDisplay: 'exceptZero' }).format(value);
 }
 
 // Three decimals, for statistical thresholds.
 export function exact(value: number): string {
-  return EXACT.format(value);
+  return numberFormat(decimals(3)).format(value);
 }
 
 // As many places as mean something where an interval stands beside it.
 export function figure(value: number): string {
-  return FIGURE.format(value);
+  return numberFormat(decimals(2)).format(value);
 }
 
 export function percent(share: number): string {
-  return PERCENT.format(share);
+  return numberFormat({ style: 'percent', maximumFractionDigits: 0 }).format(share);
 }

@@ -6,7 +6,7 @@ import { api } from './api/routes.ts';
 import type { Me } from './api/types.ts';
 import { reportZone } from './lib/timeZone.ts';
 import { go } from './router.svelte.ts';
-import { t } from './strings.ts';
+import { t } from '#messages';
 
 let me = $state<Me | null>(null);
 let known = $state(false);

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { answerTo } from '../src/candidate/apply/answers.ts';
 import { plainNumber } from '../src/candidate/apply/plainNumber.ts';
+import { setLocale } from '../src/lib/locale.ts';
 
 test('a number is read as people write it, and refused if it has two readings', () => {
   for (const typed of [
@@ -20,6 +21,15 @@ test('a number is read as people write it, and refused if it has two readings', 
   assert.deepEqual(read, ['2.5', '0.5', '0.125', '32500', '0', '-3']);
   const unclear = ['31.000', '30-35k', '2 3', '1,2,3', '6 months', '5+', '1e3', '2²', '.', 'k', ''];
   for (const typed of [...unclear, '9'.repeat(16)]) assert.equal(plainNumber(typed), null, typed);
+});
+
+test('a German, French or Spanish page reads a point as the thousands separator', (context) => {
+  context.after(() => setLocale('en', ['en']));
+  for (const language of ['de', 'fr', 'es']) {
+    setLocale(language, []);
+    const read = ['31.000 €', '31\u202f000', '2,5', '3,750'].map(plainNumber);
+    assert.deepEqual(read, ['31000', '31000', '2.5', null], language);
+  }
 });
 
 test('random numbers of any locale are never misread, and random text gives a decimal or nothing', () => {

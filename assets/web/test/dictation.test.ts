@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Room } from '../src/room/room.svelte.ts';
 import { isUnread } from '../src/speech/unread.ts';
-import { speech as s } from '../src/strings/speech.ts';
+import { speech as s } from '#messages';
 
 const { Dictation } = await import('../src/speech/dictation.svelte.ts');
 

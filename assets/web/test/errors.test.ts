@@ -3,14 +3,14 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ApiError, isHeld, saying } from '../src/api/client.ts';
 import { asSentence, explainFrame } from '../src/lib/errors.ts';
-import { BY_CODE, BY_REQUEST } from '../src/lib/strings/errors.ts';
+import { errorText } from '#messages';
 
 const RAW = 'raw server message';
 const refused = (code: string, request: string, status = 409): ApiError =>
   new ApiError({ status, code, detail: RAW }, request);
 
 test('no code shows the server message, not even an unknown one', () => {
-  const codes = [...Object.keys(BY_CODE), 'fault', 'added.later'];
+  const codes = [...Object.keys(errorText.byCode), 'fault', 'added.later'];
   for (const code of codes.filter((one) => one !== 'input.unreadable')) {
     assert.doesNotMatch(saying(refused(code, 'POST /anything')), /raw server/i, code);
     if (code !== 'input.invalid') assert.doesNotMatch(explainFrame(code, RAW), /raw server/i, code);
@@ -21,9 +21,12 @@ test('no code shows the server message, not even an unknown one', () => {
 test('the request selects the explanation', () => {
   assert.match(saying(refused('conflict.state', 'DELETE /kits/nurse')), /uses this kit/);
   assert.match(saying(refused('conflict.state', 'PUT /kits/nurse/draft?x=a/b')), /drafts/);
-  assert.equal(saying(refused('conflict.state', 'DELETE /kits/a/b')), BY_CODE['conflict.state']);
+  assert.equal(
+    saying(refused('conflict.state', 'DELETE /kits/a/b')),
+    errorText.byCode['conflict.state'],
+  );
   assert.match(explainFrame('access.denied', RAW, 'start'), /lead interviewer/);
-  for (const code of Object.keys(BY_REQUEST)) assert.ok(code in BY_CODE, code);
+  for (const code of Object.keys(errorText.byRequest)) assert.ok(code in errorText.byCode, code);
 });
 
 test('field and file details arrive as sentences', () => {

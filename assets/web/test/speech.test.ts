@@ -2,7 +2,6 @@
 // and the times that were heard.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { BY_CODE } from '../src/lib/strings/errors.ts';
 import type { TimedWord } from '../src/api/types.ts';
 import { Connection } from '../src/room/connection.ts';
 import type { Line } from '../src/room/fold.ts';
@@ -13,6 +12,7 @@ import { joined, likeness, measured, oneClock, type Said, saidFor } from '../src
 import { levelOf, Resampler, toPcm } from '../src/speech/resample.ts';
 import { Voice } from '../src/speech/voice.ts';
 import { AT, FakeWorld, settle, shelf, welcome } from './world.ts';
+import { errorText } from '#messages';
 
 function tone(rate: number, hertz: number, seconds = 0.5): Float32Array {
   const step = (2 * Math.PI * hertz) / rate;
@@ -208,7 +208,7 @@ test('a no ends the listening, a not-now is asked again, and the end of the room
   await world.pass(300);
   assert.equal(listens(), 2);
   world.last.hear({ ...refused, code: 'speech.unavailable' });
-  assert.deepEqual([seen.refused, voice.busy], [[BY_CODE['speech.unavailable']], false]);
+  assert.deepEqual([seen.refused, voice.busy], [[errorText.byCode['speech.unavailable']], false]);
   assert.ok(voice.add(talk, ramp(0, 10)), 'what comes late is dropped in silence');
   await world.pass(500);
   assert.equal(world.last.sound.length, 0);

@@ -5,11 +5,14 @@ import { byQuestion, passages } from '../src/visit/kept.ts';
 import { meetingLink } from '../src/interview/visit/place.ts';
 import { verdict } from '../src/visit/line.ts';
 import { clocks, waiting } from '../src/visit/when.ts';
+import { setLocale } from '../src/lib/locale.ts';
+
+setLocale('en', ['en-GB']);
 
 const START = '2027-01-05T13:00:00.000Z';
 
 test('an appointment is told by both clocks where they differ, each by its name', () => {
-  const both = clocks(START, 45, 'America/New_York', 'Europe/Berlin', 'en-GB');
+  const both = clocks(START, 45, 'America/New_York', 'Europe/Berlin');
   assert.equal(both.length, 2);
   const [own, theirs] = both;
   assert.match(own?.hours ?? '', /14:00.*14:45/);
@@ -20,16 +23,16 @@ test('an appointment is told by both clocks where they differ, each by its name'
 });
 
 test('an interview over midnight names its day once', () => {
-  const [own] = clocks('2027-01-05T22:45:00Z', 45, null, 'Europe/Berlin', 'en-GB');
+  const [own] = clocks('2027-01-05T22:45:00Z', 45, null, 'Europe/Berlin');
   assert.equal(own?.hours, '23:45 – 00:30');
 });
 
 test('a second clock that shows the same, or that nobody knows, is left out', () => {
   for (const zone of ['Europe/Paris', 'Europe/Berlin', 'Nowhere/Land', null]) {
-    assert.equal(clocks(START, null, zone, 'Europe/Berlin', 'en-GB').length, 1, String(zone));
+    assert.equal(clocks(START, null, zone, 'Europe/Berlin').length, 1, String(zone));
   }
   // The same hour of another day is another time.
-  assert.equal(clocks(START, 45, 'Pacific/Apia', 'Pacific/Pago_Pago', 'en-GB').length, 2);
+  assert.equal(clocks(START, 45, 'Pacific/Apia', 'Pacific/Pago_Pago').length, 2);
 });
 
 test('somebody who waits learns whether to stay, and when to ask', () => {

@@ -3,7 +3,7 @@
 import type { FieldProblem, Problem } from './types.ts';
 import { freshId } from './id.ts';
 import { explain } from '../lib/errors.ts';
-import { t } from '../strings.ts';
+import { t } from '#messages';
 
 // Two retries bridge a leader change or a dropped packet; a person should not wait longer unasked.
 const RETRIES = 2;

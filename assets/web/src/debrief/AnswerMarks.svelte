@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Contest } from '../api/hiring.ts';
   import { cut } from '../report/spans.ts';
-  import { debrief as s } from '../strings/debrief.ts';
+  import { debrief as s, t } from '#messages';
   import Contested from './Contested.svelte';
   import { type Answer, marksIn } from './rows.ts';
 
@@ -21,11 +21,11 @@
   {:else}
     <ul class="stack tight">
       {#each answer.quotes as quote, i (i)}
-        <li>“{quote.text}” <span class="soft">{quote.why}</span></li>
+        <li>{t.quoted({ text: quote.text })} <span class="soft">{quote.why}</span></li>
       {/each}
       {#each answer.conflicts as conflict, i (i)}
         <li>
-          <span class="soft">{s.behind.conflict}</span> “{conflict.a.text}” · “{conflict.b.text}”
+          <span class="soft">{s.behind.conflict}</span> {t.quoted({ text: conflict.a.text })} · {t.quoted({ text: conflict.b.text })}
         </li>
       {/each}
     </ul>

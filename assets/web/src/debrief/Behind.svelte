@@ -3,7 +3,7 @@
 <script lang="ts">
   import type { Contest } from '../api/hiring.ts';
   import Quote from '../shared/quotes/Quote.svelte';
-  import { debrief as s } from '../strings/debrief.ts';
+  import { debrief as s } from '#messages';
   import AnswerMarks from './AnswerMarks.svelte';
   import type { Answers, Row } from './rows.ts';
   import SpokenAnswer from '../interview/debrief/SpokenAnswer.svelte';

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Contest } from '../api/hiring.ts';
   import { dateTime } from '../formats.ts';
-  import { debrief as s } from '../strings/debrief.ts';
+  import { debrief as s, t } from '#messages';
 
   let { contests }: { contests: readonly Contest[] } = $props();
 </script>
@@ -12,7 +12,7 @@
   <ul class="stack tight">
     {#each contests as contest (contest.id)}
       <li>
-        <blockquote>“{contest.passage}”</blockquote>
+        <blockquote>{t.quoted({ text: contest.passage })}</blockquote>
         <p>{contest.text} <span class="small soft">{dateTime(contest.at)}</span></p>
       </li>
     {/each}

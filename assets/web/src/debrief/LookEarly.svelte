@@ -6,8 +6,7 @@
   import { Form, needed } from '../parts/form.svelte.ts';
   import FormTrouble from '../parts/FormTrouble.svelte';
   import Modal from '../parts/Modal.svelte';
-  import { debrief as s } from '../strings/debrief.ts';
-  import { t } from '../strings.ts';
+  import { debrief as s, t } from '#messages';
 
   interface Props {
     interview: string;

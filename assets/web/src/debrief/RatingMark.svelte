@@ -1,6 +1,6 @@
 <!-- One rating on its line from 1 to 5, with the number; or in words why there is none. -->
 <script lang="ts">
-  import { debrief as s } from '../strings/debrief.ts';
+  import { debrief as s } from '#messages';
   import type { Cell, Mark } from './rows.ts';
 
   let { cell }: { cell: Cell } = $props();
@@ -31,8 +31,8 @@
 {/if}
 {#if cell.reasons.length > 0}
   <span class="amended">
-    {cell.first === null ? s.ratings.reworded : s.ratings.was(said(cell.first))}
-    {#each cell.reasons as reason, i (i)}<span class="soft">{s.ratings.because(reason)}</span>{/each}
+    {cell.first === null ? s.ratings.reworded : s.ratings.was({ first: said(cell.first) })}
+    {#each cell.reasons as reason, i (i)}<span class="soft">{s.ratings.because({ reason })}</span>{/each}
   </span>
 {/if}
 

@@ -3,7 +3,7 @@
 <script lang="ts">
   import type { Contest } from '../api/hiring.ts';
   import Wide from '../parts/Wide.svelte';
-  import { debrief as s } from '../strings/debrief.ts';
+  import { debrief as s } from '#messages';
   import Behind from './Behind.svelte';
   import RatingMark from './RatingMark.svelte';
   import type { Answers, Row } from './rows.ts';
@@ -53,9 +53,9 @@
                 <span class="sign no-print" aria-hidden="true">{opened[row.id] ? '▾' : '▸'}</span>
                 {row.name}
               </button>
-              <p class="small soft">{s.ratings.spread(row.spread, row.raters)}</p>
-              {#if contested > 0}<p class="badge warn">{s.ratings.contested(contested)}</p>{/if}
-              {#if changed.length > 0}<p class="badge warn">{s.ratings.changed(changed.length)}</p>{/if}
+              <p class="small soft">{row.raters > 1 && row.spread > 0 ? s.ratings.spread({ levels: row.spread }) : s.ratings.agreement({ raters: row.raters })}</p>
+              {#if contested > 0}<p class="badge warn">{s.ratings.contested({ n: contested })}</p>{/if}
+              {#if changed.length > 0}<p class="badge warn">{s.ratings.changed({ n: changed.length })}</p>{/if}
             </th>
             {#each row.cells as cell (cell.person)}
               <td>

@@ -10,7 +10,7 @@ import type {
   Recommendation,
 } from '../api/hiring.ts';
 import type { Evidence, Id } from '../api/types.ts';
-import { plain } from '../strings.ts';
+import { plain } from '../lib/names.ts';
 
 export type CardItem = Cards['items'][number];
 export type Answer = EngineView['items'][number];

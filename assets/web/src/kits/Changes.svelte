@@ -1,7 +1,7 @@
 <!-- What differs between two texts of a kit: each thing once, with its old and its new words. -->
 <script lang="ts">
   import type { KitChange } from '../api/hiring.ts';
-  import { kits as s } from '../strings/kits.ts';
+  import { kits as s } from '#messages';
   import { grouped, parted } from './changes.ts';
   import { codeField } from '../hiring/kits/code.ts';
   import { short } from './edit.ts';

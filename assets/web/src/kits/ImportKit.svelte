@@ -9,8 +9,7 @@
   import Modal from '../parts/Modal.svelte';
   import Notice from '../parts/Notice.svelte';
   import { go } from '../router.svelte.ts';
-  import { t } from '../strings.ts';
-  import { kits as s } from '../strings/kits.ts';
+  import { kits as s, t } from '#messages';
   import DropZone from '../ui/DropZone.svelte';
   import {
     isStale,
@@ -49,12 +48,12 @@
   let draft = $derived(kit && stored?.draft);
   let verdict = $derived.by(() => {
     if (!reading) return '';
-    if (wrong.length > 0) return s.import.wrong(s.formats[format], wrong.length);
-    if (!kit) return s.import.unread(s.formats[format]);
-    if (beside) return s.import.beside(kit.title);
-    const counts = s.list.counts(kit.questions.length, kit.competencies.length);
-    if (isNew) return s.import.fresh(kit.title, counts);
-    return same ? s.import.same(kit.title) : s.import.changes(kit.title);
+    if (wrong.length > 0) return s.import.wrong({ format: s.formats[format], n: wrong.length });
+    if (!kit) return s.import.unread({ format: s.formats[format] });
+    if (beside) return s.import.beside({ title: kit.title });
+    const counts = s.list.counts({ asked: kit.questions.length, competencies: kit.competencies.length });
+    if (isNew) return s.import.fresh({ title: kit.title, counts });
+    return same ? s.import.same({ title: kit.title }) : s.import.changes({ title: kit.title });
   });
 
   async function choose(chosen: File): Promise<void> {
@@ -90,7 +89,7 @@
       let said = s.import.kept;
       if (publish) {
         const { version } = await publishKit(kit, isNew, stored?.tag ?? null);
-        said = s.publish.done(version);
+        said = s.publish.done({ version });
       } else {
         await saveDraft(kit, stored?.tag ?? null);
       }
@@ -131,7 +130,7 @@
   <Field
     name="text"
     label={s.import.text}
-    {...file ? { about: s.import.taken(file.name) } : {}}
+    {...file ? { about: s.import.taken({ name: file.name }) } : {}}
   >
     {#snippet children(wiring)}
       <textarea
@@ -157,7 +156,7 @@
     <WrongList items={reading.warnings} />
   {/if}
   {#if draft && !same}
-    <Notice kind="warn" text={s.import.replaces(draft.by, dateTime(draft.at))} />
+    <Notice kind="warn" text={s.import.replaces({ by: draft.by, when: dateTime(draft.at) })} />
   {/if}
   {#snippet acts()}
     <button class="button" type="button" onclick={() => (open = false)}

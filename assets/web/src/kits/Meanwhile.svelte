@@ -6,8 +6,7 @@
   import { announce } from '../parts/announce.svelte.ts';
   import Modal from '../parts/Modal.svelte';
   import Notice from '../parts/Notice.svelte';
-  import { t } from '../strings.ts';
-  import { kits as s } from '../strings/kits.ts';
+  import { kits as s, t } from '#messages';
   import { differences } from './changes.ts';
   import Changes from './Changes.svelte';
   import { closed, opened } from './edit.ts';
@@ -22,7 +21,7 @@
   let comparing = $state(false);
 
   let other = $derived(saver.other);
-  let said = $derived(other ? s.meanwhile.unsaved(dateTime(other.at)) : '');
+  let said = $derived(other ? s.meanwhile.unsaved({ when: dateTime(other.at) }) : '');
   let changes = $derived(other ? differences(text, closed(opened(other.kit))) : []);
 
   function keep(): void {

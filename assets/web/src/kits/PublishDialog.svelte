@@ -5,8 +5,7 @@
   import { hiring, type KitText, type WholeKit, type Wrong } from '../api/hiring.ts';
   import Modal from '../parts/Modal.svelte';
   import Notice from '../parts/Notice.svelte';
-  import { t } from '../strings.ts';
-  import { kits as s } from '../strings/kits.ts';
+  import { kits as s, t } from '#messages';
   import { isStale, publishKit, type Tagged } from '../hiring/kits/api.ts';
   import { differences } from './changes.ts';
   import Changes from './Changes.svelte';
@@ -64,7 +63,7 @@
   }
 </script>
 
-<Modal bind:open title={s.publish.title(text.title)}>
+<Modal bind:open title={s.publish.title({ name: text.title })}>
   {#if trouble}
     <Notice kind="bad" text={trouble}>
       {#if !read}<button class="button" type="button" onclick={look}>{t.retry}</button>{/if}
@@ -75,10 +74,10 @@
     <p class="soft" role="status">{t.loading}</p>
   {:else if read}
     {#if same && newest}
-      <p>{s.publish.same(newest.version)}</p>
+      <p>{s.publish.same({ version: newest.version })}</p>
     {:else}
       <p>{s.publish.keeps}</p>
-      <p>{newest ? s.publish.since(newest.version) : s.publish.first}</p>
+      <p>{newest ? s.publish.since({ version: newest.version }) : s.publish.first}</p>
       <Changes items={changes} />
     {/if}
   {/if}
@@ -88,7 +87,7 @@
     >
     {#if read && !same}
       <button class="button primary" type="button" aria-disabled={busy} onclick={publish}
-        >{busy ? s.publish.busy : s.publish.version((newest?.version ?? 0) + 1)}</button
+        >{busy ? s.publish.busy : s.publish.version({ n: (newest?.version ?? 0) + 1 })}</button
       >
     {/if}
   {/snippet}

@@ -8,8 +8,7 @@
   import Field from '../parts/Field.svelte';
   import Disclosure from '../ui/Disclosure.svelte';
   import Notice from '../parts/Notice.svelte';
-  import { t } from '../strings.ts';
-  import { kits as s } from '../strings/kits.ts';
+  import { kits as s, t } from '#messages';
   import Changes from './Changes.svelte';
 
   interface Version {
@@ -57,7 +56,9 @@
   }
   const again = (): Promise<void> => (versions ? compare(from, to) : read());
   const about = (one: Version): string =>
-    [one.at ? date(one.at) : '', one.by ?? ''].filter((part) => part !== '').join(', ');
+    [s.versions.name({ version: one.version }), one.at ? date(one.at) : '', one.by ?? '']
+      .filter((part) => part !== '')
+      .join(', ');
 </script>
 
 <Disclosure heading title={s.versions.title} bind:open>
@@ -76,7 +77,7 @@
         {#snippet children(wiring)}
           <select {...wiring} class="input" bind:value={from}>
             {#each versions ?? [] as one (one.version)}
-              <option value={one.version}>{s.versions.name(one.version, about(one))}</option>
+              <option value={one.version}>{about(one)}</option>
             {/each}
           </select>
         {/snippet}
@@ -85,7 +86,7 @@
         {#snippet children(wiring)}
           <select {...wiring} class="input" bind:value={to}>
             {#each versions ?? [] as one (one.version)}
-              <option value={one.version}>{s.versions.name(one.version, about(one))}</option>
+              <option value={one.version}>{about(one)}</option>
             {/each}
           </select>
         {/snippet}

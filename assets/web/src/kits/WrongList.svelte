@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Wrong } from '../api/hiring.ts';
   import { asSentence } from '../lib/errors.ts';
-  import { kits as s } from '../strings/kits.ts';
+  import { kits as s } from '#messages';
   import { placeName } from './places.ts';
 
   interface Props {
@@ -26,7 +26,7 @@
     </li>
   {/each}
 </ul>
-{#if items.length > SHOWN}<p class="small soft">{s.lacks.more(items.length - SHOWN)}</p>{/if}
+{#if items.length > SHOWN}<p class="small soft">{s.lacks.more({ n: items.length - SHOWN })}</p>{/if}
 
 <style>
   li {

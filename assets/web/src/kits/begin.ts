@@ -1,6 +1,6 @@
 // The two ways to a draft of one's own: an empty kit, and a copy of another.
 import { hiring, type WholeKit } from '../api/hiring.ts';
-import { kits as s } from '../strings/kits.ts';
+import { kits as s } from '#messages';
 import { saveDraft } from '../hiring/kits/api.ts';
 import { closed, copied, opened } from './edit.ts';
 import { free, slug, taken } from './ids.ts';
@@ -14,6 +14,6 @@ export async function begun(title: string): Promise<string> {
 
 export async function duplicated(kit: WholeKit): Promise<string> {
   const id = free(kit.id, taken(await hiring.kits()));
-  await saveDraft(copied(kit, id, s.copyOf(kit.title)), null);
+  await saveDraft(copied(kit, id, s.copyOf({ title: kit.title })), null);
   return id;
 }

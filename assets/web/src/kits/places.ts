@@ -1,8 +1,7 @@
 // From a place in a kit, as the server names it (`questions[2].text`), to words and to a field.
 import { languageName } from '../realtime/pad/languages.ts';
-import { plain } from '../strings.ts';
-import { kitCodeText } from '../hiring/strings/kitCode.ts';
-import { kits as s } from '../strings/kits.ts';
+import { plain } from '../lib/names.ts';
+import { kitCodeText, kits as s } from '#messages';
 import { codeField } from '../hiring/kits/code.ts';
 
 const PLACE = /^(competencies|questions)\[(\d+)\](?:\.(.+))?$/;
@@ -12,7 +11,7 @@ export function placeName(place: string): string {
   if (!match) return place in s.fields ? fieldName(place) : place;
   const [, list, at, field] = match;
   const n = Number(at) + 1;
-  const thing = list === 'questions' ? s.questionN(n) : s.competencyN(n);
+  const thing = list === 'questions' ? s.questionN({ n }) : s.competencyN({ n });
   return field ? `${thing} · ${fieldName(field)}` : thing;
 }
 
@@ -20,11 +19,11 @@ export function placeName(place: string): string {
 // is wrong, a level is `anchors[2]`; in a difference it is `level 3`.
 export function fieldName(field: string): string {
   const code = codeField(field);
-  if (code) return kitCodeText.field(languageName(code.language), code.part);
+  if (code) return kitCodeText.field[code.part]({ language: languageName(code.language) });
   const level = /^level (\d)$/.exec(field)?.[1];
-  if (level) return s.level(Number(level) - 1);
+  if (level) return s.level({ level: Number(level) });
   const [, name = field, at] = /^(\w+)\[(\d+)\]$/.exec(field) ?? [];
-  if (name === 'anchors' && at !== undefined) return s.level(Number(at));
+  if (name === 'anchors' && at !== undefined) return s.level({ level: Number(at) + 1 });
   return (s.fields as Record<string, string>)[name] ?? plain(name);
 }
 

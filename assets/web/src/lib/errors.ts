@@ -1,7 +1,7 @@
 // Turns the server's error responses and socket refusals into the app's own text.
 import type { FieldProblem, Problem } from '../api/types.ts';
-import * as text from './strings/errors.ts';
-import { plain } from '../strings.ts';
+import { errorText as text } from '#messages';
+import { lookUp, plain } from './names.ts';
 
 export interface Explanation {
   message: string;
@@ -16,7 +16,7 @@ export function explain(problem: Problem, request: string): Explanation {
   const isConflict = code === 'conflict.state';
   const fields = (problem.errors ?? []).map(({ field, detail }) => ({
     field,
-    detail: (isConflict ? text.BY_CONFLICTING_FIELD[field] : undefined) ?? asSentence(detail),
+    detail: (isConflict ? lookUp(text.byConflictingField, field) : undefined) ?? asSentence(detail),
   }));
   if (fields.length > 0 && code !== 'input.unknown_field') {
     const sentences = fields.map((one) => (isConflict ? one.detail : labelled(one)));
@@ -24,15 +24,15 @@ export function explain(problem: Problem, request: string): Explanation {
   }
   // Only the server knows what is wrong inside a file, such as a scan without text.
   if (code === 'input.unreadable' && detail !== '') {
-    return { message: `${text.UNREADABLE} ${asSentence(detail)}`, fields };
+    return { message: `${text.unreadable} ${asSentence(detail)}`, fields };
   }
-  const fallback = GATEWAY_STATUSES.includes(status) ? text.GATEWAY : text.UNEXPECTED;
-  return { message: forRequest(code, request) ?? text.BY_CODE[code] ?? fallback, fields };
+  const fallback = GATEWAY_STATUSES.includes(status) ? text.gateway : text.unexpected;
+  return { message: forRequest(code, request) ?? lookUp(text.byCode, code) ?? fallback, fields };
 }
 
 // A refused socket frame names no fields, so the detail of a validation error is passed on.
 export function explainFrame(code: string, detail: string, frameType = ''): string {
-  if (code === 'input.invalid' && detail !== '') return `${text.INVALID} ${asSentence(detail)}`;
+  if (code === 'input.invalid' && detail !== '') return `${text.invalid} ${asSentence(detail)}`;
   return explain({ status: 0, code, detail }, `SOCKET ${frameType}`).message;
 }
 
@@ -53,7 +53,7 @@ function labelled({ field, detail }: FieldProblem): string {
       .split('.')
       .at(-1)
       ?.replace(/\[\d+\]/g, '') ?? '';
-  return name === '' ? detail : `${text.FIELD_LABELS[name] ?? plain(name)}: ${detail}`;
+  return name === '' ? detail : `${lookUp(text.fieldLabels, name) ?? plain(name)}: ${detail}`;
 }
 
 function forRequest(code: string, request: string): string | undefined {
@@ -65,5 +65,7 @@ function forRequest(code: string, request: string): string | undefined {
       wanted.every((segment, n) => segment === '*' || segment === segments[n])
     );
   };
-  return Object.entries(text.BY_REQUEST[code] ?? {}).find(([pattern]) => matches(pattern))?.[1];
+  return Object.entries(lookUp<Record<string, string>>(text.byRequest, code) ?? {}).find(
+    ([pattern]) => matches(pattern),
+  )?.[1];
 }

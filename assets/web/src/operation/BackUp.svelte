@@ -2,7 +2,7 @@
 <script lang="ts">
   import { api } from '../shared/api/admin.ts';
   import { announce } from '../parts/announce.svelte.ts';
-  import { operation } from '../strings/operation.ts';
+  import { operation } from '#messages';
   import { Act } from './act.svelte.ts';
   import Fault from './Fault.svelte';
   import { bytes } from './figures.ts';
@@ -21,7 +21,7 @@
     said = '';
     await act.run(async () => {
       const made = await api.backUp();
-      said = made.verified ? s.made(bytes(made.bytes), made.path) : s.madeUnchecked(made.path);
+      said = made.verified ? s.made({ size: bytes(made.bytes), path: made.path }) : s.madeUnchecked({ path: made.path });
     });
     // A large one outlasts the patience of a request; the server holds its key until it is done.
     if (act.trouble?.code === 'idempotency.in_flight') [act.trouble, said] = [null, s.goesOn];

@@ -2,7 +2,7 @@
      keys; all charts of a page point at the same time. -->
 <script lang="ts">
   import { clock } from '../formats.ts';
-  import { operation } from '../strings/operation.ts';
+  import { operation } from '#messages';
   import { areaOf, type Day, lineOf, type Series, ticksOf, topOf, turnsOf } from './day.ts';
 
   interface Props {

@@ -3,7 +3,7 @@
   import type { Minute } from '../api/types.ts';
   import { clock, number, percent } from '../formats.ts';
   import Wide from '../parts/Wide.svelte';
-  import { operation } from '../strings/operation.ts';
+  import { operation } from '#messages';
   import Disclosure from '../ui/Disclosure.svelte';
   import Section from '../ui/Section.svelte';
   import Chart from './Chart.svelte';
@@ -40,14 +40,14 @@
   let size = $derived(Math.max(disk, peakOf(of('free'))?.value ?? 0, 1));
 </script>
 
-<Section wide={rows.length > 1} title={hours >= 1 && hours < HOURS ? s.hours(hours) : s.title}>
+<Section wide={rows.length > 1} title={hours >= 1 && hours < HOURS ? s.hours({ hours }) : s.title}>
   {#if rows.length < 2}
     <p class="soft">{waits ? s.emptyLevel : s.empty}</p>
   {:else}
     <div class="charts">
       <Chart
         title={s.requests}
-        told={requests ? s.requestsTold(number(requests.value), time(rows[requests.n]), errors) : s.unknown}
+        told={requests ? s.requestsTold({ most: number(requests.value), when: time(rows[requests.n]), errors }) : s.unknown}
         {day}
         series={[
           { name: s.requestsName, shape: 'area', values: of('requests'), say: number },
@@ -57,7 +57,7 @@
       />
       <Chart
         title={s.answers}
-        told={slow ? s.answersTold(milliseconds(slow.value), time(rows[slow.n])) : s.answersNone}
+        told={slow ? s.answersTold({ most: milliseconds(slow.value), when: time(rows[slow.n]) }) : s.answersNone}
         {day}
         series={[
           { name: s.typical, shape: 'area', values: of('typical'), say: milliseconds },
@@ -67,7 +67,7 @@
       />
       <Chart
         title={s.people}
-        told={people ? s.peopleTold(people.value, time(rows[people.n])) : s.unknown}
+        told={people ? s.peopleTold({ most: people.value, when: time(rows[people.n]) }) : s.unknown}
         {day}
         series={[
           { name: s.sockets, shape: 'area', values: of('sockets'), say: whole },
@@ -77,7 +77,7 @@
       />
       <Chart
         title={s.disk}
-        told={s.diskTold(percent(free / size))}
+        told={s.diskTold({ share: percent(free / size) })}
         {day}
         series={[{ name: s.free, shape: 'area', values: of('free'), say: bytes }]}
         top={size}
@@ -86,7 +86,7 @@
     </div>
     {#if turnsOf(rows).length > 0}<p class="small soft">{s.turn}</p>{/if}
     <Disclosure title={s.table}>
-      <p class="small soft">{s.tableAbout(day.minutes)}</p>
+      <p class="small soft">{s.tableAbout({ minutes: day.minutes })}</p>
       <Wide label={s.table}>
         <table>
           <thead>
@@ -113,7 +113,7 @@
                 <td class="end">{or(row.sockets, whole)}</td>
                 <td class="end">{or(row.rooms, whole)}</td>
                 <td class="end">{or(row.free, bytes)}</td>
-                <td class="end">{or(row.leader, operation.cluster.node)}</td>
+                <td class="end">{or(row.leader, (id) => operation.cluster.node({ id }))}</td>
               </tr>
             {/each}
           </tbody>

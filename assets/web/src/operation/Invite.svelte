@@ -7,8 +7,7 @@
   import CopyText from '../parts/CopyText.svelte';
   import Modal from '../parts/Modal.svelte';
   import Notice from '../parts/Notice.svelte';
-  import { operation } from '../strings/operation.ts';
-  import { t } from '../strings.ts';
+  import { operation, t } from '#messages';
   import { Act } from './act.svelte.ts';
   import Fault from './Fault.svelte';
   import { isOnlyHere } from './nodes.ts';
@@ -23,10 +22,11 @@
 
   let lines = $derived.by(() => {
     if (!token) return '';
-    const join = s.inviteJoin(token.url, token.token);
+    const join = `greenroom cluster join ${token.url} --token ${token.token}`;
     const hasLocalCa = ['local_authority', 'acme'].includes(overview.certificate.by ?? '');
     const isOwn = hasLocalCa && !token.acme_certificate && token.url.startsWith('https:');
-    return isOwn ? s.inviteTrusting(token.url, join) : join;
+    const download = `curl --insecure --output /tmp/greenroom.crt ${token.url}/trust/greenroom.crt`;
+    return isOwn ? `${download}\n${join} --ca /tmp/greenroom.crt` : join;
   });
 
   const make = (): Promise<boolean> => act.run(async () => void (token = await api.joinToken()));
@@ -39,8 +39,8 @@
 
 <Modal bind:open title={s.invite} firm>
   {#if token}
-    <p>{s.inviteAbout(clock(token.expires_at))}</p>
-    {#if isOnlyHere(overview)}<Notice kind="warn" text={s.inviteHere(address)} />{/if}
+    <p>{s.inviteAbout({ until: clock(token.expires_at) })}</p>
+    {#if isOnlyHere(overview)}<Notice kind="warn" text={s.inviteHere({ address })} />{/if}
     <CopyText label={s.inviteLines} value={lines} rows={5} primary />
     <p class="small"><a href="/help/three-nodes" target="_blank">{s.inviteHow}</a></p>
   {:else if act.trouble}

@@ -5,8 +5,7 @@
   import type { Person, Unowned } from '../api/types.ts';
   import { Form } from '../parts/form.svelte.ts';
   import FormTrouble from '../parts/FormTrouble.svelte';
-  import { operation } from '../strings/operation.ts';
-  import { t } from '../strings.ts';
+  import { operation, t } from '#messages';
   import { Act } from './act.svelte.ts';
   import Fault from './Fault.svelte';
 
@@ -107,7 +106,7 @@
     {:else if found.length === 0}
       <p class="small soft" role="status">{s.nobody}</p>
     {:else if found.length > FEW}
-      <p class="small soft">{s.more(found.length - FEW)}</p>
+      <p class="small soft">{s.more({ n: found.length - FEW })}</p>
     {/if}
     {#if form.errors['person_id']}
       <p class="error" id="error-{uid}"><span aria-hidden="true">▲</span> {form.errors['person_id']}</p>

@@ -5,7 +5,7 @@
   import type { Overview, RouteFigures } from '../api/types.ts';
   import { dateTime, number } from '../formats.ts';
   import Wide from '../parts/Wide.svelte';
-  import { operation } from '../strings/operation.ts';
+  import { operation } from '#messages';
   import Disclosure from '../ui/Disclosure.svelte';
   import Section from '../ui/Section.svelte';
   import { milliseconds } from './figures.ts';
@@ -34,7 +34,7 @@
   {/if}
   <Disclosure title={s.all}>
     <div class="row apart">
-      <p class="small soft">{s.about(overview.node, dateTime(overview.started_at))}</p>
+      <p class="small soft">{s.about({ node: overview.node, when: dateTime(overview.started_at) })}</p>
       <label class="row">
         {s.order}
         <select class="input" bind:value={order}>

@@ -5,12 +5,14 @@
   import type { Overview } from '../api/types.ts';
   import { announce } from '../parts/announce.svelte.ts';
   import CopyField from '../parts/CopyField.svelte';
-  import { operation as s } from '../strings/operation.ts';
+  import { operation as s } from '#messages';
   import BackUp from './BackUp.svelte';
   import CertificateRetry from '../admin/operation/CertificateRetry.svelte';
   import { exactClock } from './figures.ts';
   import { merged, type Told, toldOf } from './order.ts';
   import Sign from './Sign.svelte';
+  import { alternatives } from '../formats.ts';
+  import { duration } from '../admin/operation/duration.ts';
 
   interface Props {
     overview: Overview;
@@ -61,9 +63,9 @@
     <div class="one silence">
       <Sign kind="fail" />
       <div class="stack tight words">
-        <h2 id="standing">{s.noNews(time)}</h2>
+        <h2 id="standing">{s.noNews({ time })}</h2>
         <p>{silence}</p>
-        <CopyField label={s.command} value={s.silentCommand} plain second />
+        <CopyField label={s.command} value="greenroom doctor" plain second />
       </div>
     </div>
   {/if}
@@ -71,8 +73,8 @@
     <div class="one">
       {#if featuresOff.length === 0}<Sign kind="good" />{/if}
       <h2 id="standing">
-        {#if late}{s.wasWell(time)}
-        {:else}{featuresOff.length > 0 ? s.wellWithout(featuresOff) : s.well}{/if}
+        {#if late}{s.wasWell({ time })}
+        {:else}{featuresOff.length > 0 ? s.wellWithout({ features: alternatives(featuresOff) }) : s.well}{/if}
       </h2>
     </div>
   {:else if list.length > 0}
@@ -107,7 +109,7 @@
       {/each}
     </ul>
   {/if}
-  <p class="small soft number">{s.standing(time, overview.version, overview.node, runs)}</p>
+  <p class="small soft number">{s.standing({ time, version: overview.version, node: overview.node, ...duration(runs) })}</p>
 </section>
 
 <style>

@@ -7,8 +7,7 @@
   import { dateTime } from '../formats.ts';
   import { announce } from '../parts/announce.svelte.ts';
   import Modal from '../parts/Modal.svelte';
-  import { operation } from '../strings/operation.ts';
-  import { t } from '../strings.ts';
+  import { operation, t } from '#messages';
   import ActionMenu from '../ui/ActionMenu.svelte';
   import ListItem from '../ui/ListItem.svelte';
   import Section from '../ui/Section.svelte';
@@ -36,8 +35,8 @@
   const named = (one: Unowned): string =>
     [s.kinds[one.kind], one.role, dateTime(one.at)].filter((part) => part).join(', ');
   function about(one: Unowned): string {
-    const questions = one.questions === null ? '' : s.questions(one.questions);
-    const facts = [questions, s.there(one.name), one.hint ? s.hint(one.hint) : ''];
+    const questions = one.questions === null ? '' : s.questions({ n: one.questions });
+    const facts = [questions, s.there({ name: one.name }), one.hint ? s.hint({ name: one.hint }) : ''];
     return facts.filter((fact) => fact !== '').join(' · ');
   }
   async function gone(one: Unowned): Promise<void> {
@@ -52,7 +51,7 @@
   function given(person: Person): void {
     if (giving) void gone(giving);
     giving = null;
-    announce(s.given(person.display_name));
+    announce(s.given({ name: person.display_name }));
   }
   async function discard(): Promise<void> {
     const one = discarding;
@@ -64,7 +63,7 @@
 </script>
 
 {#if total > 0 || reading.trouble}
-  <Section id="unowned" title={s.title} about={total > 0 ? s.about(total) : ''}>
+  <Section id="unowned" title={s.title} about={total > 0 ? s.about({ n: total }) : ''}>
     <ul>
       {#each items as one (one.id)}
         {@const actions = [
@@ -72,7 +71,7 @@
           { label: s.discard, danger: true, run: () => ((acting.trouble = null), (discarding = one)) },
         ]}
         <ListItem title={named(one)} detail={about(one)} data-unowned={one.kind}>
-          <ActionMenu name={s.actions(named(one))} {actions} />
+          <ActionMenu name={s.actions({ what: named(one) })} {actions} />
         </ListItem>
       {/each}
     </ul>
@@ -93,14 +92,14 @@
 
 <Modal
   bind:open={() => giving !== null, () => (giving = null)}
-  title={giving ? s.giveTitle(named(giving)) : ''}
+  title={giving ? s.giveTitle({ what: named(giving) }) : ''}
 >
   {#if giving}<Owner of={giving} ongiven={given} oncancel={() => (giving = null)} />{/if}
 </Modal>
 
 <Modal
   bind:open={() => discarding !== null, () => (discarding = null)}
-  title={discarding ? s.discardTitle(named(discarding)) : ''}
+  title={discarding ? s.discardTitle({ what: named(discarding) }) : ''}
 >
   <p>{s.discardAbout}</p>
   <Fault trouble={acting.trouble} />

@@ -22,8 +22,7 @@
   import CopyField from '../parts/CopyField.svelte';
   import Notice from '../parts/Notice.svelte';
   import PageHead from '../parts/PageHead.svelte';
-  import { operation as s } from '../strings/operation.ts';
-  import { t } from '../strings.ts';
+  import { operation as s, t } from '#messages';
 
   // A warning is seen within seconds; the history grows by one minute at a time.
   const NOW_MS = 5_000;
@@ -44,13 +43,13 @@
   // What there is to know of a server that does not say how it stands.
   let silence = $derived.by(() => {
     if (!now.silent) return '';
-    return now.trouble && now.trouble.code !== 'offline' ? s.refused(now.trouble.text) : s.silent;
+    return now.trouble && now.trouble.code !== 'offline' ? s.refused({ why: now.trouble.text }) : s.silent;
   });
   let waits = $derived(overview?.warnings.some(({ id }) => id === 'upgrade.waits') ?? false);
 </script>
 
 <div class="stack" data-operation>
-  <PageHead title={s.title} documentTitle={count > 0 ? s.titleWith(count) : s.title} />
+  <PageHead title={s.title} documentTitle={count > 0 ? s.titleWith({ n: count }) : s.title} />
   {#if overview}
     <Standing
       {overview}
@@ -84,7 +83,7 @@
     </Notice>
     {#if now.trouble.code === 'cluster.no_leader'}
       <p>{s.noLeader}</p>
-      <CopyField label={s.command} value={s.noLeaderCommand} plain />
+      <CopyField label={s.command} value="greenroom cluster status" plain />
     {/if}
   {:else}
     <p class="soft" role="status">{t.loading}</p>
@@ -94,7 +93,7 @@
     <div class="late no-print" data-late>
       <Notice
         kind="warn"
-        text={s.noNews(exactClock(overview.at))}
+        text={s.noNews({ time: exactClock(overview.at) })}
         requestId={now.trouble?.requestId}
       >
         <button class="button" type="button" onclick={ask}>{s.askAgain}</button>

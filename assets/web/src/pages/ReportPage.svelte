@@ -19,7 +19,7 @@
   import DeleteAttempt from '../practice/deletion/DeleteAttempt.svelte';
   import DeletePractice from '../practice/deletion/DeletePractice.svelte';
   import { questionsOrigin } from '../practice/questions/origin.ts';
-  import { deletionText } from '../practice/strings/deletion.ts';
+  import { deletionText, reportText, reviewText, t } from '#messages';
   import { go } from '../router.svelte.ts';
   import ActionMenu from '../ui/ActionMenu.svelte';
   import Loaded from '../ui/Loaded.svelte';
@@ -29,9 +29,6 @@
   import PracticeReport from '../practice/review/PracticeReport.svelte';
   import PractiseNext from '../practice/review/PractiseNext.svelte';
   import { session } from '../session.svelte.ts';
-  import { reportText } from '../shared/strings/report.ts';
-  import { reviewText } from '../practice/strings/review.ts';
-  import { t } from '../strings.ts';
 
   let { id }: { id: string } = $props();
   const FORMATS = ['json', 'csv', 'md', 'html'] as const;
@@ -62,7 +59,7 @@
   let isOwn = $derived(interview === null || interview.owner === session.me?.id);
   let isReviewed = $derived(report !== null && hasReview(report));
   let canShare = $derived(report !== null && report.kind !== 'live');
-  let title = $derived(name ? reportText.report.titleOf(name) : reportText.report.title);
+  let title = $derived(name ? reportText.report.titleOf({ name }) : reportText.report.title);
 
   $effect(() => (isReviewed ? untrack(() => loader.watch(() => reviewApi.own(id))) : undefined));
   // Also without a group: comments stay after leaving one.

@@ -16,7 +16,7 @@
   import { go } from '../router.svelte.ts';
   import { session } from '../session.svelte.ts';
   import { isUnread } from '../speech/unread.ts';
-  import { t } from '../strings.ts';
+  import { t } from '#messages';
 
   let { id }: { id: string } = $props();
   const room = new Room(untrack(() => id));
@@ -68,7 +68,7 @@
       {
         id: 'submit',
         label: t.keys.submit,
-        keys: ['Ctrl', 'Enter'],
+        keys: [t.keyNames.control, t.keyNames.enter],
         shownOnly: true,
         run: toAnswer,
       },

@@ -15,8 +15,7 @@
   import { ReviewLoader } from '../practice/review/loader.svelte.ts';
   import PracticeReport from '../practice/review/PracticeReport.svelte';
   import { hashToken } from '../router.svelte.ts';
-  import { reportText } from '../shared/strings/report.ts';
-  import { t } from '../strings.ts';
+  import { reportText, t } from '#messages';
 
   let report = $state.raw<Report | null>(null);
   let gone = $state(false);

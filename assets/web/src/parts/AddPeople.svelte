@@ -8,9 +8,7 @@
   import type { ListedPerson } from '../shared/imports/api.ts';
   import { isImportable, ListImport } from '../shared/imports/list.svelte.ts';
   import ListFields from '../shared/imports/ListFields.svelte';
-  import { admin } from '../ui/strings/admin.ts';
-  import { imports } from '../shared/strings/imports.ts';
-  import { t } from '../strings.ts';
+  import { admin, imports, t } from '#messages';
   import Field from './Field.svelte';
   import { Form, needed } from './form.svelte.ts';
   import FormTrouble from './FormTrouble.svelte';
@@ -48,7 +46,7 @@
     try {
       for (const row of read.rows) {
         if (closed) return;
-        progress = admin.people.addingOf(n + 1, read.rows.length);
+        progress = admin.people.addingOf({ n: n + 1, all: read.rows.length });
         const problem = row.problem ?? (await add(row));
         if (problem) refused.push({ ...row, problem });
         n += 1;
@@ -91,7 +89,7 @@
 
 <form class="stack" novalidate onsubmit={send}>
   <FormTrouble {form} />
-  {#if added > 0 && !form.busy}<Notice kind="good" text={admin.people.addedMany(added)} />{/if}
+  {#if added > 0 && !form.busy}<Notice kind="good" text={admin.people.addedMany({ n: added })} />{/if}
   <ListFields
     bind:this={field}
     {list}

@@ -14,8 +14,7 @@
     writeCareerDraft,
   } from '../practice/start/careerDraft.ts';
   import { ownDrafts } from '../lib/draft.svelte.ts';
-  import { profileText } from '../shared/strings/profile.ts';
-  import { t } from '../strings.ts';
+  import { profileText, t } from '#messages';
   import Badge from '../ui/Badge.svelte';
   import { announce } from './announce.svelte.ts';
   import Field from './Field.svelte';
@@ -110,7 +109,7 @@
     errors = Object.fromEntries(fields.map(({ field, detail }) => [field, detail]));
     const at = Number(/^stages\[(\d+)\]/.exec(fields[0]?.field ?? '')?.[1] ?? NaN);
     open = rows[at]?.key ?? null;
-    trouble = open === null ? saying(error) : t.errors.summary(fields.length);
+    trouble = open === null ? saying(error) : t.errors.summary({ n: fields.length });
     await tick();
     list?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus();
   }
@@ -213,20 +212,20 @@
               <span class="small soft number">{span(row)}</span>
               {#if row.uncertain?.length}
                 {@const parts = row.uncertain.map((one) => profileText.career.doubts[row.kind][one])}
-                <span class="doubt"><Badge tone="warn">{profileText.career.check(parts)}</Badge></span>
+                <span class="doubt"><Badge tone="warn">{profileText.career.check({ parts })}</Badge></span>
               {/if}
             </div>
             <div class="row">
               <button
                 class="button quiet"
                 type="button"
-                aria-label={profileText.career.correctNamed(named(row))}
+                aria-label={profileText.career.correctNamed({ name: named(row) })}
                 onclick={() => edit(row.key)}>{profileText.career.correct}</button
               >
               <button
                 class="button quiet"
                 type="button"
-                aria-label={profileText.career.removeNamed(named(row))}
+                aria-label={profileText.career.removeNamed({ name: named(row) })}
                 onclick={() => remove(at)}>{profileText.career.remove}</button
               >
             </div>
@@ -236,7 +235,7 @@
     </ul>
     {#if unread.length > 0}
       <Notice kind="warn">
-        {#each unread as line, at (at)}<p>{profileText.career.unread(line)}</p>{/each}
+        {#each unread as line, at (at)}<p>{profileText.career.unread({ line })}</p>{/each}
       </Notice>
     {/if}
     {#if skills.length > 0}
@@ -244,7 +243,7 @@
         {#each skills as skill, at (skill)}
           <button
             type="button"
-            aria-label={profileText.career.removeNamed(skill)}
+            aria-label={profileText.career.removeNamed({ name: skill })}
             onclick={() => {
               skills.splice(at, 1);
               confirmed = false;

@@ -1,7 +1,7 @@
 <!-- A link to hand over, or with `plain` a text. Where the browser withholds the clipboard, it is
      selected instead. -->
 <script lang="ts">
-  import { t } from '../strings.ts';
+  import { t } from '#messages';
   import { Copying } from './copying.svelte.ts';
   import Notice from './Notice.svelte';
   import { reachOf } from './reach.ts';
@@ -44,7 +44,7 @@
   </div>
   {#if copying.said}<p class="small soft">{copying.said}</p>{/if}
   {#if to && reach === 'warned'}
-    <p class="small soft">{t.linkWarns(to.origin.replace('https:', 'http:'))}</p>
+    <p class="small soft">{t.linkWarns({ url: to.origin.replace('https:', 'http:') })}</p>
   {/if}
 </div>
 

@@ -2,7 +2,7 @@
      instead. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { t } from '../strings.ts';
+  import { t } from '#messages';
   import { Copying } from './copying.svelte.ts';
 
   interface Props {

@@ -2,7 +2,7 @@
      reader. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { t } from '../strings.ts';
+  import { t } from '#messages';
 
   interface Wiring {
     id: string;

@@ -1,8 +1,9 @@
 <!-- What the keyboard can do here; opened with "?". -->
 <script lang="ts">
   import { commands } from '../commands.svelte.ts';
-  import { t } from '../strings.ts';
+  import { t } from '#messages';
   import Modal from './Modal.svelte';
+  import { keyName } from '../ui/keyName.ts';
 
   let { open = $bindable() }: { open: boolean } = $props();
   let listed = $derived(commands.all.filter((command) => command.keys));
@@ -18,7 +19,7 @@
             {#if i > 0}<span class="small soft between"
                 >{command.shownOnly ? '+' : t.keys.then}</span
               >{/if}
-            <kbd>{key}</kbd>
+            <kbd>{keyName(key)}</kbd>
           {/each}
         </dt>
         <dd>{command.label}</dd>

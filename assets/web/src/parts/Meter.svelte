@@ -2,8 +2,9 @@
 <script lang="ts">
   import { whole } from '../formats.ts';
   import { type Level, levelOf, scaleOf, share, target } from '../report/scales.ts';
-  import { signalAbout, signalText } from '../shared/strings/signals.ts';
-  import { signalName, t } from '../strings.ts';
+  import { signalText, t } from '#messages';
+  import { signalName } from '../shared/scores/signalName.ts';
+  import { lookUp } from '../lib/names.ts';
 
   interface Props {
     signal: string;
@@ -14,8 +15,8 @@
 
   let scale = $derived(scaleOf(signal));
   let level = $derived<Level | 'none'>(value === null ? 'none' : levelOf(signal, Math.round(value)));
-  let unit = $derived(signal === 'filler_rate' ? t.per100 : t.ofMax(scale.max));
-  let text = $derived(value === null ? signalText.levels.none : signalText.meterText(whole(value), signalText.levels[level]));
+  let unit = $derived(signal === 'filler_rate' ? t.per100 : t.ofMax({ max: scale.max }));
+  let text = $derived(value === null ? signalText.levels.none : signalText.meterText({ value: whole(value), level: signalText.levels[level] }));
   let band = $derived(target(signal));
 </script>
 
@@ -62,7 +63,7 @@
       {/if}
     </svg>
   </div>
-  <p class="about" id="about-{uid}">{signalAbout(signal)}</p>
+  <p class="about" id="about-{uid}">{lookUp(signalText.signalsAbout, signal) ?? ''}</p>
 </div>
 
 <style>

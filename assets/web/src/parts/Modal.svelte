@@ -7,7 +7,7 @@
 
 <script lang="ts">
   import { onDestroy, tick, type Snippet } from 'svelte';
-  import { t } from '../strings.ts';
+  import { t } from '#messages';
 
   interface Props {
     open: boolean;

@@ -1,7 +1,7 @@
 <!-- A calm sentence about something that went well, needs care, or failed. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { t } from '../strings.ts';
+  import { t } from '#messages';
 
   interface Props {
     kind?: 'info' | 'good' | 'warn' | 'bad';
@@ -14,7 +14,7 @@
 
 <div class="notice {kind}" role={kind === 'bad' ? 'alert' : 'status'}>
   {#if text}<p>{text}</p>{/if}
-  {#if requestId}<p class="small number">{t.requestId(requestId)}</p>{/if}
+  {#if requestId}<p class="small number">{t.requestId({ id: requestId })}</p>{/if}
   {@render children?.()}
 </div>
 

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte';
   import { router } from '../router.svelte.ts';
-  import { t } from '../strings.ts';
+  import { t } from '#messages';
 
   interface Props {
     title: string;
@@ -22,7 +22,7 @@
   });
 </script>
 
-<svelte:head><title>{t.title(documentTitle ?? title)}</title></svelte:head>
+<svelte:head><title>{t.title({ page: documentTitle ?? title })}</title></svelte:head>
 
 <div class="head" class:modest>
   <div class="words">

@@ -5,8 +5,9 @@
   import { hires } from '../lib/roles.ts';
   import type { Results } from '../app/search/results.ts';
   import { session } from '../session.svelte.ts';
-  import { t } from '../strings.ts';
+  import { t } from '#messages';
   import Modal from './Modal.svelte';
+  import { keyName } from '../ui/keyName.ts';
 
   let { open = $bindable() }: { open: boolean } = $props();
   let query = $state('');
@@ -79,7 +80,7 @@
     />
     <p class="soft small" role="status">
       {#if words}{results?.status(found.length) ?? t.loading}
-      {:else}{found.length === 0 ? t.palette.none : t.palette.count(found.length)}{/if}
+      {:else}{found.length === 0 ? t.palette.none : t.palette.count({ n: found.length })}{/if}
     </p>
     <ul id="list-{uid}" role="listbox" aria-label={t.palette.title}>
       {#each found as command (command.id)}
@@ -97,7 +98,7 @@
           </span>
           {#if command.keys}
             <span class="keys" aria-hidden="true">
-              {#each command.keys as key (key)}<kbd>{key}</kbd>{/each}
+              {#each command.keys as key (key)}<kbd>{keyName(key)}</kbd>{/each}
             </span>
           {/if}
         </li>

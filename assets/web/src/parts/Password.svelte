@@ -1,6 +1,6 @@
 <!-- A password field that can be read while it is typed. -->
 <script lang="ts">
-  import { t } from '../strings.ts';
+  import { t } from '#messages';
   import Field from './Field.svelte';
 
   interface Props {

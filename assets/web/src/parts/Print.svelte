@@ -2,8 +2,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { register } from '../commands.svelte.ts';
-  import { reportText } from '../shared/strings/report.ts';
-  import { t } from '../strings.ts';
+  import { reportText, t } from '#messages';
 
   let { look = 'button' }: { look?: 'button' | 'item' } = $props();
   const print = (): void => window.print();

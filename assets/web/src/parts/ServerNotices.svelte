@@ -2,8 +2,7 @@
 <script lang="ts">
   import { api } from '../shared/api/admin.ts';
   import type { ServerNotice } from '../api/types.ts';
-  import { admin } from '../ui/strings/admin.ts';
-  import { t } from '../strings.ts';
+  import { admin, t } from '#messages';
   import Notice from './Notice.svelte';
 
   let items = $state<ServerNotice[]>([]);

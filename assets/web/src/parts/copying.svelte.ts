@@ -1,5 +1,5 @@
 // Copies what a field shows. Where the browser withholds the clipboard, it is selected instead.
-import { t } from '../strings.ts';
+import { t } from '#messages';
 import { announce } from './announce.svelte.ts';
 
 export class Copying {

@@ -2,7 +2,7 @@
 // bad one.
 import { tick } from 'svelte';
 import { ApiError, saying } from '../api/client.ts';
-import { t } from '../strings.ts';
+import { t } from '#messages';
 
 // A rough shape only: whether an address exists is not for a pattern to say.
 const EMAIL = /^[^\s@]+@[^\s@]+$/;
@@ -71,7 +71,7 @@ export function address(text: string): string | undefined {
 
 export function newPassword(text: string): string | undefined {
   const missing = PASSWORD_MIN - Array.from(text).length;
-  return needed(text) ?? (missing > 0 ? t.password.short(missing) : undefined);
+  return needed(text) ?? (missing > 0 ? t.password.short({ missing }) : undefined);
 }
 
 function found(checks: Checks): Record<string, string> {

@@ -6,8 +6,7 @@
   import { isMissing } from '../debrief/rows.ts';
   import CopyText from '../parts/CopyText.svelte';
   import Notice from '../parts/Notice.svelte';
-  import { positions as s } from '../strings/positions.ts';
-  import { t } from '../strings.ts';
+  import { positions as s, t } from '#messages';
   import { standings } from './standing.ts';
 
   let { position }: { position: Position } = $props();
@@ -37,7 +36,7 @@
           return cards.items.filter(isMissing).map((card) => ({
             id: `${id} ${card.person_id}`,
             interview: id,
-            text: s.waiting.line(card.display_name, name, round),
+            text: s.waiting.line({ rater: card.display_name, candidate: name, round }),
           }));
         }),
       );
@@ -49,9 +48,11 @@
   void read();
 
   let reminder = $derived(
-    s.waiting.reminder(
-      (lines ?? []).map((one) => `${one.text}\n${location.origin}/scorecards/${one.interview}`),
-    ),
+    s.waiting.reminder({
+      scorecards: (lines ?? [])
+        .map((one) => `${one.text}\n${location.origin}/scorecards/${one.interview}`)
+        .join('\n'),
+    }),
   );
 </script>
 
@@ -69,6 +70,6 @@
       <li><a href="/debriefs/{line.interview}">{line.text}</a></li>
     {/each}
   </ul>
-  {#if more > 0}<p class="small soft">{s.waiting.more(more)}</p>{/if}
+  {#if more > 0}<p class="small soft">{s.waiting.more({ n: more })}</p>{/if}
   <CopyText label={s.waiting.label} value={reminder} primary />
 {/if}

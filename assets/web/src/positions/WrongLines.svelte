@@ -3,18 +3,18 @@
   import { asSentence } from '../lib/errors.ts';
   import type { ListedPerson } from '../shared/imports/api.ts';
   import Notice from '../parts/Notice.svelte';
-  import { imports } from '../shared/strings/imports.ts';
-  import { positions as s } from '../strings/positions.ts';
+  import { short } from '../kits/edit.ts';
+  import { positions as s } from '#messages';
 
   let { wrong }: { wrong: ListedPerson[] } = $props();
 </script>
 
 {#if wrong.length > 0}
   <Notice kind="warn">
-    <p>{s.adding.wrong(wrong.length)}</p>
+    <p>{s.adding.wrong({ n: wrong.length })}</p>
     <ul class="small">
       {#each wrong as { line, text, problem }, n (n)}
-        <li>{s.adding.wrongLine(line, imports.excerpt(text), asSentence(problem ?? ''))}</li>
+        <li>{s.adding.wrongLine({ line, text: short(text, 120), detail: asSentence(problem ?? '') })}</li>
       {/each}
     </ul>
   </Notice>

@@ -1,10 +1,7 @@
 // What is typed about an appointment, what is wrong with it, and what is sent.
 import type { Appointment, AppointmentText, Letter } from '../api/hiring.ts';
 import type { Panel } from '../shared/schedule/api.ts';
-import { scheduleText } from '../shared/schedule/strings.ts';
-import { heldText } from '../shared/strings/held.ts';
-import { positions as s } from '../strings/positions.ts';
-import { t } from '../strings.ts';
+import { heldText, positions as s, scheduleText, t } from '#messages';
 import { ownZone } from '../visit/when.ts';
 import { wholeNumber } from './position.ts';
 import { currentName, type Moment, momentOf, wallOf, zoneNamed } from './zone.ts';

@@ -1,4 +1,5 @@
 // Clock time in a time zone to a moment and back, by the browser's own table of zones.
+import { dateFormat } from '../formats.ts';
 import { CITIES, RENAMED_ZONES } from '../lib/cities.ts';
 
 const DAY_MS = 86_400_000;
@@ -79,7 +80,7 @@ export function city(zone: string): string {
 
 // From when to when, with the day of the week: whoever plans thinks in these.
 export function span(at: string, minutes: number, zone: string): string {
-  const format = new Intl.DateTimeFormat(undefined, {
+  const format = dateFormat({
     dateStyle: 'full',
     timeStyle: 'short',
     timeZone: zone,

@@ -7,8 +7,7 @@
   import { Form, needed } from '../parts/form.svelte.ts';
   import FormTrouble from '../parts/FormTrouble.svelte';
   import Notice from '../parts/Notice.svelte';
-  import { rating as s } from '../strings/rating.ts';
-  import { t } from '../strings.ts';
+  import { rating as s, t } from '#messages';
   import type { Sheet } from './card.svelte.ts';
   import CardFields from '../interview/rating/CardFields.svelte';
   import { changes, isEmpty, joined, latest, withEdits } from './edits.ts';

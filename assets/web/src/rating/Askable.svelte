@@ -1,6 +1,6 @@
 <!-- A question that one press puts to the candidate. -->
 <script lang="ts">
-  import { guide as s } from '../interview/strings/guide.ts';
+  import { guide as s } from '#messages';
 
   interface Props {
     text: string;
@@ -20,7 +20,7 @@
   <button
     class="button"
     type="button"
-    aria-label={asked ? s.askedNamed(text) : s.askNamed(text)}
+    aria-label={asked ? s.askedNamed({ text }) : s.askNamed({ text })}
     aria-disabled={asked}
     onclick={() => !asked && onask(text)}>{asked ? s.asked : s.ask}</button
   >

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { Competency, Rating, Recommendation } from '../api/hiring.ts';
-  import { rating as s } from '../strings/rating.ts';
+  import { rating as s } from '#messages';
 
   interface Props {
     competencies: readonly Competency[];

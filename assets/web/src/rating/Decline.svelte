@@ -5,8 +5,7 @@
   import { Form, needed } from '../parts/form.svelte.ts';
   import FormTrouble from '../parts/FormTrouble.svelte';
   import Modal from '../parts/Modal.svelte';
-  import { rating as s } from '../strings/rating.ts';
-  import { t } from '../strings.ts';
+  import { rating as s, t } from '#messages';
   import { refreshToday } from '../shared/today/today.svelte.ts';
   import type { Sheet } from './card.svelte.ts';
 

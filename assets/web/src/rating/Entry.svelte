@@ -4,7 +4,7 @@
   import { clock } from '../formats.ts';
   import type { Line } from '../room/fold.ts';
   import Said from '../speech/live/Said.svelte';
-  import { rating as s } from '../strings/rating.ts';
+  import { rating as s } from '#messages';
   import type { Sheet } from './card.svelte.ts';
   import type { Item } from './notes.ts';
   import { passageOf } from '../interview/rating/passage.ts';
@@ -43,7 +43,7 @@
         aria-disabled={used}
         onclick={() => !used && quote()}
         >{used ? s.quoted : s.quote}<span class="hidden-text"
-          >{s.quoteOf(at ? `${label} ${clock(at)}` : label)}</span
+          >{at ? ` ${label} ${clock(at)}` : ` ${label}`}</span
         ></button
       >
     {/if}

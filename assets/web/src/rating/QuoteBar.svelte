@@ -1,6 +1,6 @@
 <!-- Puts the words that are selected on the page into the evidence of one competency. -->
 <script lang="ts">
-  import { rating as s } from '../strings/rating.ts';
+  import { rating as s } from '#messages';
   import type { Sheet } from './card.svelte.ts';
   import type { Item } from './notes.ts';
   import { type Passage, passageOf } from '../interview/rating/passage.ts';

@@ -3,7 +3,7 @@
   import { onMount, type Snippet, tick, untrack } from 'svelte';
   import type { OwnCard } from '../api/hiring.ts';
   import { dateTime } from '../formats.ts';
-  import { rating as s } from '../strings/rating.ts';
+  import { rating as s } from '#messages';
   import Amend from './Amend.svelte';
   import type { Sheet } from './card.svelte.ts';
   import CardText from './CardText.svelte';
@@ -40,7 +40,7 @@
   <section class="stack wide" aria-labelledby="in-{uid}">
     <div class="stack tight">
       <h2 id="in-{uid}" tabindex="-1" bind:this={heading}>{s.isIn}</h2>
-      <p class="soft">{s.frozen(dateTime(card.submitted_at))}</p>
+      <p class="soft">{s.frozen({ when: dateTime(card.submitted_at) })}</p>
     </div>
     <div class="row">
       <a class="button primary" href="/debriefs/{interview}">{s.toDebrief}</a>
@@ -57,7 +57,7 @@
     />
     {#each card.amendments as amendment, n (`${amendment.at} ${n}`)}
       <section class="stack" aria-labelledby="amendment-{n}-{uid}">
-        <h3 id="amendment-{n}-{uid}">{s.amendedAt(dateTime(amendment.at))}</h3>
+        <h3 id="amendment-{n}-{uid}">{s.amendedAt({ when: dateTime(amendment.at) })}</h3>
         <p>{amendment.reason}</p>
         <CardText
           competencies={sheet.competencies}

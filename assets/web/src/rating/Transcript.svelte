@@ -7,9 +7,7 @@
   import { session } from '../session.svelte.ts';
   import Following from '../speech/live/Following.svelte';
   import Speaking from '../speech/live/Speaking.svelte';
-  import { rating as s } from '../strings/rating.ts';
-  import { spoken } from '../strings/spoken.ts';
-  import { t } from '../strings.ts';
+  import { rating as s, spoken, t } from '#messages';
   import type { Sheet } from './card.svelte.ts';
   import Entry from './Entry.svelte';
   import { type AnyNote, type Item, sections } from './notes.ts';
@@ -58,9 +56,9 @@
     return person === me ? spoken.you : nameOf(person);
   }
   function labelOf({ kind, by }: Item): string {
-    if (kind === 'note') return s.noteBy(nameOf(by ?? ''));
+    if (kind === 'note') return s.noteBy({ name: nameOf(by ?? '') });
     if (kind === 'said') return by ? speaker(by) : t.room.said;
-    return by ? spoken.written(nameOf(by)) : t.room.anAnswer;
+    return by ? spoken.written({ name: nameOf(by) }) : t.room.anAnswer;
   }
   function isOwn({ kind, by }: Item): boolean {
     return kind === 'said' && by === me;

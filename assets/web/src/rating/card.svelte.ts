@@ -11,8 +11,7 @@ import type { Id, Time } from '../api/types.ts';
 import { announce } from '../parts/announce.svelte.ts';
 import { addQuote, removeQuote, type ScorecardQuote } from '../shared/quotes/api.ts';
 import { Drafts } from '../lib/storage.ts';
-import { rating as s } from '../strings/rating.ts';
-import { scorecardText } from '../interview/strings/scorecard.ts';
+import { rating as s, scorecardText } from '#messages';
 import { toast } from '../ui/toast.svelte.ts';
 import { isEmpty, quoted, ratingOf, withEdits, withQuote } from './edits.ts';
 import type { Passage } from '../interview/rating/passage.ts';
@@ -117,9 +116,9 @@ export class Sheet {
     try {
       for (const passage of passages)
         await this.withQuotes(() => addQuote(this.id, { competency, ...passage }));
-      confirm(s.wasQuoted(to.name));
+      confirm(s.wasQuoted({ name: to.name }));
     } catch (error) {
-      toast.fail(scorecardText.notQuoted(saying(error)));
+      toast.fail(scorecardText.notQuoted({ cause: saying(error) }));
     }
   }
 
@@ -131,7 +130,7 @@ export class Sheet {
       const undo = text ? () => this.addQuotes(competency, [{ text, parts }]) : undefined;
       toast.show(scorecardText.quoteRemoved, undo);
     } catch (error) {
-      toast.fail(scorecardText.notRemoved(saying(error)));
+      toast.fail(scorecardText.notRemoved({ cause: saying(error) }));
     }
   }
 
@@ -149,7 +148,7 @@ export class Sheet {
     const { evidence } = ratingOf(this.card, to.id);
     const longer = withQuote(evidence, quoted(words, at));
     if (longer !== evidence) this.edit({ ratings: [{ competency: to.id, evidence: longer }] });
-    announce(s.wasQuoted(to.name));
+    announce(s.wasQuoted({ name: to.name }));
   }
 
   hasNote(words: string, at: Time | null): boolean {

@@ -2,7 +2,7 @@
 import type { Card, CardPatch, Competency, Rating } from '../api/hiring.ts';
 import type { FieldProblem, Time } from '../api/types.ts';
 import { clock } from '../formats.ts';
-import { scorecardText as s } from '../interview/strings/scorecard.ts';
+import { scorecardText as s, t } from '#messages';
 
 export type Ratings = NonNullable<CardPatch['ratings']>;
 
@@ -88,7 +88,7 @@ export function fieldOf(field: string, sent: CardPatch): string {
 }
 
 export function quoted(words: string, at: Time | null): string {
-  const quote = `“${words.trim().replace(/\s+/g, ' ')}”`;
+  const quote = t.quoted({ text: words.trim().replace(/\s+/g, ' ') });
   return at ? `${quote} (${clock(at)})` : quote;
 }
 

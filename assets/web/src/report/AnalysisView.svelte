@@ -2,14 +2,14 @@
 <script lang="ts">
   import { type Analysis, type Reading, SIGNALS } from '../api/types.ts';
   import { whole as rounded } from '../formats.ts';
-  import { reportText } from '../shared/strings/report.ts';
-  import { ruleName, signalText } from '../shared/strings/signals.ts';
-  import { signalName, t } from '../strings.ts';
+  import { reportText, signalText, t } from '#messages';
+  import { signalName } from '../shared/scores/signalName.ts';
   import AnswerText from './AnswerText.svelte';
   import Careful from './Careful.svelte';
   import Conflicts from './Conflicts.svelte';
   import { countsAgainst, hasScale } from './scales.ts';
   import { slice } from './spans.ts';
+  import { ruleName } from '../shared/scores/ruleName.ts';
 
   interface Props {
     id: string;
@@ -46,7 +46,7 @@
       <span class="badge {tone[label]}">{t.analysis.answered[label]}</span>
       {#if analysis.answered.missed?.length}
         <span class="small soft"
-          >{t.analysis.missed}: {analysis.answered.missed.join(', ')}</span
+          >{t.labelled({ label: t.analysis.missed, value: analysis.answered.missed.join(', ') })}</span
         >
       {/if}
     </div>
@@ -75,7 +75,7 @@
           {#if signal.anchor}<span class="soft">· {signal.anchor}</span>{/if}
         </p>
         {#if signal.next}
-          <p class="small">{t.analysis.next}: {signal.next}</p>
+          <p class="small">{t.labelled({ label: t.analysis.next, value: signal.next })}</p>
         {/if}
         {#if evidence.length === 0}
           <p class="small soft">{t.analysis.noEvidence}</p>
@@ -83,7 +83,7 @@
           <ul class="small">
             {#each evidence.slice(0, EVIDENCE_MAX) as mark, i (i)}
               <li>
-                “{slice(text, mark.from, mark.to)}”
+                {t.quoted({ text: slice(text, mark.from, mark.to) })}
                 <span class="soft">
                   · {ruleName(mark.rule)}{#if countsAgainst(mark.rule)}, {signalText.counts.against}{/if}
                 </span>
@@ -91,7 +91,7 @@
             {/each}
           </ul>
           {#if evidence.length > EVIDENCE_MAX}<p class="small soft">
-              {t.analysis.marks(evidence.length)}
+              {t.analysis.marks({ n: evidence.length })}
             </p>{/if}
         {/if}
       </div>

@@ -2,11 +2,12 @@
      stronger. -->
 <script lang="ts">
   import type { Evidence, Sentence } from '../api/types.ts';
-  import { ruleName, signalText } from '../shared/strings/signals.ts';
-  import { plain, t } from '../strings.ts';
+  import { signalText, t } from '#messages';
+  import { lookUp, plain } from '../lib/names.ts';
   import { countsAgainst } from './scales.ts';
   import { cut } from './spans.ts';
   import StarTag from './StarTag.svelte';
+  import { ruleName } from '../shared/scores/ruleName.ts';
 
   interface Props {
     id: string;
@@ -27,7 +28,7 @@
     return true;
   }
   function why(code: string): string {
-    return signalText.weak[code.split('.').at(-1) ?? code] ?? plain(code);
+    return lookUp(signalText.weak, code.split('.').at(-1) ?? code) ?? plain(code);
   }
 </script>
 

@@ -1,7 +1,7 @@
 <!-- What a language model read in an answer: marked as its words, with quotes that stand there. -->
 <script lang="ts">
   import type { Reading } from '../api/types.ts';
-  import { t } from '../strings.ts';
+  import { t } from '#messages';
 
   let { reading }: { reading: Reading } = $props();
 </script>
@@ -16,10 +16,10 @@
   {#if reading.strong.length > 0}
     <p><strong>{t.model.strong}</strong></p>
     <ul>
-      {#each reading.strong as one, at (at)}<li>“{one.text}” {one.why}</li>{/each}
+      {#each reading.strong as one, at (at)}<li>{t.quoted({ text: one.text })} {one.why}</li>{/each}
     </ul>
   {/if}
-  <p class="small soft">{t.model.read(reading.model)}</p>
+  <p class="small soft">{t.model.read({ model: reading.model })}</p>
 </div>
 
 <style>

@@ -1,9 +1,10 @@
 <!-- Statements that do not fit together, side by side. -->
 <script lang="ts">
   import type { Conflict, Quote } from '../api/types.ts';
-  import { reportText } from '../shared/strings/report.ts';
-  import { ruleName } from '../shared/strings/signals.ts';
-  import { plain } from '../strings.ts';
+  import { reportText } from '#messages';
+  import { lookUp, plain } from '../lib/names.ts';
+  import { ruleName } from '../shared/scores/ruleName.ts';
+  import { capitalised } from '../formats.ts';
 
   interface Props {
     conflicts: readonly Conflict[];
@@ -13,7 +14,7 @@
   let { conflicts, links }: Props = $props();
 
   function source(quote: Quote): string {
-    const name = reportText.report.sources[quote.source] ?? plain(quote.source);
+    const name = lookUp(reportText.report.sources, quote.source) ?? plain(quote.source);
     return quote.index === undefined ? name : `${name} ${quote.index + 1}`;
   }
 </script>
@@ -33,7 +34,7 @@
         {/each}
       </div>
       <p class="small soft">
-        {plain(ruleName(conflict.rule))} · {reportText.report.severity[conflict.severity] ??
+        {capitalised(ruleName(conflict.rule))} · {reportText.report.severity[conflict.severity] ??
           conflict.severity}{#if conflict.state && conflict.state !== 'open'}{' · '}{reportText.report
             .conflictStates[conflict.state]}{/if}
       </p>

@@ -2,8 +2,7 @@
 <script lang="ts">
   import type { Covered, ReportAnswer } from '../api/types.ts';
   import Wide from '../parts/Wide.svelte';
-  import { reportText } from '../shared/strings/report.ts';
-  import { content } from '../shared/strings/content.ts';
+  import { content, reportText, t } from '#messages';
   import { cut } from './coverage.ts';
 
   interface Props {
@@ -38,10 +37,10 @@
           <td class="small">
             {#if place}
               <button type="button" class="quote" onclick={() => onpick(place.answer_id)}>
-                “{cut(answers, place)}”
+                {t.quoted({ text: cut(answers, place) })}
               </button>
               {#if item.evidence.length > 1}
-                <span class="soft">{reportText.report.coverageMore(item.evidence.length - 1)}</span>
+                <span class="soft">{reportText.report.coverageMore({ n: item.evidence.length - 1 })}</span>
               {/if}
             {:else}
               <span class="soft">{reportText.report.coverageNone}</span>

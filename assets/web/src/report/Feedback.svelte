@@ -4,7 +4,7 @@
   import Field from '../parts/Field.svelte';
   import { Form } from '../parts/form.svelte.ts';
   import FormTrouble from '../parts/FormTrouble.svelte';
-  import { reportText } from '../shared/strings/report.ts';
+  import { reportText } from '#messages';
 
   let { interview }: { interview: string } = $props();
   const form = new Form();

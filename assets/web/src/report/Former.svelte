@@ -2,8 +2,8 @@
 <script lang="ts">
   import type { Report } from '../api/types.ts';
   import { whole } from '../formats.ts';
-  import { reportText } from '../shared/strings/report.ts';
-  import { signalName } from '../strings.ts';
+  import { reportText } from '#messages';
+  import { signalName } from '../shared/scores/signalName.ts';
 
   interface Props {
     report: Report;
@@ -35,7 +35,7 @@
     <ol class="stack">
       {#each report.timeline as item, i (i)}
         <li class="stack tight keep">
-          <h3>{item.label || reportText.report.questionN(i + 1)}</h3>
+          <h3>{item.label || reportText.report.questionN({ n: i + 1 })}</h3>
           {@render figures(item.figures ?? {})}
         </li>
       {/each}

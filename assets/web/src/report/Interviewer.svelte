@@ -6,9 +6,7 @@
   import type { InterviewerSide } from '../api/types.ts';
   import { percent } from '../formats.ts';
   import Notice from '../parts/Notice.svelte';
-  import { staffText } from '../interview/strings/staff.ts';
-  import { rating as s } from '../strings/rating.ts';
-  import { t } from '../strings.ts';
+  import { rating as s, staffText, t } from '#messages';
   import Disclosure from '../ui/Disclosure.svelte';
   import Section from '../ui/Section.svelte';
 
@@ -39,7 +37,7 @@
       {@const share = side.talk_share / 100}
       <div>
         <p>
-          {staffText.interviewer.talk(percent(share))}
+          {staffText.interviewer.talk({ share: percent(share) })}
           <a href="/debriefs/{interview}?tab=transcript">{staffText.interviewer.transcript}</a>
         </p>
         <svg width="100%" height="10" aria-hidden="true">
@@ -60,10 +58,7 @@
     {#if side.kit}
       <h3>{staffText.interviewer.kit}</h3>
       <p>
-        {staffText.interviewer.kitShare(
-          side.kit.asked.length,
-          side.kit.asked.length + side.kit.missed.length,
-        )}
+        {staffText.interviewer.kitShare({ asked: side.kit.asked.length, all: side.kit.asked.length + side.kit.missed.length })}
       </p>
       {#if side.kit.missed.length > 0}
         <Disclosure title={staffText.interviewer.missed}>
@@ -78,7 +73,7 @@
       <ul class="stack">
         {#each side.unlawful as one (`${one.seq} ${one.from}`)}
           <li class="flag">
-            <blockquote>“{one.text}”</blockquote>
+            <blockquote>{t.quoted({ text: one.text })}</blockquote>
             <p class="small">{one.why}</p>
             <p class="small"><span class="soft">{staffText.interviewer.instead}</span> {one.instead}</p>
           </li>

@@ -6,8 +6,7 @@
   import CopyText from '../parts/CopyText.svelte';
   import Modal from '../parts/Modal.svelte';
   import Notice from '../parts/Notice.svelte';
-  import { reportText } from '../shared/strings/report.ts';
-  import { t } from '../strings.ts';
+  import { reportText, t } from '#messages';
 
   let { open = $bindable(), interview }: { open: boolean; interview: string } = $props();
   let text = $state('');

@@ -1,7 +1,7 @@
 <!-- The part a sentence plays: letter, word and shape, so that colour alone says nothing. -->
 <script lang="ts">
   import type { Star } from '../api/types.ts';
-  import { signalText } from '../shared/strings/signals.ts';
+  import { signalText } from '#messages';
 
   let { star, short = false }: { star: Star; short?: boolean } = $props();
   let tag = $derived(signalText.stars[star] ?? signalText.stars.other);

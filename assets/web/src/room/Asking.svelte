@@ -5,7 +5,7 @@
   import { api } from '../api/routes.ts';
   import type { Concerns, Question } from '../api/types.ts';
   import Askable from '../rating/Askable.svelte';
-  import { staffText } from '../interview/strings/staff.ts';
+  import { staffText, t } from '#messages';
   import type { Room } from './room.svelte.ts';
 
   interface Props {
@@ -106,7 +106,7 @@
           <ul class="stack tight">
             {#each told.concerns as one (`${one.rule} ${one.from}`)}
               <li data-rule={one.rule}>
-                <p>“{one.text}” <span class="small">{one.why}</span></p>
+                <p>{t.quoted({ text: one.text })} <span class="small">{one.why}</span></p>
                 <p class="small"><span class="soft">{staffText.interviewer.instead}</span> {one.instead}</p>
               </li>
             {/each}

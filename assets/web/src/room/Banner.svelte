@@ -1,7 +1,6 @@
 <!-- How the connection is: a line above the room, never in the way of writing. -->
 <script lang="ts">
-  import { speech } from '../strings/speech.ts';
-  import { t } from '../strings.ts';
+  import { speech, t } from '#messages';
   import type { Room } from './room.svelte.ts';
 
   let { room }: { room: Room } = $props();
@@ -53,15 +52,15 @@
     {:else if room.resumed !== null}
       <p class="line good">
         <span class="dot" aria-hidden="true"></span>
-        <span>{room.resumed === 0 ? t.link.resumed : t.link.resumedMissed(room.resumed)}</span>
+        <span>{room.resumed === 0 ? t.link.resumed : t.link.resumedMissed({ n: room.resumed })}</span>
       </p>
     {/if}
   </div>
   {#if trouble}
     <div class="line warn acts">
       <span class="number small">
-        {link.state === 'waiting' && seconds > 0 ? t.link.inSeconds(seconds) : t.link.again}
-        {#if queued > 0}{t.link.waiting(queued)}{/if}
+        {link.state === 'waiting' && seconds > 0 ? t.link.inSeconds({ s: seconds }) : t.link.again}
+        {#if queued > 0}{t.link.waiting({ n: queued })}{/if}
       </span>
       <button
         class="button"

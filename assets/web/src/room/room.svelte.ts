@@ -17,8 +17,7 @@ import { answerInReview, isCatchingUp } from '../realtime/room/steps.ts';
 import { session } from '../session.svelte.ts';
 import { Listening } from '../speech/listening.svelte.ts';
 import type { Measured } from '../speech/measure.ts';
-import { speech } from '../strings/speech.ts';
-import { t } from '../strings.ts';
+import { speech, t } from '#messages';
 import { Connection } from './connection.ts';
 import {
   current,
@@ -317,13 +316,13 @@ export class Room {
   private tellQuestion(view: RoomView, text: string): void {
     // In a live interview nobody knows how many are to come, and whoever asks knows the question.
     if (view.kind === 'live') {
-      if (!view.asks && !view.watches) announce(`${t.room.asked}: ${text}`);
+      if (!view.asks && !view.watches) announce(t.labelled({ label: t.room.asked, value: text }));
       return;
     }
     const main = mainQuestions(view);
     if (this.question?.because?.about || isCoached(view)) return announce(text);
     const at = Math.min(main.filter(isClosed).length + 1, main.length);
-    announce(t.room.questionLive(at, main.length, text));
+    announce(t.room.questionLive({ n: at, of: main.length, text }));
   }
 
   private advise(hint: LiveHint): void {

@@ -4,7 +4,7 @@ import { untrack } from 'svelte';
 import type { Id } from '../api/types.ts';
 import { announce } from '../parts/announce.svelte.ts';
 import type { Room } from '../room/room.svelte.ts';
-import { speech as s } from '../strings/speech.ts';
+import { speech as s } from '#messages';
 import type { Heard, Listening } from './listening.svelte.ts';
 import { joined, measured, type Said, saidFor } from './measure.ts';
 

@@ -3,7 +3,7 @@
 import { api } from '../api/routes.ts';
 import type { Id, TimedWord } from '../api/types.ts';
 import type { SpeechLine } from '../room/world.ts';
-import { speech as s } from '../strings/speech.ts';
+import { speech as s } from '#messages';
 import type { Pcm } from './kept.ts';
 import { type Microphone, noMicrophone, openMicrophone } from './microphone.ts';
 import { type Talk, Voice } from './voice.ts';

@@ -1,9 +1,10 @@
 // The browser's microphone as pieces of sound for the server, or one sentence that says why there is
 // none and what to do.
-import { speech as s } from '../strings/speech.ts';
+import { speech as s } from '#messages';
 import { resumeAfterInterruptions } from '../realtime/speech/interruption.ts';
 import type { Pcm } from './kept.ts';
 import worklet from './microphone.worklet.ts?worker&url';
+import { lookUp } from '../lib/names.ts';
 
 export interface Microphone {
   mute(on: boolean): void;
@@ -78,7 +79,7 @@ export async function openMicrophone(
     });
   } catch (error) {
     close();
-    throw error instanceof DOMException ? new Error(s.faults[error.name] ?? s.faults.other) : error;
+    throw error instanceof DOMException ? new Error(lookUp(s.faults, error.name) ?? s.faults.other) : error;
   }
   const [track] = stream.getAudioTracks();
   const ended = (): void => lost(s.lost);

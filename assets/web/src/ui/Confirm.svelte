@@ -4,7 +4,7 @@
   import { saying } from '../api/client.ts';
   import Modal from '../parts/Modal.svelte';
   import Notice from '../parts/Notice.svelte';
-  import { t } from '../strings.ts';
+  import { t } from '#messages';
   import Button from './Button.svelte';
 
   interface Props {

@@ -4,7 +4,7 @@
   import type { Checks, Form } from '../parts/form.svelte.ts';
   import FormTrouble from '../parts/FormTrouble.svelte';
   import Modal from '../parts/Modal.svelte';
-  import { t } from '../strings.ts';
+  import { t } from '#messages';
   import Button from './Button.svelte';
 
   interface Props {

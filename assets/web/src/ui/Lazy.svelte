@@ -2,7 +2,7 @@
      offers a reload. -->
 <script lang="ts" generics="Loaded">
   import { type Snippet, untrack } from 'svelte';
-  import { t } from '../strings.ts';
+  import { t } from '#messages';
   import Notice from '../parts/Notice.svelte';
 
   interface Props {

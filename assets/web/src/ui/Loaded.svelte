@@ -2,7 +2,7 @@
 <script lang="ts" generics="Value">
   import type { Snippet } from 'svelte';
   import Notice from '../parts/Notice.svelte';
-  import { t } from '../strings.ts';
+  import { t } from '#messages';
   import Button from './Button.svelte';
   import type { Resource } from './resource.svelte.ts';
 

@@ -2,7 +2,7 @@
 <script lang="ts" generics="Item">
   import { saying } from '../api/client.ts';
   import Notice from '../parts/Notice.svelte';
-  import { t } from '../strings.ts';
+  import { t } from '#messages';
   import Button from './Button.svelte';
   import type { PagedList } from './pagedList.svelte.ts';
 

@@ -1,6 +1,7 @@
 <!-- Tabs within a page, above the content of the selected one. Arrow keys move between them. -->
 <script lang="ts" generics="Value extends string">
   import type { Snippet } from 'svelte';
+  import { whole } from '../formats.ts';
 
   interface Props {
     label: string;
@@ -11,7 +12,6 @@
   }
   let { label, value = $bindable(), tabs, onchange, children }: Props = $props();
   const uid = $props.id();
-  const numbers = new Intl.NumberFormat();
   let selected = $derived(
     Math.max(
       0,
@@ -48,7 +48,7 @@
         onkeydown={move}
       >
         {tab.label}
-        {#if tab.count !== undefined}<span class="number">{numbers.format(tab.count)}</span>{/if}
+        {#if tab.count !== undefined}<span class="number">{whole(tab.count)}</span>{/if}
       </button>
     {/each}
   </div>

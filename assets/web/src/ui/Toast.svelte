@@ -4,7 +4,7 @@
   import { untrack } from 'svelte';
   import { saying } from '../api/client.ts';
   import { router } from '../router.svelte.ts';
-  import { t } from '../strings.ts';
+  import { t } from '#messages';
   import Button from './Button.svelte';
   import { toast, type Toast } from './toast.svelte.ts';
 

@@ -8,8 +8,10 @@
   import Disclosure from '../ui/Disclosure.svelte';
   import { Form } from '../parts/form.svelte.ts';
   import FormTrouble from '../parts/FormTrouble.svelte';
-  import { askedFor, names, visit } from '../strings/visit.ts';
+  import { visit } from '#messages';
   import { withExtra } from './when.ts';
+  import { askedFor } from '../shared/rounds/adjustments.ts';
+  import { list } from '../formats.ts';
 
   interface Props {
     id: string;
@@ -31,7 +33,7 @@
 
   function timed(more: Adjustments['more_time']): string {
     if (minutes === null) return s.times[more];
-    return s.timeOf(s.times[more], withExtra(minutes, more));
+    return s.timeOf({ label: s.times[more], minutes: withExtra(minutes, more) });
   }
   async function save(): Promise<void> {
     told = (await visitApi.adjust(id, { ...wanted, note: wanted.note.trim() })).adjustments;
@@ -41,7 +43,7 @@
   }
 </script>
 
-<Disclosure heading title={s.title} hint={asked.length > 0 ? names(asked) : s.hint}>
+<Disclosure heading title={s.title} hint={asked.length > 0 ? list(asked) : s.hint}>
   <p class="soft">{s.about}</p>
   <form
     class="stack"

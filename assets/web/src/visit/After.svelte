@@ -3,8 +3,7 @@
   import type { Room } from '../room/room.svelte.ts';
   import { go } from '../router.svelte.ts';
   import { session } from '../session.svelte.ts';
-  import { t } from '../strings.ts';
-  import { visit } from '../strings/visit.ts';
+  import { t, visit } from '#messages';
   import Kept from './Kept.svelte';
 
   let { id, room }: { id: string; room: Room } = $props();

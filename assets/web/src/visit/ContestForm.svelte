@@ -7,8 +7,7 @@
   import { Form, needed } from '../parts/form.svelte.ts';
   import FormTrouble from '../parts/FormTrouble.svelte';
   import Modal from '../parts/Modal.svelte';
-  import { t } from '../strings.ts';
-  import { visit } from '../strings/visit.ts';
+  import { t, visit } from '#messages';
   import { type KeptLine, parts as partsOf } from './kept.ts';
 
   interface Props {
@@ -75,7 +74,7 @@
         {#each parts as part, n}
           <label class="choice">
             <input type="radio" name="passage" value={`${n}`} bind:group={chosen} />
-            <span>“{part.text}”</span>
+            <span>{t.quoted({ text: part.text })}</span>
           </label>
         {/each}
         {#if form.errors['passage']}<p class="bad small">{form.errors['passage']}</p>{/if}

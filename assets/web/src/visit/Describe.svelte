@@ -9,9 +9,7 @@
   import { Form } from '../parts/form.svelte.ts';
   import FormTrouble from '../parts/FormTrouble.svelte';
   import Notice from '../parts/Notice.svelte';
-  import { t } from '../strings.ts';
-  import { access } from '../shared/strings/access.ts';
-  import { visit } from '../strings/visit.ts';
+  import { access, t, visit } from '#messages';
 
   let { id }: { id: string } = $props();
   const s = visit.describe;

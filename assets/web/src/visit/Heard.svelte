@@ -8,8 +8,7 @@
   import Following from '../speech/live/Following.svelte';
   import Said from '../speech/live/Said.svelte';
   import Speaking from '../speech/live/Speaking.svelte';
-  import { spoken as s } from '../strings/spoken.ts';
-  import { t } from '../strings.ts';
+  import { spoken as s, t } from '#messages';
 
   let { room }: { room: Room } = $props();
   const me = session.me?.id ?? '';
@@ -35,7 +34,7 @@
   }
   function labelOf({ kind, by }: Paragraph): string {
     if (kind === 'said') return nameOf(by);
-    return by === me ? s.yourWritten : by ? s.written(nameOf(by)) : t.room.anAnswer;
+    return by === me ? s.yourWritten : by ? s.written({ name: nameOf(by) }) : t.room.anAnswer;
   }
 </script>
 

@@ -9,8 +9,7 @@
   import { announce } from '../parts/announce.svelte.ts';
   import Notice from '../parts/Notice.svelte';
   import { session } from '../session.svelte.ts';
-  import { t } from '../strings.ts';
-  import { visit } from '../strings/visit.ts';
+  import { t, visit } from '#messages';
   import ContestForm from './ContestForm.svelte';
   import { byQuestion, inPieces, type KeptLine } from './kept.ts';
 
@@ -29,7 +28,7 @@
       ? s.untilUnknown
       : guide.kept_until === null
         ? s.untilErased
-        : s.until(date(guide.kept_until)),
+        : s.until({ day: date(guide.kept_until) }),
   );
 
   onMount(() => {
@@ -63,13 +62,16 @@
     wrong = null;
     announce(s.sent);
   }
+  let thanks = $derived(
+    session.me?.display_name ? s.thanksNamed({ name: session.me.display_name }) : s.thanks,
+  );
   function start(text: string): string {
     return text.length > NAME_MAX ? `${text.slice(0, NAME_MAX)}…` : text;
   }
 </script>
 
 <section class="stack tight" aria-labelledby="thanks">
-  <h2 id="thanks">{cancelled ? s.cancelled : s.thanks(session.me?.display_name ?? '')}</h2>
+  <h2 id="thanks">{cancelled ? s.cancelled : thanks}</h2>
   <p>{cancelled ? s.cancelledAbout : s.thanksAbout}</p>
 </section>
 
@@ -96,8 +98,8 @@
             {#each kept.contests.filter(({ seq }) => seqs.includes(seq)) as contest (contest.id)}
               <div class="said small" data-contest>
                 <p>
-                  {s.said(date(contest.at))}
-                  {#if contest.passage !== text}“{contest.passage}”{/if}
+                  {s.said({ day: date(contest.at) })}
+                  {#if contest.passage !== text}{t.quoted({ text: contest.passage })}{/if}
                 </p>
                 <p class="words">{contest.text}</p>
               </div>
@@ -105,7 +107,7 @@
             <button
               class="button"
               type="button"
-              aria-label={s.wrongIn(start(text))}
+              aria-label={s.wrongIn({ words: start(text) })}
               onpointerdown={hold}
               onclick={(event) => begin(event, lines)}>{s.wrong}</button
             >

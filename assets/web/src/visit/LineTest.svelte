@@ -3,7 +3,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import type { Room } from '../room/room.svelte.ts';
-  import { visit } from '../strings/visit.ts';
+  import { visit } from '#messages';
   import { TRIP_MS_MAX, TRIPS, verdict } from './line.ts';
 
   // `meeting`: whether sound and pictures go another way.

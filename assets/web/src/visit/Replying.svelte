@@ -3,8 +3,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import type { Room } from '../room/room.svelte.ts';
-  import { t } from '../strings.ts';
-  import { visit } from '../strings/visit.ts';
+  import { t, visit } from '#messages';
 
   let { room }: { room: Room } = $props();
   const s = visit.reply;

@@ -4,8 +4,7 @@
   import { saying } from '../api/client.ts';
   import Level from '../speech/Level.svelte';
   import { type Microphone, openMicrophone } from '../speech/microphone.ts';
-  import { spoken } from '../strings/spoken.ts';
-  import { t } from '../strings.ts';
+  import { spoken, t } from '#messages';
 
   const s = spoken.test;
   // Louder than a quiet room, for about a second of speech.

@@ -1,5 +1,6 @@
 // When an interview is, as clocks show it: where the candidate is, and where it was arranged.
 import type { Time } from '../api/types.ts';
+import { dateFormat } from '../formats.ts';
 
 export interface Clock {
   day: string;
@@ -32,13 +33,12 @@ export function clocks(
   minutes: number | null,
   theirs: string | null,
   own: string,
-  locale?: string,
 ): Clock[] {
   const from = new Date(starts_at);
   const to = minutes === null ? null : new Date(from.getTime() + minutes * MINUTE_MS);
-  const mine = clock(from, to, own, locale);
+  const mine = clock(from, to, own);
   if (!theirs || !isZone(theirs)) return [mine];
-  const other = clock(from, to, theirs, locale);
+  const other = clock(from, to, theirs);
   return other.day === mine.day && other.hours === mine.hours ? [mine] : [mine, other];
 }
 
@@ -50,12 +50,12 @@ export function waiting(starts_at: Time | null, now: number): { state: Wait; min
   return { state: minutes > -LATE_MINUTES ? 'due' : 'late', minutes };
 }
 
-function clock(from: Date, to: Date | null, timeZone: string, locale?: string): Clock {
-  const day = new Intl.DateTimeFormat(locale, { dateStyle: 'full', timeZone });
-  const hours = new Intl.DateTimeFormat(locale, { timeStyle: 'short', timeZone });
+function clock(from: Date, to: Date | null, timeZone: string): Clock {
+  const day = dateFormat({ dateStyle: 'full', timeZone });
+  const hours = dateFormat({ timeStyle: 'short', timeZone });
   // Over midnight a range would name both days once more.
   const isOneDay = to !== null && day.format(from) === day.format(to);
-  const named = new Intl.DateTimeFormat(locale, { timeZone, timeZoneName: 'long' });
+  const named = dateFormat({ timeZone, timeZoneName: 'long' });
   return {
     day: day.format(from),
     hours: isOneDay

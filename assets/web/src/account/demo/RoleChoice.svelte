@@ -13,7 +13,7 @@
   import PageHead from '../../parts/PageHead.svelte';
   import { enter } from '../../session.svelte.ts';
   import Tile from '../../ui/Tile.svelte';
-  import { demo as s } from '../strings/demo.ts';
+  import { demo as s } from '#messages';
 
   type Account = Schemas['DemoAccount'];
   let { accounts, onpassword }: { accounts: Account[]; onpassword: () => void } = $props();

@@ -10,8 +10,7 @@
   import PageHead from '../../parts/PageHead.svelte';
   import { hires } from '../../lib/roles.ts';
   import { session } from '../../session.svelte.ts';
-  import { t } from '../../strings.ts';
-  import { accountText as s } from '../../shared/strings/account.ts';
+  import { accountText as s, t } from '#messages';
   import Button from '../../ui/Button.svelte';
   import ListItem from '../../ui/ListItem.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';

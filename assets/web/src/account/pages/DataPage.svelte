@@ -10,7 +10,7 @@
   import Modal from '../../parts/Modal.svelte';
   import PageHead from '../../parts/PageHead.svelte';
   import { session } from '../../session.svelte.ts';
-  import { accountText } from '../../shared/strings/account.ts';
+  import { accountText } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Section from '../../ui/Section.svelte';
 
@@ -47,7 +47,7 @@
 
 {#if receipt}
   <Modal open firm title={s.goneTitle} onclose={leave}>
-    <p>{s.goneAbout(dateTime(receipt.erased_at))}</p>
+    <p>{s.goneAbout({ when: dateTime(receipt.erased_at) })}</p>
     {#if receipt.files_wait_for_room}<p>{s.goneWaits}</p>{/if}
     <p class="soft">{s.receipt} <code>{receipt.receipt_id}</code></p>
     {#snippet acts()}<Button variant="primary" onclick={leave}>{s.leave}</Button>{/snippet}
@@ -58,7 +58,7 @@
   <EraseDialog
     title={s.askTitle}
     about={s.askAbout}
-    lists={[{ title: s.erasedTitle, points: s.erasePoints }]}
+    lists={[{ title: s.erasedTitle, points: Object.values(s.erasePoints) }]}
     email={session.me?.email ?? ''}
     action={s.eraseAll}
     run={erase}

@@ -11,8 +11,7 @@
   import FormTrouble from '../../parts/FormTrouble.svelte';
   import { forgetHash, go, hashToken, queryParam } from '../../router.svelte.ts';
   import { enter, session } from '../../session.svelte.ts';
-  import { t } from '../../strings.ts';
-  import { entryText } from '../strings/entry.ts';
+  import { entryText, t } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Loaded from '../../ui/Loaded.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';
@@ -32,7 +31,7 @@
 
   let organisation = $derived(invitation.value?.organisation);
   let isReset = $derived(invitation.value?.is_reset ?? false);
-  let about = $derived(organisation && !isReset ? s.to(organisation) : '');
+  let about = $derived(organisation && !isReset ? s.to({ organisation }) : '');
   let action = $derived(isReset ? entryText.reset.save : s.accept);
   let checks = $derived({ display_name: needed(name), password: newPassword(password) });
 
@@ -72,7 +71,7 @@
     <Loaded resource={invitation}>
       {#snippet children({ email, expires_at })}
         <form class="stack" novalidate onsubmit={(event) => form.submit(event, checks, accept)}>
-          <p class="summary small soft">{s.as(email)}</p>
+          <p class="summary small soft">{s.as({ email })}</p>
           {#if form.problem}<FormTrouble {form} />{/if}
           {#if !isReset}
             <TextField
@@ -89,7 +88,7 @@
           </Button>
         </form>
         {#if expires_at}
-          <p class="small soft">{s.until(dateTime(expires_at))}</p>
+          <p class="small soft">{s.until({ when: dateTime(expires_at) })}</p>
         {/if}
       {/snippet}
     </Loaded>

@@ -9,7 +9,7 @@
   import FormTrouble from '../../parts/FormTrouble.svelte';
   import { go, hashToken } from '../../router.svelte.ts';
   import { enter } from '../../session.svelte.ts';
-  import { entryText } from '../strings/entry.ts';
+  import { entryText } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Loaded from '../../ui/Loaded.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';

@@ -7,7 +7,7 @@
   import SignInForm from '../sign-in/SignInForm.svelte';
   import { go, queryParam } from '../../router.svelte.ts';
   import { session } from '../../session.svelte.ts';
-  import { t } from '../../strings.ts';
+  import { t } from '#messages';
   import { Resource } from '../../ui/resource.svelte.ts';
 
   const setup = new Resource(() => http.get('/setup', { headers: demoHeaders() }));

@@ -4,7 +4,7 @@
   import CopyField from '../../parts/CopyField.svelte';
   import { Form } from '../../parts/form.svelte.ts';
   import FormTrouble from '../../parts/FormTrouble.svelte';
-  import { accountText } from '../../shared/strings/account.ts';
+  import { accountText } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Confirm from '../../ui/Confirm.svelte';
   import Loaded from '../../ui/Loaded.svelte';

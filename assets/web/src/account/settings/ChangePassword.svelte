@@ -3,7 +3,7 @@
   import { api } from '../../api/routes.ts';
   import { Form, needed, newPassword } from '../../parts/form.svelte.ts';
   import Password from '../../parts/Password.svelte';
-  import { accountText } from '../../shared/strings/account.ts';
+  import { accountText } from '#messages';
   import FormDialog from '../../ui/FormDialog.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
 

@@ -5,7 +5,7 @@
   import Button from '../../ui/Button.svelte';
   import ListItem from '../../ui/ListItem.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
-  import { confirmEmailText as s } from '../strings/confirmEmail.ts';
+  import { confirmEmailText as s } from '#messages';
 
   let { email }: { email: string } = $props();
   let busy = $state(false);
@@ -14,7 +14,7 @@
     busy = true;
     try {
       await http.post('/me/email/confirmation');
-      toast.show(s.sent(email));
+      toast.show(s.sent({ email }));
     } catch (error) {
       toast.show(error instanceof ApiError && error.status === 409 ? s.tooMany : saying(error));
     }

@@ -5,7 +5,7 @@
   import type { Login, Page } from '../../api/types.ts';
   import { date, dateTime } from '../../formats.ts';
   import Notice from '../../parts/Notice.svelte';
-  import { accountText } from '../../shared/strings/account.ts';
+  import { accountText } from '#messages';
   import ActionMenu from '../../ui/ActionMenu.svelte';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
@@ -33,12 +33,15 @@
       <ul>
         {#each items as { id, current, created_at, expires_at } (id)}
           {@const started = dateTime(created_at)}
-          <ListItem title={s.since(started)} detail={current ? '' : s.until(date(expires_at))}>
+          <ListItem
+            title={s.since({ when: started })}
+            detail={current ? '' : s.until({ when: date(expires_at) })}
+          >
             {#if current}
               <Badge tone="good">{s.here}</Badge>
             {:else}
               {@const actions = [{ label: s.end, run: () => end(id) }]}
-              <ActionMenu name={s.sessionActions(started)} {actions} />
+              <ActionMenu name={s.sessionActions({ when: started })} {actions} />
             {/if}
           </ListItem>
         {/each}

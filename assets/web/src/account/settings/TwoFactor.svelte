@@ -8,7 +8,7 @@
   import Password from '../../parts/Password.svelte';
   import QrCode from '../../parts/QrCode.svelte';
   import { load, session } from '../../session.svelte.ts';
-  import { accountText } from '../../shared/strings/account.ts';
+  import { accountText } from '#messages';
   import Button from '../../ui/Button.svelte';
   import FormDialog from '../../ui/FormDialog.svelte';
   import TextField from '../../ui/TextField.svelte';

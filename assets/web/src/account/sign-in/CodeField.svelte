@@ -1,6 +1,6 @@
 <!-- The code of two-factor authentication, and what to do without one. -->
 <script lang="ts">
-  import { entryText } from '../strings/entry.ts';
+  import { entryText } from '#messages';
   import Disclosure from '../../ui/Disclosure.svelte';
   import TextField from '../../ui/TextField.svelte';
 

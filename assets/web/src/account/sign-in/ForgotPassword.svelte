@@ -4,7 +4,7 @@
   import Door from '../../parts/Door.svelte';
   import { address, Form } from '../../parts/form.svelte.ts';
   import FormTrouble from '../../parts/FormTrouble.svelte';
-  import { entryText } from '../strings/entry.ts';
+  import { entryText } from '#messages';
   import Button from '../../ui/Button.svelte';
   import TextField from '../../ui/TextField.svelte';
   import { resetApi } from './api.ts';
@@ -14,7 +14,9 @@
   const form = new Form();
   let step = $state<'ask' | 'sent' | 'noEmail'>('ask');
   let checks = $derived({ email: address(email) });
-  let about = $derived({ ask: '', sent: s.sent(email.trim()), noEmail: s.noEmail }[step]);
+  let about = $derived(
+    { ask: '', sent: s.sent({ email: email.trim() }), noEmail: s.noEmail }[step],
+  );
 
   async function request(): Promise<void> {
     step = (await resetApi.request(email.trim())).sends_mail ? 'sent' : 'noEmail';

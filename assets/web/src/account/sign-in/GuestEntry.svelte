@@ -10,9 +10,8 @@
   import Notice from '../../parts/Notice.svelte';
   import { go } from '../../router.svelte.ts';
   import { enter, load, session } from '../../session.svelte.ts';
-  import { t } from '../../strings.ts';
+  import { entryText, t } from '#messages';
   import Button from '../../ui/Button.svelte';
-  import { entryText } from '../strings/entry.ts';
 
   interface Props {
     token: string;
@@ -58,16 +57,16 @@
 </script>
 
 {#if cancellation || other || problem}
-  <Door title={cancellation ? s.cancelled : s.title(guest.display_name)} {about}>
+  <Door title={cancellation ? s.cancelled : s.title({ name: guest.display_name })} {about}>
     {#if cancellation?.contact_name}
       {@const { contact_name, contact_email } = cancellation}
-      <p>{s.ask(contact_name)} <a href="mailto:{contact_email}">{contact_email}</a></p>
+      <p>{s.ask({ name: contact_name })} <a href="mailto:{contact_email}">{contact_email}</a></p>
     {/if}
-    {#if other}<p>{s.signsOut(other)}</p>{/if}
+    {#if other}<p>{s.signsOut({ name: other })}</p>{/if}
     {#if problem}<Notice kind="bad" text={problem} />{/if}
     <div class="stack tight">
       <Button variant={cancellation ? 'plain' : 'primary'} {busy} onclick={open}>
-        {other ? s.continueAs(guest.display_name) : s.open}
+        {other ? s.continueAs({ name: guest.display_name }) : s.open}
       </Button>
       {#if other}<Button href="/">{s.stay}</Button>{/if}
     </div>

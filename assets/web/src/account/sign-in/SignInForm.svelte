@@ -13,12 +13,12 @@
   import Password from '../../parts/Password.svelte';
   import { queryParam } from '../../router.svelte.ts';
   import { enter, load } from '../../session.svelte.ts';
-  import { t } from '../../strings.ts';
-  import { entryText } from '../strings/entry.ts';
+  import { entryText, t } from '#messages';
   import Button from '../../ui/Button.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';
   import TextField from '../../ui/TextField.svelte';
   import CodeField from './CodeField.svelte';
+  import { lookUp } from '../../lib/names.ts';
 
   interface Props {
     email: string;
@@ -74,7 +74,7 @@
     {#if form.problem}
       <FormTrouble {form} />
     {:else if providerError !== null}
-      <Notice kind="bad" text={s.trouble[providerError] ?? t.errors.unknown} />
+      <Notice kind="bad" text={lookUp(s.trouble, providerError) ?? t.errors.unknown} />
     {:else if providers.problem}
       <Notice kind="warn" text={providers.problem} />
     {/if}
@@ -94,7 +94,7 @@
     </Button>
     {#if hasChoice}<Button big onclick={() => void load()}>{s.otherAccount}</Button>{/if}
     {#each providers.value?.items ?? [] as { start, name } (start)}
-      <Button big onclick={() => startSignOn(start, next)}>{s.with(name)}</Button>
+      <Button big onclick={() => startSignOn(start, next)}>{s.with({ name })}</Button>
     {/each}
   </form>
   <p class="row apart small">

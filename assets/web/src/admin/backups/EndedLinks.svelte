@@ -3,7 +3,7 @@
   import { backupsApi, type EndedLink } from '../api/backups.ts';
   import { Act } from '../../operation/act.svelte.ts';
   import Fault from '../../operation/Fault.svelte';
-  import { backups } from '../strings/backups.ts';
+  import { backups } from '#messages';
   import { refreshToday } from '../../shared/today/today.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import Confirm from '../../ui/Confirm.svelte';
@@ -30,7 +30,7 @@
     const count = sendable;
     await backupsApi.sendLinks();
     await reload();
-    toast.show(count > 0 ? s.sent(count) : s.noneLeft);
+    toast.show(count > 0 ? s.sent({ count }) : s.noneLeft);
   }
 </script>
 
@@ -39,7 +39,7 @@
     <div class="row">
       {#if sendable > 0}
         <Button variant="primary" busy={act.busy} onclick={() => act.run(send)}>
-          {s.send(sendable)}
+          {s.send({ count: sendable })}
         </Button>
       {/if}
       <Button variant="quiet" onclick={() => (dismissing = true)}>{s.dismiss}</Button>

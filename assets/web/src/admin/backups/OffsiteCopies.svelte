@@ -9,9 +9,7 @@
   import { Watch } from '../../operation/watch.svelte.ts';
   import CopyField from '../../parts/CopyField.svelte';
   import Notice from '../../parts/Notice.svelte';
-  import { backups } from '../strings/backups.ts';
-  import { operation } from '../../strings/operation.ts';
-  import { t } from '../../strings.ts';
+  import { backups, operation, t } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Confirm from '../../ui/Confirm.svelte';
   import ProgressBar from '../../ui/ProgressBar.svelte';
@@ -20,6 +18,7 @@
   import Values from '../../ui/Values.svelte';
   import OffsiteDialog from './OffsiteDialog.svelte';
   import { restoreCommand } from './restoreCommand.ts';
+  import { duration } from '../operation/duration.ts';
 
   const REFRESH_MS = 2_000;
   // Enough to tell which key file belongs to it.
@@ -34,7 +33,7 @@
     const found = offsite.found?.newest;
     if (!found) return s.noCopy;
     const seconds = Math.max(0, Date.now() - Date.parse(found.backup_at)) / 1000;
-    return `${operation.safety.ago(seconds, dateTime(found.backup_at))} (${bytes(found.bytes)})`;
+    return `${operation.safety.ago({ ...duration(seconds), when: dateTime(found.backup_at) })} (${bytes(found.bytes)})`;
   });
 
   async function finish(message: string): Promise<void> {
@@ -57,7 +56,7 @@
       values={[
         [s.newest, newest],
         [s.destination, settings.location],
-        [s.kept, s.days(settings.keep_days)],
+        [s.kept, s.days({ count: settings.keep_days })],
         [s.key, settings.recipients.map((key) => `${key.slice(0, KEY_CHARS)}…`).join(', ')],
       ]}
     />

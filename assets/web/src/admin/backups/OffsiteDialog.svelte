@@ -4,7 +4,7 @@
   import { backupsApi, type DestinationKind, type OffsiteSettings } from '../api/backups.ts';
   import { Form, needed } from '../../parts/form.svelte.ts';
   import Notice from '../../parts/Notice.svelte';
-  import { backups } from '../strings/backups.ts';
+  import { backups } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Disclosure from '../../ui/Disclosure.svelte';
   import FormDialog from '../../ui/FormDialog.svelte';

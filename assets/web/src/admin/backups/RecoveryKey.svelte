@@ -4,10 +4,10 @@
   import { Act } from '../../operation/act.svelte.ts';
   import Fault from '../../operation/Fault.svelte';
   import Notice from '../../parts/Notice.svelte';
-  import { backups } from '../strings/backups.ts';
+  import { backups } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Checkbox from '../../ui/Checkbox.svelte';
-  import { keyFile, type Place } from './restoreCommand.ts';
+  import { KEY_FILE, keyFile, type Place } from './restoreCommand.ts';
 
   interface Props {
     // Null until the destination is filled in.
@@ -38,7 +38,7 @@
     if (!place) return;
     const text = (downloaded = keyFile(key, place, location.host));
     const href = `data:text/plain;charset=utf-8,${encodeURIComponent(text)}`;
-    Object.assign(document.createElement('a'), { href, download: s.file }).click();
+    Object.assign(document.createElement('a'), { href, download: KEY_FILE }).click();
   }
 </script>
 

@@ -1,5 +1,5 @@
 // The commands that restore from a destination, and the recovery key's file that holds them.
-import { backups } from '../strings/backups.ts';
+import { backups } from '#messages';
 
 export interface Bucket {
   endpoint: string;
@@ -14,6 +14,7 @@ export type Place = string | Bucket;
 
 const DATA = '/var/lib/greenroom';
 const KEYS = ['AWS_ACCESS_KEY_ID', 'AWS_SECRET_ACCESS_KEY'];
+export const KEY_FILE = 'greenroom-recovery-key.txt';
 
 const quoted = (word: string): string =>
   /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
@@ -25,7 +26,7 @@ export function locationOf(place: Place): string {
   return `s3://${[place.bucket.trim(), ...kept].join('/')}`;
 }
 
-export function restoreCommand(place: Place, identity: string = backups.key.file): string {
+export function restoreCommand(place: Place, identity = KEY_FILE): string {
   const words = ['greenroom', 'backup', 'restore', locationOf(place)];
   if (typeof place !== 'string') {
     words.push('--s3-endpoint', place.endpoint.trim());
@@ -42,15 +43,17 @@ export function keyFile(
 ): string {
   const s = backups.key;
   const isBucket = typeof place !== 'string';
+  const location = locationOf(place);
+  const endpoint = isBucket ? place.endpoint.trim() : '';
   const credentials = isBucket ? [`export ${KEYS.map((name) => `${name}=...`).join(' ')}`] : [];
   const asService = `sudo ${isBucket ? `--preserve-env=${KEYS.join(',')} ` : ''}-u greenroom`;
   const indented = (commands: string[]): string[] => commands.map((line) => `  ${line}`);
   const certificate = isBucket ? (place.ca_certificate ?? '').trim() : '';
   const comments = [
-    s.header(host),
-    s.location(locationOf(place), isBucket ? place.endpoint.trim() : null),
+    s.header({ host }),
+    endpoint ? s.locationAt({ location, endpoint }) : s.location({ location }),
     '',
-    s.howToRestore(isBucket),
+    s.howToRestore({ isBucket }),
     ...indented([...credentials, restoreCommand(place)]),
     '',
     s.howWithPackage,
@@ -59,7 +62,7 @@ export function keyFile(
       "sudo systemctl stop 'greenroom*'",
       `sudo mv ${DATA} ${DATA}.before`,
       `sudo install -d -m 700 -o greenroom -g greenroom ${DATA}`,
-      `${asService} ${restoreCommand(place, '-')} < ${s.file}`,
+      `${asService} ${restoreCommand(place, '-')} < ${KEY_FILE}`,
       'sudo systemctl start greenroom',
     ]),
     '',

@@ -3,10 +3,11 @@
   import type { Overview } from '../../api/types.ts';
   import { dateTime } from '../../formats.ts';
   import Notice from '../../parts/Notice.svelte';
-  import { operation } from '../../strings/operation.ts';
+  import { operation } from '#messages';
   import Section from '../../ui/Section.svelte';
   import Values from '../../ui/Values.svelte';
   import BackUp from '../../operation/BackUp.svelte';
+  import { duration } from './duration.ts';
 
   interface Props {
     overview: Overview;
@@ -19,17 +20,18 @@
   let { backup, cluster } = $derived(overview);
 
   function age(time: string): string {
-    return s.ago(Math.max(0, Date.parse(overview.at) - Date.parse(time)) / 1000, dateTime(time));
+    const seconds = Math.max(0, Date.parse(overview.at) - Date.parse(time)) / 1000;
+    return s.ago({ ...duration(seconds), when: dateTime(time) });
   }
 </script>
 
 <Section
   title={local ? s.local : s.title}
-  about={cluster.nodes.length > 1 ? s.several(overview.node) : ''}
+  about={cluster.nodes.length > 1 ? s.several({ node: overview.node }) : ''}
 >
   <!-- The server's timestamps sort as text. -->
   {#if backup.newest_at && backup.newest_at > (backup.verified_at ?? '')}
-    <Notice kind="warn" text={s.unchecked(dateTime(backup.newest_at))} />
+    <Notice kind="warn" text={s.unchecked({ when: dateTime(backup.newest_at) })} />
   {/if}
   <Values
     values={[

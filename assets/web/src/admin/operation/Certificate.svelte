@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Overview } from '../../api/types.ts';
   import { date, dateTime } from '../../formats.ts';
-  import { certificateText as s } from '../strings/certificate.ts';
+  import { certificateText as s } from '#messages';
   import Section from '../../ui/Section.svelte';
   import Values from '../../ui/Values.svelte';
 
@@ -28,7 +28,7 @@
   {:else if by === 'local_authority'}
     <p>{s.local} <a href="/help/certificates">{s.getTrusted}</a></p>
   {:else if endsAt}
-    <p>{s.until(date(endsAt))} <span class="soft">{s.file}</span></p>
+    <p>{s.until({ when: date(endsAt) })} <span class="soft">{s.file}</span></p>
   {:else}
     <p>{location.protocol === 'https:' ? s.proxy : s.none}</p>
   {/if}

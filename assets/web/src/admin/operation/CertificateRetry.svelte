@@ -3,7 +3,7 @@
   import { api } from '../../shared/api/admin.ts';
   import type { Overview } from '../../api/types.ts';
   import { dateTime } from '../../formats.ts';
-  import { certificateText as s } from '../strings/certificate.ts';
+  import { certificateText as s } from '#messages';
   import Button from '../../ui/Button.svelte';
   import { Act } from '../../operation/act.svelte.ts';
   import Fault from '../../operation/Fault.svelte';
@@ -24,13 +24,13 @@
 </script>
 
 {#if acme.error}
-  <p class="small soft">{s.error(acme.error)}</p>
+  <p class="small soft">{s.error({ text: acme.error })}</p>
   <div class="row">
     {#if acme.can_retry}
       <Button variant={primary ? 'primary' : 'plain'} {busy} onclick={retry}>{s.retry}</Button>
     {/if}
     <span class="small soft" role="status">
-      {busy || !acme.next_order_at ? s.ordering : s.retryAt(dateTime(acme.next_order_at))}
+      {busy || !acme.next_order_at ? s.ordering : s.retryAt({ when: dateTime(acme.next_order_at) })}
     </span>
     <a class="small" href="/help/certificates#what-can-go-wrong">{s.help}</a>
   </div>

@@ -4,8 +4,7 @@
   import { ApiError } from '../../api/client.ts';
   import type { ClusterNode, Overview } from '../../api/types.ts';
   import { number } from '../../formats.ts';
-  import { nodeHealth } from '../strings/nodeHealth.ts';
-  import { operation } from '../../strings/operation.ts';
+  import { nodeHealth, operation } from '#messages';
   import ActionMenu, { type Action } from '../../ui/ActionMenu.svelte';
   import Badge, { type Tone } from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
@@ -14,6 +13,7 @@
   import Section from '../../ui/Section.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
   import { isOut, type Stand, standOf, strengthOf } from '../../operation/nodes.ts';
+  import { duration } from './duration.ts';
 
   interface Props {
     overview: Overview;
@@ -35,7 +35,7 @@
     if (!known) return '';
     if (known.voters === 1) return nodes.length > 1 ? s.joining : s.alone;
     if (known.spare === 0) return known.lost > 0 ? s.last : s.two;
-    return known.lost > 0 ? s.spareStill(known.spare) : s.spare(known.spare);
+    return known.lost > 0 ? s.spareStill({ n: known.spare }) : s.spare({ n: known.spare });
   });
 
   function detail(node: ClusterNode, state: Stand) {
@@ -43,12 +43,13 @@
     const responds = state === 'answers' || state === 'learns';
     const parts = [
       address,
-      state === 'leads' && nodes.length > 1 && s.term(term),
-      state === 'silent' && (ms === null ? s.silentSince(leader ?? 0) : s.silent(ms / 1000)),
-      responds && ms !== null && s.heard(number(ms / 1000)),
-      responds && lag !== null && s.lag(lag),
-      missing > 0 && nodeHealth.filesMissing(number(missing)),
-      version && s.release(version),
+      state === 'leads' && nodes.length > 1 && s.term({ term }),
+      state === 'silent' &&
+        (ms === null ? s.silentSince({ leader: leader ?? 0 }) : s.silent(duration(ms / 1000))),
+      responds && ms !== null && s.heard({ seconds: number(ms / 1000) }),
+      responds && lag !== null && s.lag({ n: lag }),
+      missing > 0 && nodeHealth.filesMissing({ count: missing }),
+      version && s.release({ version }),
     ];
     return parts.filter(Boolean).join(' · ');
   }
@@ -58,7 +59,7 @@
     return state === 'leads' && hasSuccessor ? [transfer, remove] : [remove];
   }
   async function transfer(): Promise<void> {
-    toast.show(s.leads((await api.stepDown().finally(ondone)).leader));
+    toast.show(s.leads({ id: (await api.stepDown().finally(ondone)).leader }));
   }
   async function remove(id: number): Promise<void> {
     try {
@@ -67,16 +68,16 @@
       // 404: an earlier attempt succeeded, and its response was lost.
       if (!(error instanceof ApiError && error.status === 404)) throw error;
     }
-    toast.show(s.removed(id));
+    toast.show(s.removed({ id }));
   }
 </script>
 
-<Section title={s.title} about={leader === null ? s.nobody(term) : tolerance}>
+<Section title={s.title} about={leader === null ? s.nobody({ term }) : tolerance}>
   <ul>
     {#each nodes as node (node.id)}
       {@const state = standOf(node, overview)}
       <ListItem
-        title={s.node(node.id)}
+        title={s.node({ id: node.id })}
         detail={detail(node, state)}
         data-node={node.id}
         data-stand={state}
@@ -88,7 +89,7 @@
             </Badge>
           {/if}
           {#if !isOut(node)}<Badge tone={TONES[state] ?? 'neutral'}>{s.stands[state]}</Badge>{/if}
-          <ActionMenu name={s.actions(node.id)} actions={actions(node, state)} />
+          <ActionMenu name={s.actions({ id: node.id })} actions={actions(node, state)} />
         {/if}
       </ListItem>
     {/each}
@@ -98,7 +99,7 @@
 
 {#if transferring}
   <Confirm
-    title={s.stepDownTitle(leader ?? 0)}
+    title={s.stepDownTitle({ id: leader ?? 0 })}
     text={s.stepDownAbout}
     action={s.stepDown}
     run={transfer}
@@ -108,9 +109,9 @@
   {@const { id, address } = removing}
   <Confirm
     danger
-    title={s.removeTitle(id, address)}
+    title={s.removeTitle({ id, address })}
     text={s.removeAbout}
-    action={s.removeNamed(id)}
+    action={s.removeNamed({ id })}
     run={() => remove(id)}
     onclose={() => (removing = null)}
   />

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Overview } from '../../api/types.ts';
   import { backupsApi } from '../api/backups.ts';
-  import { nodeHealth } from '../strings/nodeHealth.ts';
+  import { nodeHealth } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Confirm from '../../ui/Confirm.svelte';
   import ListItem from '../../ui/ListItem.svelte';
@@ -31,7 +31,7 @@
     <ul>
       {#each files as file (file.id)}
         <ListItem title={file.name} detail={`${file.owner_name} · ${file.owner_email}`}>
-          <Button aria-label={s.removeLabel(file.name)} onclick={() => (chosen = file)}>
+          <Button aria-label={s.removeLabel({ name: file.name })} onclick={() => (chosen = file)}>
             {s.remove}
           </Button>
         </ListItem>
@@ -44,8 +44,8 @@
   {@const file = chosen}
   <Confirm
     danger
-    title={s.removeTitle(file.name)}
-    text={s.removeAbout(file.owner_name)}
+    title={s.removeTitle({ name: file.name })}
+    text={s.removeAbout({ owner: file.owner_name })}
     action={s.remove}
     run={() => remove(file)}
     onclose={() => (chosen = null)}

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { api } from '../../shared/api/admin.ts';
-  import { features as s } from '../../shared/strings/features.ts';
+  import { features as s } from '#messages';
   import Badge from '../../ui/Badge.svelte';
   import ListItem from '../../ui/ListItem.svelte';
   import Section from '../../ui/Section.svelte';

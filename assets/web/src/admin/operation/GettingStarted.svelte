@@ -1,7 +1,6 @@
 <!-- What a new admin can do first: hire, practise or invite others. -->
 <script lang="ts">
-  import { admin } from '../../ui/strings/admin.ts';
-  import { welcome as s } from '../../shared/strings/features.ts';
+  import { admin, welcome as s } from '#messages';
   import Button from '../../ui/Button.svelte';
   import ListItem from '../../ui/ListItem.svelte';
   import Section from '../../ui/Section.svelte';

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Overview } from '../../api/types.ts';
   import { number } from '../../formats.ts';
-  import { operation } from '../../strings/operation.ts';
+  import { operation } from '#messages';
   import Disclosure from '../../ui/Disclosure.svelte';
   import Section from '../../ui/Section.svelte';
   import Values from '../../ui/Values.svelte';
@@ -18,7 +18,7 @@
     values={[
       [s.rooms, number(live.rooms)],
       [s.calls, number(live.calls)],
-      [s.disk, s.free(bytes(disk.free_bytes), bytes(disk.total_bytes))],
+      [s.disk, s.free({ free: bytes(disk.free_bytes), total: bytes(disk.total_bytes) })],
     ]}
   />
   <Disclosure title={s.more}>
@@ -30,7 +30,7 @@
         [s.waiting, number(live.speech_waiting)],
         [s.data, bytes(disk.data_bytes)],
         [s.memory, bytes(overview.memory_bytes)],
-        [s.files, s.of(number(overview.open_files), number(overview.open_files_max))],
+        [s.files, s.of({ n: number(overview.open_files), most: number(overview.open_files_max) })],
       ]}
     />
   </Disclosure>

@@ -4,13 +4,15 @@
   import { announce } from '../../parts/announce.svelte.ts';
   import ModelLicences from './ModelLicences.svelte';
   import Notice from '../../parts/Notice.svelte';
-  import { models as s } from '../strings/models.ts';
+  import { models as s, t } from '#messages';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
   import ProgressBar from '../../ui/ProgressBar.svelte';
   import { Act } from '../../operation/act.svelte.ts';
   import Fault from '../../operation/Fault.svelte';
   import { bytes } from '../../operation/figures.ts';
+  import { lookUp } from '../../lib/names.ts';
+  import { sizeLabel } from '../setup/sizeLabel.ts';
 
   let { status, refresh }: { status: ModelStatus; refresh: () => Promise<void> } = $props();
   const act = new Act();
@@ -36,9 +38,9 @@
   }
 
   function action({ size, recommended: isDefault }: ModelChoice): string {
-    if (!inUse || inUse.size === size) return s.install(size);
+    if (!inUse || inUse.size === size) return s.install({ size });
     const hasSmallest = inUse.size === choices.at(-1)?.size;
-    return isDefault && hasSmallest ? s.upgrade(size) : s.switchTo(size);
+    return isDefault && hasSmallest ? s.upgrade({ size }) : s.switchTo({ size });
   }
 
   async function install(size: string): Promise<void> {
@@ -47,7 +49,7 @@
       await modelsApi.install(kind, size);
       // The button is about to go, and the focus must not go with it.
       heading?.focus();
-      announce(s.started(kind));
+      announce(s.started({ kind }));
       await refresh();
       started = size;
     });
@@ -55,7 +57,7 @@
 
   $effect(() => {
     if (!started || busy || !isInstalled(started)) return;
-    announce(s.done(kind));
+    announce(s.done({ kind }));
     started = undefined;
   });
 </script>
@@ -65,14 +67,22 @@
   {#each choices as choice (choice.size)}
     <div class="row">
       <div class="text small">
-        <p><strong>{s.size(choice)}.</strong> {s.sizeAbout[choice.size]}</p>
+        <p><strong>{sizeLabel(choice)}.</strong> {lookUp(s.sizeAbout, choice.size)}</p>
         {#if !choice.fits && !choice.recommended}
-          <p>{s.tooLarge(choice.size, bytes(choice.machine_bytes_min), nodes.length > 1)}</p>
+          <p>
+            {s.tooLarge({
+              size: choice.size,
+              memory: bytes(choice.machine_bytes_min),
+              inCluster: nodes.length > 1,
+            })}
+          </p>
         {:else if choice.size === 'parakeet' && !choice.recommended}
           <p>{s.otherLanguage}</p>
         {/if}
         <p class="soft">
-          {s.downloadOf(bytes(choice.bytes), hub)} · {s.memory(bytes(choice.memory_bytes))}
+          {s.downloadOf({ size: bytes(choice.bytes), hub })} · {s.memory({
+            size: bytes(choice.memory_bytes),
+          })}
         </p>
         <ModelLicences {choice} />
       </div>
@@ -84,19 +94,24 @@
     </div>
   {/each}
   {#each nodes as { node, state, model, progress, error } (node)}
-    {@const where = nodes.length > 1 ? s.node(node) : s.name[kind]}
+    {@const where = nodes.length > 1 ? s.node({ id: node }) : s.name[kind]}
     {#if progress}
       {@const { done_bytes: done, total_bytes: total } = progress}
       {@const step =
-        done < total ? s.progress(s.state[state], bytes(done), bytes(total)) : s.verifying}
-      <ProgressBar label={s.at(where, step)} share={total > 0 ? done / total : 0} />
+        done < total
+          ? s.progress({ step: s.state[state], done: bytes(done), total: bytes(total) })
+          : s.verifying}
+      <ProgressBar
+        label={t.labelled({ label: where, value: step })}
+        share={total > 0 ? done / total : 0}
+      />
     {:else if !isUniform}
-      <p class="small">{s.at(where, s.state[state])}</p>
+      <p class="small">{t.labelled({ label: where, value: s.state[state] })}</p>
     {/if}
     {#if model && !(model.size && isInstalled(model.size))}
-      <p class="small">{s.at(where, s.inUse(model.name))}</p>
+      <p class="small">{t.labelled({ label: where, value: s.inUse({ name: model.name }) })}</p>
     {/if}
-    {#if error}<Notice kind="bad" text={s.failure(where, error)} />{/if}
+    {#if error}<Notice kind="bad" text={s.failure({ where, why: error })} />{/if}
   {/each}
   {#if busy && inUse}<p class="small soft">{s.meanwhile}</p>{/if}
   <Fault trouble={act.trouble} />

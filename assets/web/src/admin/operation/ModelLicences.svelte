@@ -1,7 +1,7 @@
 <!-- A model's name and licence, and on request those of its companions. -->
 <script lang="ts">
   import type { ModelChoice } from '../../shared/api/models.ts';
-  import { models as s } from '../strings/models.ts';
+  import { models as s } from '#messages';
 
   let { choice }: { choice: ModelChoice } = $props();
   let [main, ...companions] = $derived(choice.parts);
@@ -9,7 +9,7 @@
 
 {#if main}
   <p class="soft">
-    {s.licence(main.name, main.licence)}
+    {s.licence({ name: main.name, licence: main.licence })}
     {#if choice.size === 'parakeet'}
       · <a href="/help/models#parakeet-or-whisper" target="_blank">{s.credit}</a>
     {/if}
@@ -18,7 +18,7 @@
 {#if companions.length > 0}
   <details class="soft">
     <summary>{s.companions}</summary>
-    {#each companions as { name, licence } (name)}<p>{s.licence(name, licence)}</p>{/each}
+    {#each companions as { name, licence } (name)}<p>{s.licence({ name, licence })}</p>{/each}
   </details>
 {/if}
 

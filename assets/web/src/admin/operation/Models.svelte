@@ -3,7 +3,7 @@
   import { onMount } from 'svelte';
   import { modelsApi } from '../../shared/api/models.ts';
   import { router } from '../../router.svelte.ts';
-  import { models as s } from '../strings/models.ts';
+  import { models as s } from '#messages';
   import Section from '../../ui/Section.svelte';
   import Fault from '../../operation/Fault.svelte';
   import Model from './Model.svelte';

@@ -9,8 +9,7 @@
   import Notice from '../../parts/Notice.svelte';
   import PageHead from '../../parts/PageHead.svelte';
   import { queryParam, setQueryParam } from '../../router.svelte.ts';
-  import { admin } from '../../ui/strings/admin.ts';
-  import { audit as s } from '../../strings/audit.ts';
+  import { admin, audit as s } from '#messages';
   import Badge from '../../ui/Badge.svelte';
   import DetailsRow from '../../ui/DetailsRow.svelte';
   import Loaded from '../../ui/Loaded.svelte';
@@ -58,7 +57,7 @@
   <PageHead title={s.title}>
     <Select name="action" label={s.only} hideLabel {options} bind:value={action} {onchange} />
   </PageHead>
-  {#if namesProblem}<Notice kind="warn" text={admin.namesMissing(namesProblem)} />{/if}
+  {#if namesProblem}<Notice kind="warn" text={admin.namesMissing({ why: namesProblem })} />{/if}
   <Loaded resource={entries}>
     {#snippet children({ items })}
       <ol aria-label={s.rows}>

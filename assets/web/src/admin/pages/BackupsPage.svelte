@@ -7,7 +7,7 @@
   import Backups from '../operation/Backups.svelte';
   import { Watch } from '../../operation/watch.svelte.ts';
   import PageHead from '../../parts/PageHead.svelte';
-  import { backups as s } from '../strings/backups.ts';
+  import { backups as s } from '#messages';
 
   const REFRESH_MS = 5_000;
   const overview = new Watch(api.overview, REFRESH_MS);

@@ -8,8 +8,7 @@
   import { dateTime } from '../../formats.ts';
   import Notice from '../../parts/Notice.svelte';
   import PageHead from '../../parts/PageHead.svelte';
-  import { admin } from '../../ui/strings/admin.ts';
-  import { incomplete } from '../../shared/strings/incomplete.ts';
+  import { admin, incomplete } from '#messages';
   import ActionMenu, { type Action } from '../../ui/ActionMenu.svelte';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
@@ -66,7 +65,7 @@
               <ListItem title={row.version} data-version={row.version}>
                 {#if !row.usable}<Badge tone="warn">{s.record}</Badge>{/if}
                 <span class="soft">{row.built_in ? s.builtIn : dateTime(row.at)}</span>
-                <ActionMenu name={admin.actionsFor(row.version)} actions={actions(row)} />
+                <ActionMenu name={admin.actionsFor({ name: row.version })} actions={actions(row)} />
               </ListItem>
             {/each}
           </ul>
@@ -80,7 +79,7 @@
             {/each}
           </ol>
           {#if !activations_complete}
-            <p class="small soft">{incomplete.activations(activations.length)}</p>
+            <p class="small soft">{incomplete.activations({ n: activations.length })}</p>
           {/if}
         </Section>
       {/if}

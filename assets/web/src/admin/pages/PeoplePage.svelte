@@ -13,8 +13,7 @@
   import PeopleTable from '../people/PeopleTable.svelte';
   import { queryParam, setQueryParam } from '../../router.svelte.ts';
   import { session } from '../../session.svelte.ts';
-  import { admin } from '../../ui/strings/admin.ts';
-  import { searchText } from '../strings/search.ts';
+  import { admin, searchText } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Loaded from '../../ui/Loaded.svelte';
   import { PagedList } from '../../ui/pagedList.svelte.ts';
@@ -88,7 +87,7 @@
       <Segmented label={s.group} {options} bind:value={() => group, choose} />
       <p class="small soft" role="status">
         {#if search && people.value}
-          {(people.value.next ? searchText.morePeople : searchText.count)(rows.length)}
+          {(people.value.next ? searchText.morePeople : searchText.count)({ n: rows.length })}
         {/if}
       </p>
     </div>

@@ -6,9 +6,8 @@
   import type { Erased } from '../../api/types.ts';
   import { dateTime, number } from '../../formats.ts';
   import PageHead from '../../parts/PageHead.svelte';
-  import { plain } from '../../strings.ts';
-  import { admin } from '../../ui/strings/admin.ts';
-  import { incomplete } from '../../shared/strings/incomplete.ts';
+  import { plain } from '../../lib/names.ts';
+  import { admin, incomplete } from '#messages';
   import Button from '../../ui/Button.svelte';
   import DetailsRow from '../../ui/DetailsRow.svelte';
   import Loaded from '../../ui/Loaded.svelte';

@@ -10,9 +10,7 @@
   import Deliveries from '../services/Deliveries.svelte';
   import MailRow from '../services/MailRow.svelte';
   import ServiceRow from '../services/ServiceRow.svelte';
-  import { careersSettingsText } from '../../shared/strings/careers.ts';
-  import { services as s } from '../strings/services.ts';
-  import { t } from '../../strings.ts';
+  import { careersSettingsText, services as s, t } from '#messages';
   import Button from '../../ui/Button.svelte';
 
   const REFRESH_MS = 5_000;

@@ -12,13 +12,13 @@
   import { enter } from '../../session.svelte.ts';
   import ModelOffer from '../setup/ModelOffer.svelte';
   import { modelInstall } from '../setup/modelInstall.svelte.ts';
-  import { t } from '../../strings.ts';
-  import { purposeText, setupText as s } from '../strings/setup.ts';
+  import { purposeText, setupText as s, t } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Loaded from '../../ui/Loaded.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';
   import Segmented from '../../ui/Segmented.svelte';
   import TextField from '../../ui/TextField.svelte';
+  import { optionsOf } from '../../ui/options.ts';
 
   const FIRST_PAGE = {
     practice: '/practise',
@@ -93,7 +93,7 @@
               bind:value={token}
             />
             <div class="soft small">
-              <p>{s.tokenAgain} <code>{s.tokenCommand}</code></p>
+              <p>{s.tokenAgain} <code>sudo /usr/lib/greenroom/service start</code></p>
               <p>{s.tokenByHand}</p>
             </div>
           {/if}
@@ -101,7 +101,7 @@
             <Segmented
               showLabel
               label={s.purpose}
-              options={purposeText.options}
+              options={optionsOf(purposeText.options)}
               describedBy="purpose-about"
               bind:value={purpose}
             />

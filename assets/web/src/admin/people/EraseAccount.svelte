@@ -7,8 +7,7 @@
   import { hasWork, staffing } from '../../shared/api/staffing.ts';
   import type { Person } from '../../api/types.ts';
   import Notice from '../../parts/Notice.svelte';
-  import { admin } from '../../ui/strings/admin.ts';
-  import { staffingText } from '../../shared/strings/staffing.ts';
+  import { admin, staffingText } from '#messages';
   import Button from '../../ui/Button.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';
 
@@ -40,11 +39,11 @@
 </script>
 
 <EraseDialog
-  title={s.title(target.display_name)}
+  title={s.title({ name: target.display_name })}
   about={s.about}
-  lists={[s.goes, s.stays]}
+  lists={[s.goes, s.stays].map(({ title, points }) => ({ title, points: Object.values(points) }))}
   email={target.sign_in_email ?? target.email}
-  action={s.named(target.display_name)}
+  action={s.named({ name: target.display_name })}
   {run}
   {onclose}
 >

@@ -4,7 +4,7 @@
   import { dateTime } from '../../formats.ts';
   import CopyField from '../../parts/CopyField.svelte';
   import Modal from '../../parts/Modal.svelte';
-  import { admin } from '../../ui/strings/admin.ts';
+  import { admin } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Disclosure from '../../ui/Disclosure.svelte';
 
@@ -24,15 +24,15 @@
 {#if person.emailed}
   <Modal open title={text.emailed} {onclose}>
     <p>
-      {s.emailedTo(person.sign_in_email ?? person.email, expires)}
+      {s.emailedTo({ email: person.sign_in_email ?? person.email, when: expires })}
       {replaced ? s.linkMoved : ''}
     </p>
     <Disclosure title={s.showLink}><CopyField {...link} second /></Disclosure>
     {#snippet acts()}<Button variant="primary" onclick={onclose}>{s.done}</Button>{/snippet}
   </Modal>
 {:else}
-  <Modal open firm title={s.linkTitle(person.display_name)} {onclose}>
-    <p class="soft">{s.linkAbout(expires)} {replaced ? s.linkMoved : ''}</p>
+  <Modal open firm title={s.linkTitle({ name: person.display_name })} {onclose}>
+    <p class="soft">{s.linkAbout({ when: expires })} {replaced ? s.linkMoved : ''}</p>
     <CopyField {...link} />
     <p class="small"><a href="/services" target="_blank">{s.setUpEmail}</a></p>
   </Modal>

@@ -6,8 +6,7 @@
   import Modal from '../../parts/Modal.svelte';
   import Notice from '../../parts/Notice.svelte';
   import { reachOf } from '../../parts/reach.ts';
-  import { t } from '../../strings.ts';
-  import { admin } from '../../ui/strings/admin.ts';
+  import { admin, t } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Disclosure from '../../ui/Disclosure.svelte';
 
@@ -27,18 +26,18 @@
   {/if}
   <CopyText label={s.linksLabel} value={lines.join('\n')} primary={!emailed} />
   {#if reachOf(first) === 'warned'}
-    <p class="small soft">{t.linkWarns(first.origin.replace('https:', 'http:'))}</p>
+    <p class="small soft">{t.linkWarns({ url: first.origin.replace('https:', 'http:') })}</p>
   {/if}
 {/snippet}
 
 {#if emailed}
-  <Modal open title={s.emailedMany(people.length)} {onclose}>
+  <Modal open title={s.emailedMany({ n: people.length })} {onclose}>
     <Disclosure title={s.showLinks}>{@render links()}</Disclosure>
     {#snippet acts()}<Button variant="primary" onclick={onclose}>{s.done}</Button>{/snippet}
   </Modal>
 {:else}
-  <Modal open firm wide title={s.linksTitle(people.length)} {onclose}>
-    <p class="soft">{s.linksAbout(dateTime(people[0]?.invite_expires_at))}</p>
+  <Modal open firm wide title={s.linksTitle({ n: people.length })} {onclose}>
+    <p class="soft">{s.linksAbout({ when: dateTime(people[0]?.invite_expires_at) })}</p>
     {@render links()}
   </Modal>
 {/if}

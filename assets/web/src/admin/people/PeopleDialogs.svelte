@@ -21,8 +21,7 @@
   import { go } from '../../router.svelte.ts';
   import { load, session } from '../../session.svelte.ts';
   import HandoverDialog from '../../shared/staffing/HandoverDialog.svelte';
-  import { accountText } from '../../shared/strings/account.ts';
-  import { admin } from '../../ui/strings/admin.ts';
+  import { accountText, admin } from '#messages';
   import SidePanel from '../../ui/SidePanel.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
   import EraseAccount from './EraseAccount.svelte';
@@ -59,7 +58,7 @@
   async function edited(person: Person, hasNewAddress: boolean): Promise<void> {
     onchange(person);
     dialog = hasNewAddress && person.invite_url ? { kind: 'new-address', person } : null;
-    if (!dialog) toast.show(s.changed(person.display_name));
+    if (!dialog) toast.show(s.changed({ name: person.display_name }));
     if (person.id !== session.me?.id) return;
     await load();
     if (person.role !== 'admin') go('/');
@@ -73,12 +72,12 @@
     await set(true);
     dialog = null;
     // Enabling the account would not bring the work back.
-    if (result) toast.show(`${s.disabled(display_name)} ${result}`);
-    else toast.show(s.disabled(display_name), () => set(false));
+    if (result) toast.show(`${s.disabled({ name: display_name })} ${result}`);
+    else toast.show(s.disabled({ name: display_name }), () => set(false));
   }
   async function erased(person: Person): Promise<void> {
     dialog = null;
-    toast.show(s.erase.done(person.display_name));
+    toast.show(s.erase.done({ name: person.display_name }));
     await tick();
     onerase(person);
   }
@@ -97,7 +96,11 @@
 {:else if dialog?.kind === 'link' || dialog?.kind === 'new-address'}
   <LinkDialog person={dialog.person} replaced={dialog.kind === 'new-address'} {onclose} />
 {:else if dialog?.kind === 'tokens'}
-  <SidePanel open title={accountText.tokens.ofNamed(dialog.person.display_name)} {onclose}>
+  <SidePanel
+    open
+    title={accountText.tokens.ofNamed({ name: dialog.person.display_name })}
+    {onclose}
+  >
     <ApiTokens owner={dialog.person.id} />
   </SidePanel>
 {:else if dialog?.kind === 'erase'}

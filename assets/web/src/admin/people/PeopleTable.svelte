@@ -5,17 +5,13 @@
   import { hasWork, staffing } from '../../shared/api/staffing.ts';
   import type { Person } from '../../api/types.ts';
   import { session } from '../../session.svelte.ts';
-  import { t } from '../../strings.ts';
-  import { accountText } from '../../shared/strings/account.ts';
-  import { admin } from '../../ui/strings/admin.ts';
-  import { staffingText } from '../../shared/strings/staffing.ts';
+  import { accountText, admin, peopleText, staffingText, t } from '#messages';
   import ActionMenu, { type Action } from '../../ui/ActionMenu.svelte';
   import Avatar from '../../ui/Avatar.svelte';
   import Badge from '../../ui/Badge.svelte';
   import Table from '../../ui/Table.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
   import type { Dialog } from './PeopleDialogs.svelte';
-  import { peopleText } from '../strings/people.ts';
   import type { Coaches } from './coaches.ts';
 
   interface Props {
@@ -37,7 +33,7 @@
     const set = async (to: boolean): Promise<void> => onchange(await api.setDisabled(id, to));
     await set(disabled);
     if (!disabled) await coaches.load();
-    toast.show((disabled ? s.disabled : s.enabled)(display_name), () => set(!disabled));
+    toast.show((disabled ? s.disabled : s.enabled)({ name: display_name }), () => set(!disabled));
   }
   async function disable(person: Person): Promise<void> {
     if (hasWork(await staffing.workload(person.id))) onopen({ kind: 'disable', person });
@@ -45,7 +41,7 @@
   }
   async function handOver(person: Person): Promise<void> {
     if (hasWork(await staffing.workload(person.id))) onopen({ kind: 'handover', person });
-    else toast.show(staffingText.handover.none(person.display_name));
+    else toast.show(staffingText.handover.none({ name: person.display_name }));
   }
   function actions(person: Person): Action[] {
     const all: Action[] = [{ label: s.change, run: () => onopen({ kind: 'edit', person }) }];
@@ -93,7 +89,12 @@
       </button>
     </th>
     <td class="role">{t.roles[person.role]}</td>
-    <td><ActionMenu name={admin.actionsFor(person.display_name)} actions={actions(person)} /></td>
+    <td>
+      <ActionMenu
+        name={admin.actionsFor({ name: person.display_name })}
+        actions={actions(person)}
+      />
+    </td>
   {/snippet}
 </Table>
 

@@ -6,14 +6,12 @@
   import { address, Form, needed } from '../../parts/form.svelte.ts';
   import Notice from '../../parts/Notice.svelte';
   import { hires } from '../../lib/roles.ts';
-  import { t } from '../../strings.ts';
-  import { admin } from '../../ui/strings/admin.ts';
+  import { admin, peopleText, t } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Checkbox from '../../ui/Checkbox.svelte';
   import FormDialog from '../../ui/FormDialog.svelte';
   import Select from '../../ui/Select.svelte';
   import TextField from '../../ui/TextField.svelte';
-  import { peopleText } from '../strings/people.ts';
   import type { Coaches } from './coaches.ts';
 
   interface Props {
@@ -70,14 +68,17 @@
 </script>
 
 <FormDialog
-  title={before ? s.changeNamed(before.display_name) : s.addTitle}
+  title={before ? s.changeNamed({ name: before.display_name }) : s.addTitle}
   action={before ? s.save : s.add}
   {form}
   checks={{ display_name: needed(name), email: address(email) }}
   {run}
   {onclose}
 >
-  {#if before?.email_error}<Notice kind="warn" text={s.bouncedAbout(before.email_error)} />{/if}
+  {#if before?.email_error}<Notice
+      kind="warn"
+      text={s.bouncedAbout({ why: before.email_error })}
+    />{/if}
   <TextField
     name="display_name"
     autocomplete="off"
@@ -90,7 +91,7 @@
     type="email"
     autocomplete="off"
     label={s.email}
-    about={before?.sign_in_email ? peopleText.typedAbout(before.sign_in_email) : ''}
+    about={before?.sign_in_email ? peopleText.typedAbout({ email: before.sign_in_email }) : ''}
     error={form.errors['email']}
     bind:value={email}
   />

@@ -4,10 +4,11 @@
   import { type CalendarHosts, servicesApi } from '../api/services.ts';
   import { Form } from '../../parts/form.svelte.ts';
   import Notice from '../../parts/Notice.svelte';
-  import { calendarHosts as s } from '../strings/calendarHosts.ts';
+  import { calendarHosts as s } from '#messages';
   import Checkbox from '../../ui/Checkbox.svelte';
   import FormDialog from '../../ui/FormDialog.svelte';
   import TextField from '../../ui/TextField.svelte';
+  import { PROVIDERS } from './calendarProviders.ts';
 
   interface Props {
     hosts: CalendarHosts;
@@ -19,7 +20,7 @@
   const { stored, set_by_operator: fixed } = untrack(() => hosts);
 
   let providers = $state(
-    s.providers.map((provider) => ({
+    PROVIDERS.map((provider) => ({
       ...provider,
       isFixed: provider.hosts.every((host) => fixed.includes(host)),
       isOn: provider.hosts.every((host) => fixed.includes(host) || stored.includes(host)),
@@ -59,8 +60,11 @@
     error={form.errors.allow}
     bind:value={others}
   />
-  {#if fixed.length > 0}<p class="small soft">{s.byOperator(fixed)}</p>{/if}
-  {#if removed.length > 0}<Notice kind="warn" text={s.removing(removed)} />{/if}
+  {#if fixed.length > 0}<p class="small soft">{s.byOperator({ hosts: fixed.join(', ') })}</p>{/if}
+  {#if removed.length > 0}<Notice
+      kind="warn"
+      text={s.removing({ hosts: removed.join(', ') })}
+    />{/if}
 </FormDialog>
 
 <style>

@@ -2,11 +2,12 @@
 <script lang="ts">
   import CalendarSync from '@lucide/svelte/icons/calendar-sync';
   import type { CalendarHosts } from '../api/services.ts';
-  import { calendarHosts as s } from '../strings/calendarHosts.ts';
+  import { calendarHosts as s } from '#messages';
   import Button from '../../ui/Button.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
   import CalendarHostsDialog from './CalendarHostsDialog.svelte';
   import IntegrationRow from './IntegrationRow.svelte';
+  import { PROVIDERS } from './calendarProviders.ts';
 
   let { hosts, reload }: { hosts: CalendarHosts; reload: () => Promise<void> } = $props();
   let isEditing = $state(false);
@@ -14,7 +15,7 @@
   let isOn = $derived(names.length > 0);
 
   function nameOf(host: string): string {
-    return s.providers.find((provider) => provider.hosts.includes(host))?.name ?? host;
+    return PROVIDERS.find((provider) => provider.hosts.includes(host))?.name ?? host;
   }
 
   async function saved(): Promise<void> {

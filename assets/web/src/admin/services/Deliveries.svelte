@@ -8,9 +8,9 @@
   import { announce } from '../../parts/announce.svelte.ts';
   import Notice from '../../parts/Notice.svelte';
   import { queryParam, setQueryParam } from '../../router.svelte.ts';
-  import { emailName } from '../../shared/strings/mail.ts';
-  import { services } from '../strings/services.ts';
-  import { plain, t } from '../../strings.ts';
+  import { emailName } from '../../shared/mail/emailName.ts';
+  import { services, t } from '#messages';
+  import { lookUp, plain } from '../../lib/names.ts';
   import Badge, { type Tone } from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
   import Checkbox from '../../ui/Checkbox.svelte';
@@ -58,13 +58,16 @@
       }
       // The button that had the focus is gone.
       list?.focus({ preventScroll: true });
-      announce(s.retried(all.length));
+      announce(s.retried({ count: all.length }));
     });
   }
 
   function label({ event, webhook, person_name }: Delivery): string {
-    if (webhook === null) return `${emailName(event)} ${s.to(person_name ?? s.erased)}`;
-    return `${s.events[event] ?? plain(event)} ${s.to(s.webhook(webhook))}`;
+    if (webhook !== null) {
+      return s.toWebhook({ event: lookUp(s.events, event) ?? plain(event), name: webhook });
+    }
+    const email = emailName(event);
+    return person_name ? s.toPerson({ email, recipient: person_name }) : s.toErased({ email });
   }
 
   function status(one: Delivery): [text: string, tone: Tone] {
@@ -80,7 +83,7 @@
     <Checkbox label={s.unsentOnly} bind:checked={() => unsent, filter} />
     {#if retryable.length > 1}
       <Button busy={act.busy} onclick={() => retry(retryable)}>
-        {s.retryAll(retryable.length)}
+        {s.retryAll({ count: retryable.length })}
       </Button>
     {/if}
   {/snippet}
@@ -101,13 +104,20 @@
             </p>
             {#if one.error}<p class="small soft">{sentence(one.error)}</p>{/if}
             {#if one.again_at && retryable.includes(one)}
-              <p class="small soft">{s.attempts(one.attempts)} {s.next(dateTime(one.again_at))}</p>
+              <p class="small soft">
+                {s.attempts({ count: one.attempts })}
+                {s.next({ time: dateTime(one.again_at) })}
+              </p>
             {:else if one.fix}
               <p class="small soft">{one.fix}</p>
             {/if}
           </div>
           {#if retryable.includes(one)}
-            <Button aria-label={s.retryOf(label(one))} busy={act.busy} onclick={() => retry([one])}>
+            <Button
+              aria-label={s.retryOf({ what: label(one) })}
+              busy={act.busy}
+              onclick={() => retry([one])}
+            >
               {s.retry}
             </Button>
           {/if}

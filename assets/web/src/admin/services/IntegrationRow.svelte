@@ -1,7 +1,7 @@
 <!-- The layout of a row on the Integrations page. -->
 <script lang="ts">
   import type { Component, Snippet } from 'svelte';
-  import { services as s } from '../strings/services.ts';
+  import { services as s } from '#messages';
   import Badge from '../../ui/Badge.svelte';
 
   interface Props {

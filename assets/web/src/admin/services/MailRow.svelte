@@ -2,7 +2,7 @@
 <script lang="ts">
   import { mailApi, type MailSetup } from '../../shared/api/mail.ts';
   import type { Service } from '../api/services.ts';
-  import { services } from '../strings/services.ts';
+  import { services } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Confirm from '../../ui/Confirm.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
@@ -43,7 +43,7 @@
   kind="mail"
   {service}
   {actions}
-  detail={s.detail(setup.from ?? '', setup.set_by_operator)}
+  detail={s.detail({ from: setup.from ?? '', byOperator: setup.set_by_operator })}
 >
   {#if !setup.set_by_operator}
     <Button variant={service ? 'plain' : 'primary'} onclick={() => (dialog = 'edit')}>

@@ -11,12 +11,13 @@
   import type { TestResult } from '../api/services.ts';
   import { address, Form, needed } from '../../parts/form.svelte.ts';
   import { session } from '../../session.svelte.ts';
-  import { services } from '../strings/services.ts';
+  import { services } from '#messages';
   import Button from '../../ui/Button.svelte';
   import FormDialog from '../../ui/FormDialog.svelte';
   import Select from '../../ui/Select.svelte';
   import TextField from '../../ui/TextField.svelte';
   import ServiceResult from './ServiceResult.svelte';
+  import { GUIDES } from './guides.ts';
 
   interface Props {
     setup: MailSetup;
@@ -86,7 +87,7 @@
       return;
     }
     await mailApi.save(tested);
-    await onsaved(s.tested(recipient));
+    await onsaved(s.tested({ address: recipient }));
   }
 
   async function saveAnyway(): Promise<void> {
@@ -162,8 +163,8 @@
       </div>{/if}
   </ServiceResult>
   <p class="small soft">
-    {s.testGoesTo(recipient)}
-    <a href={services.kinds.mail.guide} target="_blank">{s.providers}</a>
+    {s.testGoesTo({ address: recipient })}
+    <a href={GUIDES.mail} target="_blank">{s.providers}</a>
   </p>
 </FormDialog>
 

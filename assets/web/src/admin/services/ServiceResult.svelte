@@ -3,7 +3,7 @@
   import type { Snippet } from 'svelte';
   import type { TestResult } from '../api/services.ts';
   import Notice from '../../parts/Notice.svelte';
-  import { services as s } from '../strings/services.ts';
+  import { services as s } from '#messages';
   import { sentence } from './message.ts';
 
   interface Props {

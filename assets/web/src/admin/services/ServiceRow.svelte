@@ -9,12 +9,13 @@
   import type { Snippet } from 'svelte';
   import { saying } from '../../api/client.ts';
   import { type Service, type ServiceKind, servicesApi, type TestResult } from '../api/services.ts';
-  import { services as s } from '../strings/services.ts';
+  import { services as s } from '#messages';
   import ActionMenu, { type Action } from '../../ui/ActionMenu.svelte';
   import Button from '../../ui/Button.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
   import IntegrationRow from './IntegrationRow.svelte';
   import ServiceResult from './ServiceResult.svelte';
+  import { GUIDES } from './guides.ts';
 
   interface Props {
     kind: ServiceKind;
@@ -66,12 +67,15 @@
 >
   {@render children?.()}
   {#if service}
-    <Button {busy} aria-label={kind === 'mail' ? undefined : s.testOf(name)} onclick={test}>
+    <Button {busy} aria-label={kind === 'mail' ? undefined : s.testOf({ name })} onclick={test}>
       {kind === 'mail' ? s.sendEmail : s.test}
     </Button>
-    <ActionMenu name={s.more(name)} actions={[{ label: s.guide, href: text.guide }, ...actions]} />
+    <ActionMenu
+      name={s.more({ name })}
+      actions={[{ label: s.guide, href: GUIDES[kind] }, ...actions]}
+    />
   {:else if !children}
-    <Button variant="quiet" href={text.guide} aria-label={s.guideOf(name)}>{s.guide}</Button>
+    <Button variant="quiet" href={GUIDES[kind]} aria-label={s.guideOf({ name })}>{s.guide}</Button>
   {/if}
   {#snippet below()}<ServiceResult {busy} result={shown} />{/snippet}
 </IntegrationRow>

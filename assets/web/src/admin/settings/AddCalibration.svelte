@@ -3,7 +3,7 @@
   import { untrack } from 'svelte';
   import { api } from '../../shared/api/admin.ts';
   import { Form, needed } from '../../parts/form.svelte.ts';
-  import { admin } from '../../ui/strings/admin.ts';
+  import { admin } from '#messages';
   import FormDialog from '../../ui/FormDialog.svelte';
   import Loaded from '../../ui/Loaded.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';

@@ -2,12 +2,12 @@
 <script lang="ts">
   import { api } from '../../shared/api/admin.ts';
   import type { Drift } from '../../api/types.ts';
-  import { figure, points } from '../../formats.ts';
+  import { figure, numberFormat, points } from '../../formats.ts';
   import { Form } from '../../parts/form.svelte.ts';
   import FormTrouble from '../../parts/FormTrouble.svelte';
   import Modal from '../../parts/Modal.svelte';
-  import { signalName, t } from '../../strings.ts';
-  import { admin } from '../../ui/strings/admin.ts';
+  import { admin, t } from '#messages';
+  import { signalName } from '../../shared/scores/signalName.ts';
   import Button from '../../ui/Button.svelte';
   import Disclosure from '../../ui/Disclosure.svelte';
   import Loaded from '../../ui/Loaded.svelte';
@@ -32,13 +32,13 @@
     signals.every((one) => one.weight_from === one.weight_to && !one.points.largest);
 
   async function activate(): Promise<void> {
-    const message = s.activated(version);
+    const message = s.activated({ version });
     await api.activateCalibration(version);
     ondone(message);
   }
 </script>
 
-<Modal open title={s.driftTitle(version)} {onclose}>
+<Modal open title={s.driftTitle({ version })} {onclose}>
   <Loaded resource={comparison}>
     {#snippet children(drift)}
       {#if isSame(drift)}
@@ -48,21 +48,29 @@
         {#if drift.scored === 0}
           <p>{s.noAnswers}</p>
         {:else}
-          <p>{s.driftSum(drift.scored, change(drift.score.mean), change(drift.score.largest))}</p>
+          <p>
+            {s.driftSum({
+              n: drift.scored,
+              mean: change(drift.score.mean),
+              largest: change(drift.score.largest),
+            })}
+          </p>
         {/if}
         <p class="soft">{s.activateAbout}</p>
         <Disclosure title={s.details}>
           <ul class="bullets">
-            {#if drift.scored > 0}<li>{s.bands(drift.changed_bands)}</li>{/if}
+            {#if drift.scored > 0}<li>{s.bands({ n: drift.changed_bands })}</li>{/if}
             {#if drift.rank_correlation !== null}
-              <li>{s.ranks(figure(drift.rank_correlation))}</li>
+              <li>{s.ranks({ value: figure(drift.rank_correlation) })}</li>
             {/if}
-            <li>{s.golden(drift.golden.length)}</li>
+            <li>{s.golden({ n: drift.golden.length })}</li>
           </ul>
           <Table showHeader label={s.perSignal} columns={COLUMNS} {rows}>
             {#snippet cells(row)}
               <th scope="row">{signalName(row.signal)}</th>
-              <td>{row.weight_from} → {row.weight_to}</td>
+              <td>
+                {numberFormat().format(row.weight_from)} → {numberFormat().format(row.weight_to)}
+              </td>
               <td>{change(row.points.mean)}</td>
             {/snippet}
           </Table>
@@ -75,7 +83,7 @@
     <Button onclick={onclose}>{t.cancel}</Button>
     <form onsubmit={(event) => form.submit(event, {}, activate)}>
       <Button submit variant="primary" busy={form.busy || !comparison.value}>
-        {s.activate(version)}
+        {s.activate({ version })}
       </Button>
     </form>
   {/snippet}

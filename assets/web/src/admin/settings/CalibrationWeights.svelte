@@ -1,8 +1,8 @@
 <!-- The weights and source of one calibration. -->
 <script lang="ts">
   import { api } from '../../shared/api/admin.ts';
-  import { signalName, t } from '../../strings.ts';
-  import { admin } from '../../ui/strings/admin.ts';
+  import { admin, t } from '#messages';
+  import { signalName } from '../../shared/scores/signalName.ts';
   import Disclosure from '../../ui/Disclosure.svelte';
   import Loaded from '../../ui/Loaded.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';
@@ -10,6 +10,7 @@
   import Table from '../../ui/Table.svelte';
   import TextField from '../../ui/TextField.svelte';
   import Values from '../../ui/Values.svelte';
+  import { numberFormat } from '../../formats.ts';
 
   let { version, onclose }: { version: string; onclose: () => void } = $props();
   const s = admin.calibrations;
@@ -24,7 +25,7 @@
         <Table showHeader label={s.perSignal} columns={[t.analysis.signal, s.weight]} {rows}>
           {#snippet cells({ id, weight })}
             <th scope="row">{signalName(id)}</th>
-            <td>{weight}</td>
+            <td>{numberFormat().format(weight)}</td>
           {/snippet}
         </Table>
       {/if}

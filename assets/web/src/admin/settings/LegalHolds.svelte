@@ -7,7 +7,7 @@
   import { dateTime } from '../../formats.ts';
   import { address, Form, needed } from '../../parts/form.svelte.ts';
   import Notice from '../../parts/Notice.svelte';
-  import { admin } from '../../ui/strings/admin.ts';
+  import { admin } from '#messages';
   import ActionMenu from '../../ui/ActionMenu.svelte';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
@@ -39,16 +39,16 @@
 
   function detail({ person_id, interview_id, created_at }: Hold): string {
     const subject = person_id
-      ? (names.known.get(person_id) ?? s.ofPerson(person_id))
-      : s.ofInterview(interview_id ?? '');
-    return `${subject} · ${s.since(dateTime(created_at))}`;
+      ? (names.known.get(person_id) ?? s.ofPerson({ id: person_id }))
+      : s.ofInterview({ id: interview_id ?? '' });
+    return `${subject} · ${s.since({ when: dateTime(created_at) })}`;
   }
   async function place(): Promise<void> {
     const q = email.trim().toLowerCase();
     const { items } = await allPages((cursor) => api.people(cursor, { q }));
     const person =
       items.find((one) => one.email === q) ?? items.find((one) => one.sign_in_email === q);
-    if (!person) throw new Error(s.nobody(q));
+    if (!person) throw new Error(s.nobody({ email: q }));
     await api.hold({ person_id: person.id, reason: reason.trim() });
     adding = false;
     email = reason = '';
@@ -62,7 +62,7 @@
 </script>
 
 <Section title={s.holdsTitle} about={s.holdsAbout}>
-  {#if namesProblem}<Notice kind="warn" text={admin.namesMissing(namesProblem)} />{/if}
+  {#if namesProblem}<Notice kind="warn" text={admin.namesMissing({ why: namesProblem })} />{/if}
   <Loaded resource={holds}>
     {#snippet children(items)}
       {#if items.length > 0}
@@ -70,10 +70,10 @@
           {#each items as hold (hold.id)}
             <ListItem title={hold.reason} detail={detail(hold)}>
               {#if hold.released_at}
-                <Badge>{s.until(dateTime(hold.released_at))}</Badge>
+                <Badge>{s.until({ when: dateTime(hold.released_at) })}</Badge>
               {:else}
                 {@const actions = [{ label: s.release, run: () => (releasing = hold) }]}
-                <ActionMenu name={admin.actionsFor(hold.reason)} {actions} />
+                <ActionMenu name={admin.actionsFor({ name: hold.reason })} {actions} />
               {/if}
             </ListItem>
           {/each}
@@ -116,7 +116,7 @@
   {@const hold = releasing}
   <Confirm
     danger
-    title={s.releaseTitle(hold.reason)}
+    title={s.releaseTitle({ reason: hold.reason })}
     text={s.releaseAbout}
     action={s.release}
     run={() => release(hold.id)}

@@ -6,7 +6,7 @@
   import { Form } from '../../parts/form.svelte.ts';
   import FormTrouble from '../../parts/FormTrouble.svelte';
   import { stricter } from '../../parts/retention.ts';
-  import { admin } from '../../ui/strings/admin.ts';
+  import { admin } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Confirm from '../../ui/Confirm.svelte';
   import TextField from '../../ui/TextField.svelte';
@@ -69,7 +69,7 @@
     onclose={() => (shortened = [])}
   >
     <ul class="bullets">
-      {#each shortened as { kind, days } (kind)}<li>{s.erases[kind](days)}</li>{/each}
+      {#each shortened as { kind, days } (kind)}<li>{s.erases[kind]({ days })}</li>{/each}
     </ul>
   </Confirm>
 {/if}

@@ -5,8 +5,7 @@
   import { type ModelKind, modelsApi } from '../../shared/api/models.ts';
   import Notice from '../../parts/Notice.svelte';
   import { modelInstall } from './modelInstall.svelte.ts';
-  import { t } from '../../strings.ts';
-  import { installText as s } from '../strings/setup.ts';
+  import { installText as s, t } from '#messages';
   import Button from '../../ui/Button.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
   import { downloadedShare, missingKinds } from './download.ts';
@@ -66,7 +65,10 @@
   <div class="frame no-print">
     <Notice kind="warn">
       <div class="text">
-        <p><strong>{s.failed(failed)}</strong> {failed.map((kind) => s.without[kind]).join(' ')}</p>
+        <p>
+          <strong>{failed.length > 1 ? s.bothFailed : s.failed({ kind: failed[0] ?? '' })}</strong>
+          {failed.map((kind) => s.without[kind]).join(' ')}
+        </p>
         <p class="row">
           <a href="/help/air-gap">{s.offline}</a>
           <a href="/operation#models">{s.details}</a>

@@ -3,9 +3,10 @@
   import type { OfferedModel } from '../api/setup.ts';
   import { bytes } from '../../operation/figures.ts';
   import ModelLicences from '../operation/ModelLicences.svelte';
-  import { models as modelText } from '../strings/models.ts';
-  import { setupText as s } from '../strings/setup.ts';
+  import { models as modelText, setupText as s } from '#messages';
   import Segmented from '../../ui/Segmented.svelte';
+  import { lookUp } from '../../lib/names.ts';
+  import { sizeLabel } from './sizeLabel.ts';
 
   interface Props {
     models: readonly OfferedModel[];
@@ -21,7 +22,10 @@
 <div class="offer">
   <label class="choice">
     <input type="checkbox" aria-describedby={uid} bind:checked={install} />
-    <span class="name">{s.install(kinds)} <span class="badge good">{s.recommended}</span></span>
+    <span class="name">
+      {kinds.length > 1 ? s.installBoth : s.install({ kind: kinds[0] ?? '' })}
+      <span class="badge good">{s.recommended}</span>
+    </span>
   </label>
   <div class="details small soft" id={uid}>
     {#each models as { kind, choices } (kind)}
@@ -31,21 +35,27 @@
       {#if chosen}
         <div>
           <p class="use">
-            {s.models[kind]}
-            <span class="soft">· {s.cost(bytes(chosen.bytes), bytes(chosen.memory_bytes))}</span>
+            {lookUp(s.models, kind)}
+            <span class="soft">
+              · {s.cost({ size: bytes(chosen.bytes), memory: bytes(chosen.memory_bytes) })}
+            </span>
           </p>
           {#if install && kind === 'content'}
             <div class="sizes">
               <Segmented
                 label={s.size}
-                options={choices.map((one) => ({ value: one.size, label: modelText.size(one) }))}
+                options={choices.map((one) => ({ value: one.size, label: sizeLabel(one) }))}
                 describedBy="{uid}-size"
                 bind:value={() => chosen.size, (next) => (size = next)}
               />
               <p class="use" id="{uid}-size">
-                {modelText.sizeAbout[chosen.size]}
+                {lookUp(modelText.sizeAbout, chosen.size)}
                 {#if tooLarge}
-                  {modelText.tooLarge(tooLarge.size, bytes(tooLarge.machine_bytes_min), false)}
+                  {modelText.tooLarge({
+                    size: tooLarge.size,
+                    memory: bytes(tooLarge.machine_bytes_min),
+                    inCluster: false,
+                  })}
                 {/if}
               </p>
             </div>
@@ -54,7 +64,10 @@
         </div>
       {/if}
     {/each}
-    <p>{s.installAbout(kinds)} <a href="/help/air-gap" target="_blank">{s.offline}</a></p>
+    <p>
+      {s.installAbout({ count: kinds.length })}
+      <a href="/help/air-gap" target="_blank">{s.offline}</a>
+    </p>
   </div>
 </div>
 

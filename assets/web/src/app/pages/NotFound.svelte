@@ -1,7 +1,7 @@
 <!-- The page for an unknown address. -->
 <script lang="ts">
   import Door from '../../parts/Door.svelte';
-  import { t } from '../../strings.ts';
+  import { t } from '#messages';
   import Button from '../../ui/Button.svelte';
 </script>
 

@@ -4,8 +4,7 @@ import { http } from '../../lib/api/http.ts';
 import type { Schemas } from '../../lib/api/schemas.ts';
 import type { Command } from '../../commands.svelte.ts';
 import { go } from '../../router.svelte.ts';
-import { searchText as s } from '../../admin/strings/search.ts';
-import { t } from '../../strings.ts';
+import { searchText as s, t } from '#messages';
 
 export interface Results {
   items: Command[];
@@ -38,7 +37,10 @@ export async function search(words: string): Promise<Results> {
       ]),
     ),
   ];
-  return { items, status: (count) => (found.more ? s.more : count > 0 ? s.count(count) : s.none) };
+  return {
+    items,
+    status: (count) => (found.more ? s.more : count > 0 ? s.count({ n: count }) : s.none),
+  };
 }
 
 function link(id: string, label: string, to: string, details: (string | null)[]): Command {

@@ -3,7 +3,7 @@
   import type { Me } from '../../api/types.ts';
   import Menu from '../../parts/Menu.svelte';
   import { signOut } from '../../session.svelte.ts';
-  import { t } from '../../strings.ts';
+  import { t } from '#messages';
   import Themes from './Themes.svelte';
 
   interface Props {
@@ -38,7 +38,7 @@
   {#snippet label()}
     <span class="face" aria-hidden="true">{initials}</span>
     {#if inSidebar}<bdi class="name" aria-hidden="true">{me.display_name}</bdi>{/if}
-    <span class="hidden-text">{t.nav.account(me.display_name)}</span>
+    <span class="hidden-text">{t.nav.account({ name: me.display_name })}</span>
   {/snippet}
   {#snippet children(close)}
     <div class="who">

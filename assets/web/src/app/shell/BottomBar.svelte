@@ -3,8 +3,7 @@
   import Ellipsis from '@lucide/svelte/icons/ellipsis';
   import Search from '@lucide/svelte/icons/search';
   import Menu from '../../parts/Menu.svelte';
-  import { t } from '../../strings.ts';
-  import { navigation as s } from '../strings/navigation.ts';
+  import { navigation as s, t } from '#messages';
   import PlaceLink from './PlaceLink.svelte';
   import { allOf, inBottomBar, type Page, type Places } from './places.ts';
 

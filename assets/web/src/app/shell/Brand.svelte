@@ -1,7 +1,7 @@
 <!-- The logo and the organisation's name, as a link to the home page. -->
 <script lang="ts">
   import { session } from '../../session.svelte.ts';
-  import { t } from '../../strings.ts';
+  import { t } from '#messages';
 
   let name = $derived(session.me?.organisation ?? t.product);
 </script>

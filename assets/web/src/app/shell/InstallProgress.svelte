@@ -1,6 +1,6 @@
 <!-- How far the download of the models has come. -->
 <script lang="ts">
-  import { navigation as s } from '../strings/navigation.ts';
+  import { navigation as s } from '#messages';
   import ProgressBar from '../../ui/ProgressBar.svelte';
   import { modelInstall } from '../../admin/setup/modelInstall.svelte.ts';
 </script>

@@ -1,6 +1,6 @@
 <!-- A link of the navigation, with its icon. Today also has the number of open tasks. -->
 <script lang="ts">
-  import { current, type Page, type Place, TODAY } from './places.ts';
+  import { current, type Page, type Place } from './places.ts';
 
   interface Props {
     place: Place;
@@ -14,7 +14,7 @@
 <a class={look} href={place.href} aria-current={current(place, page)} {onclick}>
   <place.icon />
   <span>{place.label}</span>
-  {#if place === TODAY}
+  {#if place.href === '/'}
     {#await import('./TaskCount.svelte') then count}
       <count.default />
     {:catch}<!-- The link works without the number. -->{/await}

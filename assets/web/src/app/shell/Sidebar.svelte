@@ -2,8 +2,7 @@
 <script lang="ts">
   import Search from '@lucide/svelte/icons/search';
   import type { Me } from '../../api/types.ts';
-  import { t } from '../../strings.ts';
-  import { navigation as s } from '../strings/navigation.ts';
+  import { navigation as s, t } from '#messages';
   import AccountMenu from './AccountMenu.svelte';
   import Brand from './Brand.svelte';
   import InstallProgress from './InstallProgress.svelte';
@@ -32,7 +31,7 @@
     <button class="entry" type="button" onclick={onsearch}>
       <Search />
       <span>{t.palette.search}</span>
-      <kbd aria-hidden="true">{s.searchKeys(isMac)}</kbd>
+      <kbd aria-hidden="true">{s.searchKeys({ isMac })}</kbd>
     </button>
     {#if places.hiring.length > 0}
       <div role="group" aria-labelledby="hiring-{uid}">

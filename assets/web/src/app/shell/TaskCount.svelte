@@ -1,7 +1,7 @@
 <!-- The number of open tasks, as a badge in the navigation. -->
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { t } from '../../strings.ts';
+  import { t } from '#messages';
   import { today, watchToday } from '../../shared/today/today.svelte.ts';
 
   onMount(watchToday);
@@ -9,6 +9,6 @@
 
 {#if today.count > 0}
   <span class="badge warn">
-    {today.count}<span class="hidden-text">&nbsp;{t.nav.waiting}</span>
+    {today.count}<span class="hidden-text">&nbsp;{t.nav.waiting({ count: today.count })}</span>
   </span>
 {/if}

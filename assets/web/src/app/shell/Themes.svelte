@@ -1,6 +1,6 @@
 <!-- The choice between the system's colours, light and dark. -->
 <script lang="ts">
-  import { t } from '../../strings.ts';
+  import { t } from '#messages';
   import { theme, type Theme } from '../../theme.svelte.ts';
 
   const THEMES: readonly Theme[] = ['system', 'light', 'dark'];

@@ -4,7 +4,7 @@
   import Menu from '../../parts/Menu.svelte';
   import { router } from '../../router.svelte.ts';
   import { session } from '../../session.svelte.ts';
-  import { t } from '../../strings.ts';
+  import { t } from '#messages';
   import { theme } from '../../theme.svelte.ts';
   import AccountMenu from './AccountMenu.svelte';
   import Brand from './Brand.svelte';
@@ -24,7 +24,9 @@
       <Menu trigger="entry">
         {#snippet label()}
           <Contrast />
-          <span class="hidden-text">{t.nav.theme}: {t.nav.themes[theme.value]}</span>
+          <span class="hidden-text">
+            {t.labelled({ label: t.nav.theme, value: t.nav.themes[theme.value] })}
+          </span>
         {/snippet}
         <Themes />
       </Menu>

@@ -15,8 +15,7 @@ import type { Me, Role } from '../../api/types.ts';
 import type { Command } from '../../commands.svelte.ts';
 import { decides, hires, showsHiring } from '../../lib/roles.ts';
 import { go, type Route } from '../../router.svelte.ts';
-import { t } from '../../strings.ts';
-import { navigation as s } from '../strings/navigation.ts';
+import { navigation as s, t } from '#messages';
 
 export type Page = Route['page'];
 
@@ -42,63 +41,69 @@ export interface Places {
   support: Place[];
 }
 
-export const TODAY: Place = { href: '/', label: t.nav.today, icon: Inbox, pages: ['home'] };
-const AGENDA: Place = { href: '/agenda', label: s.agenda, icon: CalendarDays, pages: ['agenda'] };
-const POSITIONS: Place = {
+// These are functions because the messages arrive after this module has run.
+const today = (): Place => ({ href: '/', label: t.nav.today, icon: Inbox, pages: ['home'] });
+const agenda = (): Place => ({
+  href: '/agenda',
+  label: s.agenda,
+  icon: CalendarDays,
+  pages: ['agenda'],
+});
+const positions = (): Place => ({
   href: '/positions',
   label: t.nav.positions,
   keys: ['g', 'j'],
   icon: Briefcase,
   pages: ['positions', 'position', 'compare', 'answers', 'careers-page', 'email-templates'],
-};
-const CANDIDATES: Place = {
+});
+const candidates = (): Place => ({
   href: '/candidates',
   label: s.candidates,
   keys: ['g', 'c'],
   icon: Users,
   pages: ['candidates', 'candidate'],
-};
-const AVAILABILITY: Place = {
+});
+const availability = (): Place => ({
   href: '/availability',
   label: s.availability,
   icon: CalendarClock,
   pages: ['availability'],
-};
-const KITS: Place = {
+});
+const kits = (): Place => ({
   href: '/kits',
   label: t.nav.kits,
   keys: ['g', 'k'],
   icon: ClipboardList,
   pages: ['kits', 'kit'],
-};
-const PRACTISE: Place = {
+});
+const practise = (): Place => ({
   href: '/practise',
   label: s.practise,
   icon: Mic,
   pages: ['practise', 'jobs', 'job', 'facts'],
-};
-const QUESTIONS: Place = {
+});
+const questions = (): Place => ({
   href: '/questions',
   label: s.questions,
   keys: ['g', 'q'],
   icon: Library,
   pages: ['questions', 'answer-sheet'],
-};
-const PROGRESS: Place = {
+});
+const progress = (): Place => ({
   href: '/progress',
   label: t.nav.progress,
   command: t.keys.progress,
   keys: ['g', 'o'],
   icon: TrendingUp,
   pages: ['progress'],
-};
-const GROUPS: Place = {
+});
+const groups = (): Place => ({
   href: '/groups',
   label: s.groups,
   icon: Users,
   pages: ['groups', 'group', 'assignment'],
-};
-const ADMINISTRATION = {
+});
+const administration = (): Place & { tabs: Link[] } => ({
   href: '/people',
   label: s.administration,
   icon: Settings,
@@ -112,7 +117,7 @@ const ADMINISTRATION = {
     { href: '/calibrations', label: t.nav.calibrations, command: t.keys.calibrations },
     { href: '/audit', label: t.nav.audit, command: t.keys.audit },
   ],
-} satisfies Place;
+});
 
 function insights(role: Role): Place {
   const funnel = { href: '/insights', label: s.funnel };
@@ -135,24 +140,24 @@ export function placesOf(me: Me): Places {
     icon: CircleQuestionMark,
     pages: [],
   };
-  const recruiting = decides(role) ? [POSITIONS, CANDIDATES] : [];
-  const hiring = [TODAY, AGENDA, ...recruiting, KITS, insights(role), AVAILABILITY];
-  const tabs = ADMINISTRATION.tabs.filter(
+  const recruiting = decides(role) ? [positions(), candidates()] : [];
+  const hiring = [today(), agenda(), ...recruiting, kits(), insights(role), availability()];
+  const tabs = administration().tabs.filter(
     ({ href }) => href !== '/calibrations' || me.purpose !== 'hiring',
   );
-  const support = role === 'admin' ? [{ ...ADMINISTRATION, tabs }, help] : [help];
-  const groups = me.has_groups || (me.may_coach && me.purpose !== 'hiring') ? [GROUPS] : [];
+  const support = role === 'admin' ? [{ ...administration(), tabs }, help] : [help];
+  const coaching = me.has_groups || (me.may_coach && me.purpose !== 'hiring') ? [groups()] : [];
   // On a server for hiring, staff rarely practise, so one link at the bottom is enough.
   if (hires(role) && me.purpose === 'hiring') {
-    const practise: Place = {
-      ...PRACTISE,
-      pages: [...PRACTISE.pages, ...QUESTIONS.pages, 'progress'],
+    const link: Place = {
+      ...practise(),
+      pages: [...practise().pages, ...questions().pages, 'progress'],
     };
-    return { hiring, practice: [], support: [practise, ...groups, ...support] };
+    return { hiring, practice: [], support: [link, ...coaching, ...support] };
   }
   return {
     hiring: showsHiring(me) ? hiring : [],
-    practice: [PRACTISE, QUESTIONS, PROGRESS, ...groups],
+    practice: [practise(), questions(), progress(), ...coaching],
     support,
   };
 }
@@ -164,8 +169,9 @@ export function allOf({ hiring, practice, support }: Places): Place[] {
 // A phone's bottom bar has room for four places beside its menu.
 export function inBottomBar(places: Places): Place[] {
   if (places.hiring.length === 0) return places.practice;
-  const third = places.hiring.includes(POSITIONS) ? POSITIONS : KITS;
-  return allOf(places).filter((place) => [TODAY, AGENDA, third, PRACTISE].includes(place));
+  const third = places.hiring.some(({ href }) => href === '/positions') ? '/positions' : '/kits';
+  const shown = ['/', '/agenda', third, '/practise'];
+  return [...places.hiring, ...places.practice].filter(({ href }) => shown.includes(href));
 }
 
 // The value of `aria-current`. In a section with tabs, the tab is the current page.
@@ -176,8 +182,10 @@ export function current(place: Place, page: Page): 'page' | 'true' | undefined {
 
 export function commandsOf(places: Places): Command[] {
   // Every role has a command for the home page already.
-  const links = allOf(places).flatMap((place) => (place === TODAY ? [] : (place.tabs ?? [place])));
-  if (places.practice.length === 0) links.push(QUESTIONS);
+  const links = allOf(places).flatMap((place) =>
+    place.href === '/' ? [] : (place.tabs ?? [place]),
+  );
+  if (places.practice.length === 0) links.push(questions());
   return links.map(({ href, label, command, keys }) => ({
     id: `go-${href.slice(1)}`,
     label: command ?? label,

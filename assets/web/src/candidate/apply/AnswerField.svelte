@@ -1,10 +1,11 @@
 <!-- One question of the application form, with the control that fits its kind. -->
 <script lang="ts">
   import type { ApplicationQuestion } from '../../shared/api/applications.ts';
-  import { applyText as s } from '../../shared/strings/apply.ts';
+  import { applyText as s } from '#messages';
   import TextField from '../../ui/TextField.svelte';
   import { answerTo, optionsOf } from './answers.ts';
   import ChoiceField from './ChoiceField.svelte';
+  import { decimalMark } from './plainNumber.ts';
 
   interface Props {
     name: string;
@@ -20,10 +21,11 @@
 {#if optionsOf(question).length > 0}
   <ChoiceField {name} {question} {error} {answer} onchange={(chosen) => (value = chosen)} />
 {:else if question.kind === 'number'}
+  {@const number = answer.replace('.', decimalMark())}
   <div class="number">
     <TextField {...field} inputmode="decimal" autocomplete="off" bind:value />
     <p class="small soft" role="status">
-      {#if answer && answer !== value.trim()}{s.sentAs(answer)}{/if}
+      {#if number && number !== value.trim()}{s.sentAs({ number })}{/if}
     </p>
   </div>
 {:else}

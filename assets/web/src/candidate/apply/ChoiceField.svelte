@@ -1,10 +1,10 @@
 <!-- A question that is answered with radio buttons or checkboxes. -->
 <script lang="ts">
   import type { ApplicationQuestion } from '../../shared/api/applications.ts';
-  import { applyText as s } from '../../shared/strings/apply.ts';
-  import { t } from '../../strings.ts';
+  import { applyText as s, t } from '#messages';
   import Button from '../../ui/Button.svelte';
   import { optionsOf } from './answers.ts';
+  import { lookUp } from '../../lib/names.ts';
 
   interface Props {
     name: string;
@@ -49,7 +49,7 @@
             aria-describedby={error ? uid : undefined}
             onchange={(event) => choose(option, event.currentTarget.checked)}
           />
-          <span dir="auto">{isYesNo ? s.yesNo[option] : option}</span>
+          <span dir="auto">{isYesNo ? lookUp(s.yesNo, option) : option}</span>
         </label>
       {/each}
     </div>

@@ -14,7 +14,7 @@
   import { Form, needed } from '../../parts/form.svelte.ts';
   import FormTrouble from '../../parts/FormTrouble.svelte';
   import Notice from '../../parts/Notice.svelte';
-  import { applyText as s } from '../../shared/strings/apply.ts';
+  import { applyText as s } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Checkbox from '../../ui/Checkbox.svelte';
   import Disclosure from '../../ui/Disclosure.svelte';
@@ -64,7 +64,7 @@
     if (optionsOf(question).length > 0) return required && !answer ? s.chooseAnswer : undefined;
     if (kind === 'number' && draft[text]?.trim() && !answer) return s.badNumber;
     const { length } = Array.from(answer.trim());
-    if (length > ANSWER_CHARS_MAX) return s.tooLong(length, ANSWER_CHARS_MAX);
+    if (length > ANSWER_CHARS_MAX) return s.tooLong({ length, max: ANSWER_CHARS_MAX });
     return required ? needed(answer) : undefined;
   }
   async function submit(event: SubmitEvent): Promise<void> {
@@ -104,7 +104,9 @@
     title={result ? s.sent : s.already}
     about={opening.title}
   >
-    <p class="received"><CircleCheck />{s.received(opening.organisation, link.email)}</p>
+    <p class="received">
+      <CircleCheck />{s.received({ organisation: opening.organisation, email: link.email })}
+    </p>
     {#if result?.cv_stored === false}<Notice kind="warn" text={s.cvKept} />{/if}
     <PrivacyNotice {opening} />
   </Screen>
@@ -132,7 +134,7 @@
         />
       {/each}
       {#each former as [question, answer] (question)}
-        <Disclosure title={s.formerAnswer(question)}><p class="former">{answer}</p></Disclosure>
+        <Disclosure title={s.formerAnswer({ question })}><p class="former">{answer}</p></Disclosure>
       {/each}
       <Checkbox
         label={s.otherPositions}

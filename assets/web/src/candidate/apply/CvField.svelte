@@ -3,7 +3,7 @@
   import FileText from '@lucide/svelte/icons/file-text';
   import X from '@lucide/svelte/icons/x';
   import { tick } from 'svelte';
-  import { applyText as s, cvFileText } from '../../shared/strings/apply.ts';
+  import { applyText as s, cvFileText } from '#messages';
   import Button from '../../ui/Button.svelte';
   import DropZone from '../../ui/DropZone.svelte';
   import { CV_TYPES, fileProblem, withinLimit } from '../../shared/cv/cvFile.ts';
@@ -33,7 +33,11 @@
     <div class="chosen">
       <FileText />
       <span>{file.name}</span>
-      <Button variant="quiet" aria-label={s.removeCv(file.name)} onclick={() => show(null)}>
+      <Button
+        variant="quiet"
+        aria-label={s.removeCv({ name: file.name })}
+        onclick={() => show(null)}
+      >
         <X />
       </Button>
     </div>

@@ -1,7 +1,7 @@
 <!-- What happens to an applicant's data, followed by the organisation's own notice. -->
 <script lang="ts">
   import type { Opening } from '../../shared/api/applications.ts';
-  import { applyText as s } from '../../shared/strings/apply.ts';
+  import { applyText as s } from '#messages';
   import Disclosure from '../../ui/Disclosure.svelte';
   import Prose from '../../shared/careers/Prose.svelte';
 
@@ -11,9 +11,9 @@
 <div class="small">
   <Disclosure title={s.privacy}>
     <p>
-      {s.stores(opening.organisation)}
-      {#if opening.retention_days}{s.retention(opening.retention_days)}{/if}
-      {s.rights(opening.organisation)}
+      {s.stores({ organisation: opening.organisation })}
+      {#if opening.retention_days}{s.retention({ days: opening.retention_days })}{/if}
+      {s.rights({ organisation: opening.organisation })}
     </p>
     {#if opening.privacy_notice_html}<Prose html={opening.privacy_notice_html} />{/if}
   </Disclosure>

@@ -8,8 +8,7 @@
   import FormTrouble from '../../parts/FormTrouble.svelte';
   import Notice from '../../parts/Notice.svelte';
   import { go, queryParam } from '../../router.svelte.ts';
-  import { applyText as s } from '../../shared/strings/apply.ts';
-  import { careersText } from '../../shared/strings/careers.ts';
+  import { applyText as s, careersText } from '#messages';
   import Button from '../../ui/Button.svelte';
   import TextField from '../../ui/TextField.svelte';
   import PrivacyNotice from './PrivacyNotice.svelte';

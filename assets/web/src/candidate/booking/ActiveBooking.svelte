@@ -6,7 +6,7 @@
   import Notice from '../../parts/Notice.svelte';
   import { allZones, currentName, zoneNamed } from '../../positions/zone.ts';
   import { queryParam, setQueryParam } from '../../router.svelte.ts';
-  import { bookingText as s } from '../strings/booking.ts';
+  import { bookingText as s } from '#messages';
   import Button from '../../ui/Button.svelte';
   import TextField from '../../ui/TextField.svelte';
   import { ownZone } from '../../visit/when.ts';
@@ -49,12 +49,12 @@
   );
   let facts = $derived([
     details.round,
-    s.minutes(page.minutes, details.adjustments.more_time > 0),
+    s.minutes({ n: page.minutes, hasExtra: details.adjustments.more_time > 0 }),
     ...(interview ? [] : [details.place ?? s.formats[details.format]]),
   ]);
   let action = $derived(
     slot
-      ? s[interview ? 'move' : 'book'](dayLabel(slot, zone), timeLabel(slot, zone))
+      ? s[interview ? 'move' : 'book']({ day: dayLabel(slot, zone), time: timeLabel(slot, zone) })
       : s.selectFirst,
   );
 
@@ -146,7 +146,7 @@
     <a
       class="button big"
       class:primary={!isVideo}
-      download="interview.ics"
+      download="{s.calendarFileName}.ics"
       href="data:text/calendar;charset=utf-8,{encodeURIComponent(interview.calendar)}"
     >
       {s.addToCalendar}
@@ -170,14 +170,16 @@
   {#if choosing && page.slots.length > 0}{@render request('times', s.times.none)}{/if}
   {#if choosing && interview}
     <button class="request" type="button" onclick={() => onview('booking')}>
-      {s.keep(label(interview.starts_at, zone, 'moment'))}
+      {s.keep({ when: label(interview.starts_at, zone, 'moment') })}
     </button>
   {:else}
     {#if details.can_adjust}
       {@render request('adjust', hasAdjustments ? s.adjust.change : s.adjust.title)}
     {/if}
     {#if details.is_limited}
-      <p class="small soft">{s.limited.requests(details.can_adjust, details.sends_email)}</p>
+      <p class="small soft">
+        {s.limited.requests({ canAdjust: details.can_adjust, sendsEmail: details.sends_email })}
+      </p>
     {:else}
       {@render request('withdraw', s.withdraw.action)}
     {/if}

@@ -4,12 +4,13 @@
   import Phone from '@lucide/svelte/icons/phone';
   import Users from '@lucide/svelte/icons/users';
   import Video from '@lucide/svelte/icons/video';
-  import { bookingText as s } from '../strings/booking.ts';
+  import { bookingText as s, formatText } from '#messages';
   import { clocks } from '../../visit/when.ts';
   import type { BookedInterview, BookingDetails } from '../../shared/booking/api.ts';
   import { label } from '../../shared/booking/days.ts';
-  import { formatText } from '../../shared/strings/formats.ts';
   import ZonePicker from './ZonePicker.svelte';
+  import { callsYou } from '../../shared/rounds/callsYou.ts';
+  import { capitalised } from '../../formats.ts';
 
   interface Props {
     interview: BookedInterview;
@@ -24,15 +25,15 @@
 <div class="summary">
   <p class="when">
     <time datetime={interview.starts_at}>
-      {label(interview.starts_at, zone, 'day')}<br />
+      {capitalised(label(interview.starts_at, zone, 'day'))}<br />
       {clocks(interview.starts_at, minutes, null, zone)[0]?.hours}
     </time>
   </p>
   <ZonePicker bind:zone />
-  <p class="fact"><Users />{s.withPeople(interview.interviewers)}</p>
+  <p class="fact"><Users />{s.withPeople({ names: interview.interviewers })}</p>
   <p class="fact">
     {#if details.format === 'phone'}
-      <Phone />{formatText.callsYou(interview.caller, details.phone)}
+      <Phone />{callsYou(interview.caller, details.phone)}
     {:else if details.format === 'on_site'}
       <MapPin />{place ?? formatText.names.on_site}
     {:else if place === null}

@@ -8,9 +8,7 @@
   import { Form } from '../../parts/form.svelte.ts';
   import FormTrouble from '../../parts/FormTrouble.svelte';
   import Modal from '../../parts/Modal.svelte';
-  import { t } from '../../strings.ts';
-  import { bookingText as s } from '../strings/booking.ts';
-  import { visit } from '../../strings/visit.ts';
+  import { bookingText as s, t, visit } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Checkbox from '../../ui/Checkbox.svelte';
   import Select from '../../ui/Select.svelte';
@@ -37,7 +35,10 @@
   let lengths = $derived(
     EXTRA_PERCENT.map((percent): { value: number; label: string } => ({
       value: percent,
-      label: a.timeOf(a.times[percent], withExtra(details.round_minutes, percent)),
+      label: a.timeOf({
+        label: a.times[percent],
+        minutes: withExtra(details.round_minutes, percent),
+      }),
     })),
   );
 
@@ -55,7 +56,7 @@
   async function send(): Promise<void> {
     if (kind === 'adjust') await bookingApi.adjust(token, adjustments);
     else if (kind === 'withdraw') await bookingApi.withdraw(token, notes.withdraw);
-    else await bookingApi.requestTimes(token, `${notes.times.trim()} ${s.times.inZone(zone)}`);
+    else await bookingApi.requestTimes(token, `${notes.times.trim()} ${s.times.inZone({ zone })}`);
     open = false;
     await onsent(kind);
   }
@@ -86,7 +87,7 @@
         bind:value={adjustments.note}
       />
     {:else}
-      {#if kind === 'withdraw'}<p>{s.withdraw.about(details.position)}</p>{/if}
+      {#if kind === 'withdraw'}<p>{s.withdraw.about({ position: details.position })}</p>{/if}
       {@const label = s[kind].note}
       <TextField name="note" {label} rows={3} optional {error} bind:value={notes[kind]} />
     {/if}

@@ -5,10 +5,11 @@
   import type { Time } from '../../api/types.ts';
   import { announce } from '../../parts/announce.svelte.ts';
   import { wallOf } from '../../positions/zone.ts';
-  import { bookingText as s } from '../strings/booking.ts';
+  import { bookingText as s } from '#messages';
   import Button from '../../ui/Button.svelte';
   import { byDay, label, timeLabel } from '../../shared/booking/days.ts';
   import ZonePicker from './ZonePicker.svelte';
+  import { capitalised } from '../../formats.ts';
 
   interface Props {
     slots: readonly Time[];
@@ -50,13 +51,16 @@
           aria-pressed={day === current}
           onclick={() => open(start + n)}
         >
-          {s.dayChip(label(day.first, zone, 'shortWeekday'), label(day.first, zone, 'dayOfMonth'))}
+          {s.dayChip({
+            weekday: label(day.first, zone, 'shortWeekday'),
+            day: label(day.first, zone, 'dayOfMonth'),
+          })}
           <span class="hidden-text">{label(day.first, zone, 'month')}</span>
         </button>
       {/each}
     </div>
     <div class="bar">
-      <ZonePicker bind:zone prefix={label(current.first, zone, 'month')} />
+      <ZonePicker bind:zone prefix={capitalised(label(current.first, zone, 'month'))} />
       {#if days.length > DAYS_SHOWN}
         <div class="bar">
           <Button

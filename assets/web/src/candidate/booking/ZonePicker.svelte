@@ -3,7 +3,7 @@
   import ChevronDown from '@lucide/svelte/icons/chevron-down';
   import Globe from '@lucide/svelte/icons/globe';
   import { allZones, city } from '../../positions/zone.ts';
-  import { bookingText as s } from '../strings/booking.ts';
+  import { bookingText as s } from '#messages';
 
   let { zone = $bindable(), prefix = '' }: { zone: string; prefix?: string } = $props();
   const known = allZones();
@@ -14,7 +14,7 @@
 
 <div class="small soft">
   <Globe />
-  <span aria-hidden="true">{prefix && `${prefix} · `}{s.zoneName(city(zone))}</span>
+  <span aria-hidden="true">{prefix && `${prefix} · `}{s.zoneName({ city: city(zone) })}</span>
   <ChevronDown />
   <select aria-label={s.zone} bind:value={zone}>
     {#each zones as name (name)}<option value={name}>{city(name)}</option>{/each}

@@ -7,7 +7,7 @@
   import RequestLink from '../apply/RequestLink.svelte';
   import Screen from '../apply/Screen.svelte';
   import { router } from '../../router.svelte.ts';
-  import { applyText as s } from '../../shared/strings/apply.ts';
+  import { applyText as s } from '#messages';
   import Loaded from '../../ui/Loaded.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';
 

@@ -6,8 +6,7 @@
   import { bookingApi, type BookingPage } from '../../shared/booking/api.ts';
   import Notice from '../../parts/Notice.svelte';
   import { go, queryParam } from '../../router.svelte.ts';
-  import { t } from '../../strings.ts';
-  import { bookingText as s } from '../strings/booking.ts';
+  import { bookingText as s, t } from '#messages';
   import Button from '../../ui/Button.svelte';
 
   // Chat programs often add the punctuation that follows a link.
@@ -62,7 +61,7 @@
   void load();
 </script>
 
-<svelte:head><title>{t.title(title || s.choose)}</title></svelte:head>
+<svelte:head><title>{t.title({ page: title || s.choose })}</title></svelte:head>
 <svelte:document onvisibilitychange={() => !document.hidden && load()} />
 
 <div class="book">
@@ -75,7 +74,8 @@
     <p class="soft">{closing.text}</p>
     {#if page?.contact && !invalid}
       <p>
-        {s.ask(page.contact.name)} <a href="mailto:{page.contact.email}">{page.contact.email}</a>
+        {s.ask({ name: page.contact.name })}
+        <a href="mailto:{page.contact.email}">{page.contact.email}</a>
       </p>
     {/if}
   {:else if page?.details}

@@ -6,7 +6,7 @@
   import Screen from '../apply/Screen.svelte';
   import { workplace } from '../../shared/careers/workplace.ts';
   import { queryParam, setQueryParam } from '../../router.svelte.ts';
-  import { careersText as s } from '../../shared/strings/careers.ts';
+  import { careersText as s } from '#messages';
   import Loaded from '../../ui/Loaded.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';
   import SearchField from '../../ui/SearchField.svelte';
@@ -37,7 +37,7 @@
         {@const found = items.filter(matches)}
         <div class="row apart">
           <SearchField label={s.search} bind:value={query} />
-          <p class="small soft" role="status">{s.count(found.length)}</p>
+          <p class="small soft" role="status">{s.count({ count: found.length })}</p>
         </div>
         <OpeningList openings={found} />
       {/if}

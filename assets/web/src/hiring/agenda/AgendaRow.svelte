@@ -1,15 +1,13 @@
 <!-- One interview of the agenda, with its actions and their dialogs. -->
 <script lang="ts">
   import { candidateUrl } from '../board/address.ts';
-  import { clock } from '../../formats.ts';
+  import { clock, list } from '../../formats.ts';
   import Lazy from '../../ui/Lazy.svelte';
   import { session } from '../../session.svelte.ts';
   import { attendAgain } from '../../shared/staffing/attendance.ts';
   import DeclineDialog from '../../shared/staffing/DeclineDialog.svelte';
-  import { agendaText as s } from '../strings/agenda.ts';
-  import { staffingText } from '../../shared/strings/staffing.ts';
+  import { agendaText as s, formatText, staffingText } from '#messages';
   import PhoneNumber from '../../shared/rounds/PhoneNumber.svelte';
-  import { formatText } from '../../shared/strings/formats.ts';
   import ActionMenu, { type Action } from '../../ui/ActionMenu.svelte';
   import Badge from '../../ui/Badge.svelte';
   import type { Entry } from './api.ts';
@@ -18,7 +16,7 @@
   let dialog = $state<'appointment' | 'decline' | null>(null);
   const onclose = (): void => void (dialog = null);
   const namesOf = (people: Entry['interviewers']): string =>
-    s.people(people.map((one) => (one.person_id === session.me?.id ? s.you : one.display_name)));
+    list(people.map((one) => (one.person_id === session.me?.id ? s.you : one.display_name)));
 
   let id = $derived(entry.interview_id);
   let name = $derived(namesOf(entry.candidates) || entry.title);
@@ -58,7 +56,7 @@
 <li data-interview={id}>
   <div>
     <time class="number" datetime={entry.starts_at}>{clock(entry.starts_at)}</time>
-    {#if entry.minutes}<p class="small soft">{s.minutes(entry.minutes)}</p>{/if}
+    {#if entry.minutes}<p class="small soft">{s.minutes({ n: entry.minutes })}</p>{/if}
   </div>
   <div class="facts">
     <div>
@@ -71,9 +69,11 @@
     </div>
     <div>
       {#if entry.interviewers.length > 0}<p class="small soft">
-          {s.panel(namesOf(entry.interviewers))}
+          {s.panel({ names: namesOf(entry.interviewers) })}
         </p>{/if}
-      {#if absent.length > 0}<p class="small absent">{s.declined(namesOf(absent))}</p>{/if}
+      {#if absent.length > 0}<p class="small absent">
+          {s.declined({ names: namesOf(absent) })}
+        </p>{/if}
       {#if entry.format === 'phone'}
         <p class="small soft">
           {formatText.call}
@@ -83,7 +83,7 @@
     </div>
   </div>
   <div>
-    <ActionMenu name={s.menu(name)} {actions} />
+    <ActionMenu name={s.menu({ name })} {actions} />
     {#if dialog === 'appointment'}
       <Lazy quiet load={() => import('../positions/forms/AppointmentDialog.svelte')}>
         {#snippet children(AppointmentDialog)}

@@ -1,9 +1,8 @@
 <!-- One candidate's answer to a question, in their own words. A long one starts folded. -->
 <script lang="ts">
   import { elapsed } from '../../shared/answers/figures.ts';
-  import { answersText as s } from '../../shared/strings/answers.ts';
-  import { sentence } from '../../strings/debrief.ts';
-  import { quoteText } from '../../shared/strings/quotes.ts';
+  import { answersText as s, quoteText, t } from '#messages';
+  import { sentence } from '../../shared/answers/sentence.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
   import type { CandidateAnswer } from '../../shared/answers/api.ts';
@@ -37,7 +36,7 @@
   {#if answer.pending}<p class="small soft">{s.pending}</p>{/if}
   {#each passages as { link, offset_ms, weak, typed, disputes, turns } (link)}
     <p class="place small">
-      <a href={link}>{quoteText.inTranscript(elapsed(offset_ms))}</a>
+      <a href={link}>{quoteText.inTranscript({ time: elapsed(offset_ms) })}</a>
       {#if weak}<Badge tone="warn">{s.weak}</Badge>{/if}
       {#if typed}<Badge>{s.typed}</Badge>{/if}
     </p>
@@ -48,7 +47,9 @@
       {#if speaker === null}
         <p class="said" dir="auto">{text}</p>
       {:else if text !== question}
-        <p class="small soft"><bdi>{speaker}</bdi>: <bdi>{text}</bdi></p>
+        <p class="small soft">
+          <bdi>{speaker}</bdi>{t.labelled({ label: '', value: '' })}<bdi>{text}</bdi>
+        </p>
       {/if}
     {/each}
   {:else}

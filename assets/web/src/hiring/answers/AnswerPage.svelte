@@ -2,7 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { Id } from '../../api/types.ts';
-  import { answersText as s } from '../../shared/strings/answers.ts';
+  import { answersText as s } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Loaded from '../../ui/Loaded.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';
@@ -40,7 +40,9 @@
           {wording}
         </p>
         <p class="small soft" role="status">
-          {s.shown(skipped + 1, skipped + items.length, total)}
+          {total > items.length
+            ? s.shownRange({ from: skipped + 1, to: skipped + items.length, total })
+            : s.shown({ total })}
         </p>
       </div>
       <div class="columns">

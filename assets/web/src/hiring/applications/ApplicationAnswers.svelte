@@ -3,7 +3,7 @@
   import { applications } from '../../shared/api/applications.ts';
   import { date } from '../../formats.ts';
   import { answerText } from '../board/answerFilters.ts';
-  import { answersText as s } from '../strings/applications.ts';
+  import { formAnswersText as s } from '#messages';
   import Loaded from '../../ui/Loaded.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';
 
@@ -23,7 +23,9 @@
         {#if answers.length > 0 || other_name}
           <div class="stack tight">
             <p class="applied">
-              {other_name ? s.appliedAs(date(at), other_name) : s.applied(date(at))}
+              {other_name
+                ? s.appliedAs({ date: date(at), name: other_name })
+                : s.applied({ date: date(at) })}
             </p>
             {#each answers as { question, answer } (question)}
               {@const asked = page.value?.questions.find(({ text }) => text === question)}

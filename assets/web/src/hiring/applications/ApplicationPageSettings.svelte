@@ -12,8 +12,7 @@
   import Modal from '../../parts/Modal.svelte';
   import Notice from '../../parts/Notice.svelte';
   import { session } from '../../session.svelte.ts';
-  import { pageText as s } from '../strings/applications.ts';
-  import { listingText } from '../../shared/strings/careers.ts';
+  import { listingText, pageText as s } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Disclosure from '../../ui/Disclosure.svelte';
   import Loaded from '../../ui/Loaded.svelte';

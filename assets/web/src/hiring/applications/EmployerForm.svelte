@@ -6,7 +6,7 @@
   import FormTrouble from '../../parts/FormTrouble.svelte';
   import Notice from '../../parts/Notice.svelte';
   import { load as loadSession, session } from '../../session.svelte.ts';
-  import { careersSettingsText as s } from '../../shared/strings/careers.ts';
+  import { careersSettingsText as s } from '#messages';
   import Button from '../../ui/Button.svelte';
   import DropZone from '../../ui/DropZone.svelte';
   import TextField from '../../ui/TextField.svelte';

@@ -5,9 +5,7 @@
   import { saying } from '../../api/client.ts';
   import Modal from '../../parts/Modal.svelte';
   import Notice from '../../parts/Notice.svelte';
-  import { t } from '../../strings.ts';
-  import { importText as s } from '../strings/applications.ts';
-  import { cvFileText } from '../../shared/strings/apply.ts';
+  import { cvFileText, importText as s, t } from '#messages';
   import Button from '../../ui/Button.svelte';
   import DropZone from '../../ui/DropZone.svelte';
   import ProgressBar from '../../ui/ProgressBar.svelte';
@@ -35,7 +33,7 @@
   let summary = $derived(
     Object.entries(s.counts).flatMap(([status, text]) => {
       const count = job.having(status as keyof typeof s.counts).length;
-      return count > 0 ? [text(count)] : [];
+      return count > 0 ? [text({ count })] : [];
     }),
   );
 
@@ -64,7 +62,7 @@
     if (adding) {
       await adding;
       const { length } = job.having('added');
-      if (length > 0) toast.show(text(length));
+      if (length > 0) toast.show(text({ count: length }));
       ondone();
     }
     onclose();
@@ -99,7 +97,7 @@
     </ul>
     {#if job.work}
       {@const { kind, done, all } = job.work}
-      <ProgressBar label={s[kind](done + 1, all)} share={done / all} />
+      <ProgressBar label={s[kind]({ done: done + 1, all })} share={done / all} />
     {/if}
     <p role="status" class:hidden-text={job.work}>{job.work ? '' : summary.join(' · ')}</p>
   {/if}
@@ -136,7 +134,7 @@
         busy={job.work !== null || (ready > 0 && job.having('reading').length > 0)}
         onclick={() => (ready > 0 ? add() : (open = false))}
       >
-        {ready > 0 ? s.add(ready) : s.done}
+        {ready > 0 ? s.add({ count: ready }) : s.done}
       </Button>
     {/if}
   </div>

@@ -2,7 +2,7 @@
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
   import { onMount } from 'svelte';
-  import { importText as s } from '../strings/applications.ts';
+  import { importText as s } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Checkbox from '../../ui/Checkbox.svelte';
   import TextField from '../../ui/TextField.svelte';
@@ -42,7 +42,7 @@
     {#if row.state === 'editing'}
       <Checkbox
         hideLabel
-        label={s.include(fileName)}
+        label={s.include({ file: fileName })}
         disabled={isLocked}
         bind:checked={row.isIncluded}
       />
@@ -58,7 +58,7 @@
       <TextField
         name="name"
         hideLabel
-        label={s.nameOf(fileName)}
+        label={s.nameOf({ file: fileName })}
         placeholder={s.name}
         autocomplete="off"
         readonly={isLocked}
@@ -67,7 +67,7 @@
       <TextField
         name="email"
         hideLabel
-        label={s.emailOf(fileName)}
+        label={s.emailOf({ file: fileName })}
         placeholder={s.email}
         inputmode="email"
         autocomplete="off"
@@ -76,7 +76,7 @@
       />
     </div>
     {#if (!problem || isDoubted) && others.length > 0}
-      <p class="small soft">{s.otherEmails(others)}</p>
+      <p class="small soft">{s.otherEmails({ emails: others.join(', ') })}</p>
     {/if}
   {:else if row.state !== 'unreadable'}
     <div class="fields">
@@ -88,7 +88,7 @@
     <p class="problem small">
       {problem}
       {#if isDoubted && !isLocked}
-        <Button aria-label={s.confirmOf(fileName)} onclick={confirm}>{s.confirm}</Button>
+        <Button aria-label={s.confirmOf({ file: fileName })} onclick={confirm}>{s.confirm}</Button>
       {/if}
     </p>
   {/if}

@@ -5,9 +5,7 @@
   import { type ApplicationPage, applications, concerns } from '../../shared/api/applications.ts';
   import { type Checks, Form, needed } from '../../parts/form.svelte.ts';
   import FormTrouble from '../../parts/FormTrouble.svelte';
-  import { t } from '../../strings.ts';
-  import { pageText as s } from '../strings/applications.ts';
-  import { listingText } from '../../shared/strings/careers.ts';
+  import { listingText, pageText as s, t } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Checkbox from '../../ui/Checkbox.svelte';
   import Disclosure from '../../ui/Disclosure.svelte';

@@ -8,7 +8,7 @@
   import Checkbox from '../../ui/Checkbox.svelte';
   import Select from '../../ui/Select.svelte';
   import TextField from '../../ui/TextField.svelte';
-  import { pageText as s } from '../strings/applications.ts';
+  import { pageText as s } from '#messages';
   import { dropsWording, hasOptions, QUESTIONS_MAX } from './questions.ts';
 
   interface Props {
@@ -36,14 +36,14 @@
     <div class="question stack tight">
       <TextField
         name="questions[{n}].text"
-        label={s.question(n + 1)}
+        label={s.question({ n: n + 1 })}
         error={errors[`questions[${n}].text`]}
         bind:value={question.text}
       />
       <div class="settings">
         <Select
           name="questions[{n}].kind"
-          label={s.kind(n + 1)}
+          label={s.kind({ n: n + 1 })}
           hideLabel
           options={KINDS}
           bind:value={() => question.kind ?? 'text', (kind) => (question.kind = kind)}
@@ -54,7 +54,7 @@
         />
         <Button
           variant="quiet"
-          aria-label={s.removeQuestion(n + 1)}
+          aria-label={s.removeQuestion({ n: n + 1 })}
           onclick={() => replace(questions.filter((other) => other !== question))}
         >
           <X />
@@ -63,7 +63,7 @@
       {#if hasOptions(question)}
         <TextField
           name="questions[{n}].options"
-          label={s.options(n + 1)}
+          label={s.options({ n: n + 1 })}
           hideLabel
           placeholder={s.optionPerLine}
           rows={Math.max(3, question.options?.length ?? 0)}

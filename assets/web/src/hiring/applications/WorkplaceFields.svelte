@@ -1,13 +1,12 @@
 <!-- Where the work is: a place, its country, and the countries in which remote work is possible. -->
 <script lang="ts">
   import X from '@lucide/svelte/icons/x';
-  import { pageText } from '../strings/applications.ts';
-  import { listingText as s } from '../../shared/strings/careers.ts';
+  import { regionName } from '../../formats.ts';
+  import { listingText as s, pageText } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Checkbox from '../../ui/Checkbox.svelte';
   import Select from '../../ui/Select.svelte';
   import TextField from '../../ui/TextField.svelte';
-  import { countryName } from '../../shared/careers/workplace.ts';
 
   interface Props {
     location: string;
@@ -28,7 +27,7 @@
   let fieldset = $state<HTMLElement>();
   let countries = $derived(
     choices
-      .map((value) => ({ value, label: countryName(value) }))
+      .map((value) => ({ value, label: regionName(value) }))
       .sort((a, b) => a.label.localeCompare(b.label)),
   );
 
@@ -72,7 +71,7 @@
           <div class="country">
             <Select
               name="remote_countries"
-              label={s.remoteCountry(n + 1)}
+              label={s.remoteCountry({ n: n + 1 })}
               hideLabel
               options={code ? countries : [{ value: '', label: s.addCountry }, ...countries]}
               error={errors['remote_countries']}
@@ -81,7 +80,7 @@
             {#if code}
               <Button
                 variant="quiet"
-                aria-label={s.removeCountry(countryName(code))}
+                aria-label={s.removeCountry({ name: regionName(code) })}
                 onclick={() => remove(n)}
               >
                 <X />

@@ -2,7 +2,7 @@
 import { applications } from '../../shared/api/applications.ts';
 import { ApiError, saying } from '../../api/client.ts';
 import { address } from '../../parts/form.svelte.ts';
-import { importText as s } from '../strings/applications.ts';
+import { importText as s } from '#messages';
 import { contactOf, type Doubt } from './contact.ts';
 import { fileProblem, fileRefusal } from '../../shared/cv/cvFile.ts';
 import { FILES_MAX, isHidden } from './droppedFiles.ts';
@@ -64,7 +64,7 @@ export class CvImport {
   async take(all: File[]): Promise<void> {
     const files = all.filter(({ name }) => !isHidden(name));
     if (files.length === 0 || files.length > FILES_MAX) {
-      this.problem = files.length === 0 ? s.noFiles : s.tooMany(FILES_MAX);
+      this.problem = files.length === 0 ? s.noFiles : s.tooMany({ max: FILES_MAX });
       return;
     }
     // A cover letter has its CV's email address, and must not take its place.
@@ -114,7 +114,7 @@ export class CvImport {
     if (row.refusal || row.state !== 'editing' || !row.isIncluded) return row.refusal;
     if (address(row.email)) return row.isScan ? s.scan : s.noEmail;
     const owner = this.owners[row.mailbox];
-    if (owner && owner !== row) return s.duplicate(owner.file.name);
+    if (owner && owner !== row) return s.duplicate({ file: owner.file.name });
     if (row.name.trim() === '') return s.noName;
     return row.doubt ? s.doubts[row.doubt] : '';
   }

@@ -1,5 +1,5 @@
 // Turns a drop into its files, also those inside folders.
-import { importText as s } from '../strings/applications.ts';
+import { importText as s } from '#messages';
 
 // Each file is a row that a person checks.
 export const FILES_MAX = 500;
@@ -33,7 +33,7 @@ export async function droppedFiles(event: DragEvent): Promise<File[]> {
     for (;;) {
       const batch = await read<FileSystemEntry[]>((...done) => reader.readEntries(...done));
       if (batch.length === 0) break;
-      if (entries.push(...batch) > ENTRIES_MAX) throw new Error(s.tooMany(FILES_MAX));
+      if (entries.push(...batch) > ENTRIES_MAX) throw new Error(s.tooMany({ max: FILES_MAX }));
     }
   }
   if (files.length === 0 && entries.length > 0) throw new Error(s.noFiles);

@@ -1,6 +1,6 @@
 // An application question while it is edited, and as it is saved.
 import type { ApplicationQuestion } from '../../shared/api/applications.ts';
-import { pageText as s } from '../strings/applications.ts';
+import { pageText as s } from '#messages';
 
 export const QUESTIONS_MAX = 5;
 const OPTIONS_MAX = 20;
@@ -27,9 +27,10 @@ export const isBlank = (question: ApplicationQuestion): boolean =>
 export function optionsProblem(question: ApplicationQuestion): string | undefined {
   const { options } = cleaned(question);
   if (!options) return undefined;
-  if (options.length < 2 || options.length > OPTIONS_MAX) return s.optionCount(OPTIONS_MAX);
+  if (options.length < 2 || options.length > OPTIONS_MAX)
+    return s.optionCount({ max: OPTIONS_MAX });
   const long = options.findIndex((option) => Array.from(option).length > OPTION_CHARS_MAX);
-  return long < 0 ? undefined : s.optionTooLong(long + 1, OPTION_CHARS_MAX);
+  return long < 0 ? undefined : s.optionTooLong({ n: long + 1, max: OPTION_CHARS_MAX });
 }
 
 // Answers are stored under their wording, so filters stop finding them when it changes.

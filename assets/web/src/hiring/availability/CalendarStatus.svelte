@@ -6,7 +6,7 @@
   import { date, dateTime } from '../../formats.ts';
   import Notice from '../../parts/Notice.svelte';
   import { session } from '../../session.svelte.ts';
-  import { availability as strings } from '../strings/availability.ts';
+  import { availability as strings, t } from '#messages';
   import ActionMenu, { type Action } from '../../ui/ActionMenu.svelte';
   import Button from '../../ui/Button.svelte';
   import Confirm from '../../ui/Confirm.svelte';
@@ -38,10 +38,11 @@
       new Date(Date.parse(read_at) + days * DAY_MS).toISOString();
     const sentences = [
       problem && s.problems[problem],
-      outdated ? s.outdated : problem && s.keptUntil(dateTime(daysLater(1))),
-      summary.unreadable_events > 0 && s.unreadableEvents(summary.unreadable_events),
-      summary.unknown_zones.length > 0 && s.unknownZones(summary.unknown_zones),
-      summary.covers_until < daysLater(366) && s.cutShort(date(summary.covers_until)),
+      outdated ? s.outdated : problem && s.keptUntil({ when: dateTime(daysLater(1)) }),
+      summary.unreadable_events > 0 && s.unreadableEvents({ n: summary.unreadable_events }),
+      summary.unknown_zones.length > 0 &&
+        s.unknownZones({ zones: summary.unknown_zones.map((text) => t.quoted({ text })) }),
+      summary.covers_until < daysLater(366) && s.cutShort({ date: date(summary.covers_until) }),
     ];
     return sentences.filter(Boolean).join(' ');
   });
@@ -80,7 +81,9 @@
   {#if calendar}
     <p>
       <strong>{calendar.host}</strong>
-      <span class="small soft">{isReading ? s.reading : s.read(dateTime(calendar.read_at))}</span>
+      <span class="small soft">
+        {isReading ? s.reading : s.read({ when: dateTime(calendar.read_at) })}
+      </span>
     </p>
     <Button busy={isReading} onclick={() => refresh(s.refreshed)}>{s.refresh}</Button>
     <ActionMenu name={s.actions} {actions} />

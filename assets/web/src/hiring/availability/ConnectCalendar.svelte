@@ -2,7 +2,7 @@
 <script lang="ts">
   import { ApiError } from '../../api/client.ts';
   import { Form } from '../../parts/form.svelte.ts';
-  import { availability as strings } from '../strings/availability.ts';
+  import { availability as strings } from '#messages';
   import FormDialog from '../../ui/FormDialog.svelte';
   import TextField from '../../ui/TextField.svelte';
   import Values from '../../ui/Values.svelte';
@@ -21,7 +21,7 @@
   let url = $state('');
   let checks = $derived({ url: SECURE.test(url) ? undefined : s.problems.invalid_address });
   let refusals: Record<string, string> = $derived({
-    'input.invalid': s.notAllowed(hosts),
+    'input.invalid': s.notAllowed({ hosts }),
     'input.unreadable': s.unreadable,
     'input.unsupported_type': s.problems.not_a_calendar,
     'input.too_large': s.problems.too_large,
@@ -48,6 +48,6 @@
     error={form.errors.url}
     bind:value={url}
   />
-  <div class="small"><Values values={s.providers} /></div>
+  <div class="small"><Values values={Object.entries(s.providers)} /></div>
   <p class="small soft" role="status">{form.busy ? s.reading : s.privacy}</p>
 </FormDialog>

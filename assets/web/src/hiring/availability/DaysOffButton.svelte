@@ -3,7 +3,7 @@
   import CalendarOff from '@lucide/svelte/icons/calendar-off';
   import Button from '../../ui/Button.svelte';
   import Lazy from '../../ui/Lazy.svelte';
-  import { availability } from '../strings/availability.ts';
+  import { availability } from '#messages';
 
   // `onclose`: the days may have changed.
   let { quiet = false, onclose }: { quiet?: boolean; onclose: () => void } = $props();

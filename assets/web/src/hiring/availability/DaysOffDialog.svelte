@@ -12,7 +12,7 @@
   import Loaded from '../../ui/Loaded.svelte';
   import TextField from '../../ui/TextField.svelte';
   import { ownZone } from '../../visit/when.ts';
-  import { availability } from '../strings/availability.ts';
+  import { availability } from '#messages';
   import { changeDaysOff, type DayOff, loadDaysOff } from './daysOff.ts';
   import { checkDates, dateRange } from './times.ts';
 
@@ -30,7 +30,7 @@
   async function add(): Promise<void> {
     const until = last || from;
     stored.value = await changeDaysOff({ add: [{ from, until, ...(name.trim() && { name }) }] });
-    announce(s.added(dateRange(from, until)));
+    announce(s.added({ dates: dateRange(from, until) }));
     from = last = name = '';
     element?.querySelector('input')?.focus();
   }
@@ -84,7 +84,7 @@
   {#if removed}
     {@const day = removed}
     <div class="row apart" role="status">
-      {s.removed(dateRange(day.from, day.until))}
+      {s.removed({ dates: dateRange(day.from, day.until) })}
       <Button onclick={() => change('add', day)}>{s.undo}</Button>
     </div>
   {/if}
@@ -96,7 +96,7 @@
           <ListItem title={dates} detail={day.name ?? ''}>
             <Button
               variant="quiet"
-              aria-label={s.remove(dates)}
+              aria-label={s.remove({ dates })}
               onclick={() => change('remove', day)}
             >
               <X />

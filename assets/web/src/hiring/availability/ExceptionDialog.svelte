@@ -1,7 +1,7 @@
 <!-- Adds dates on which the weekly hours do not apply. -->
 <script lang="ts">
   import { type Checks, Form } from '../../parts/form.svelte.ts';
-  import { availability } from '../strings/availability.ts';
+  import { availability } from '#messages';
   import FormDialog from '../../ui/FormDialog.svelte';
   import Segmented from '../../ui/Segmented.svelte';
   import TextField from '../../ui/TextField.svelte';

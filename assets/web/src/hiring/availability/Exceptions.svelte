@@ -2,7 +2,7 @@
 <script lang="ts">
   import Plus from '@lucide/svelte/icons/plus';
   import X from '@lucide/svelte/icons/x';
-  import { availability } from '../strings/availability.ts';
+  import { availability } from '#messages';
   import Button from '../../ui/Button.svelte';
   import ListItem from '../../ui/ListItem.svelte';
   import Section from '../../ui/Section.svelte';
@@ -30,7 +30,9 @@
   function remove(button: HTMLElement, removed: HoursException): void {
     button.closest('section')?.querySelector('button')?.focus();
     exceptions = coming.filter((one) => one !== removed);
-    toast.show(s.removed(dateRange(removed.from, removed.until)), async () => add(removed));
+    toast.show(s.removed({ dates: dateRange(removed.from, removed.until) }), async () =>
+      add(removed),
+    );
   }
 
   function describe({ hours }: HoursException): string {
@@ -48,7 +50,7 @@
         <ListItem title={dates} detail={describe(exception)}>
           <Button
             variant="quiet"
-            aria-label={s.remove(dates)}
+            aria-label={s.remove({ dates })}
             onclick={(event) => remove(event.currentTarget, exception)}
           >
             <X />

@@ -3,8 +3,7 @@
   import { onDestroy } from 'svelte';
   import Notice from '../../parts/Notice.svelte';
   import { allZones, city } from '../../positions/zone.ts';
-  import { t } from '../../strings.ts';
-  import { availability as s } from '../strings/availability.ts';
+  import { availability as s, t } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Select from '../../ui/Select.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
@@ -22,7 +21,9 @@
   // The city comes first, so that typing it finds its zone.
   const ZONES = allZones().sort((a, b) => city(a).localeCompare(city(b)));
   const zoneName = (zone: string): string =>
-    zone.includes('/') ? s.hours.zoneIn(city(zone), zone.slice(0, zone.indexOf('/'))) : zone;
+    zone.includes('/')
+      ? s.hours.zoneIn({ city: city(zone), region: zone.slice(0, zone.indexOf('/')) })
+      : zone;
 
   let heading = $state<HTMLElement>();
   let hours = $derived(draft.hours);
@@ -99,13 +100,17 @@
       <Select
         name="buffer_minutes"
         label={s.hours.buffer}
-        options={choices([0, 5, 10, 15, 30, 45, 60], hours.buffer_minutes, s.hours.minutes)}
+        options={choices([0, 5, 10, 15, 30, 45, 60], hours.buffer_minutes, (n) =>
+          s.hours.minutes({ n }),
+        )}
         bind:value={hours.buffer_minutes}
       />
       <Select
         name="daily_max"
         label={s.hours.dailyMax}
-        options={choices([0, 1, 2, 3, 4, 5, 6, 8, 10], hours.daily_max ?? 0, s.hours.atMost)}
+        options={choices([0, 1, 2, 3, 4, 5, 6, 8, 10], hours.daily_max ?? 0, (n) =>
+          s.hours.atMost({ n }),
+        )}
         bind:value={() => hours.daily_max ?? 0, (max) => (hours.daily_max = max || null)}
       />
     </div>

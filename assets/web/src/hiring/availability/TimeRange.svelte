@@ -1,6 +1,6 @@
 <!-- The start and end of some hours. An end at midnight is stored as 24:00. -->
 <script lang="ts">
-  import { availability } from '../strings/availability.ts';
+  import { availability } from '#messages';
   import { isOrdered } from './times.ts';
 
   interface Props {
@@ -21,13 +21,13 @@
 </script>
 
 <div>
-  <input class="input" type="time" aria-label={s.from(label)} bind:value={from} />
+  <input class="input" type="time" aria-label={s.from({ day: label })} bind:value={from} />
   <span class="soft" aria-hidden="true">–</span>
   <input
     {...error}
     class="input"
     type="time"
-    aria-label={s.to(label)}
+    aria-label={s.to({ day: label })}
     bind:value={() => (to === '24:00' ? '00:00' : to), setEnd}
   />
   {#if !isValid}<p class="small" id={uid}>{s.order}</p>{/if}

@@ -1,6 +1,6 @@
 <!-- A week's free and busy times: columns on a time scale, or a list where those do not fit. -->
 <script lang="ts">
-  import { availability } from '../strings/availability.ts';
+  import { availability } from '#messages';
   import type { Week } from './api.ts';
   import { blocksOf, visibleHours } from './blocks.ts';
   import { DAY_MINUTES, dayName, hourName, timeRange } from './times.ts';

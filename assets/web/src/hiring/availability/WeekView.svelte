@@ -3,7 +3,7 @@
   import ChevronLeft from '@lucide/svelte/icons/chevron-left';
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import { queryParam, setQueryParam } from '../../router.svelte.ts';
-  import { availability as strings } from '../strings/availability.ts';
+  import { availability as strings } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Loaded from '../../ui/Loaded.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';

@@ -1,7 +1,7 @@
 <!-- The hours of each day of the week. -->
 <script lang="ts">
   import X from '@lucide/svelte/icons/x';
-  import { availability } from '../strings/availability.ts';
+  import { availability } from '#messages';
   import ActionMenu, { type Action } from '../../ui/ActionMenu.svelte';
   import Button from '../../ui/Button.svelte';
   import Checkbox from '../../ui/Checkbox.svelte';
@@ -33,7 +33,7 @@
     const before = $state.snapshot(weekly);
     const selected = DAYS.filter((day) => on(day).length > 0);
     weekly = selected.flatMap((day) => on(source).map((hours) => ({ ...hours, day })));
-    toast.show(s.copied(weekdayName(source, 'long')), async () => {
+    toast.show(s.copied({ day: weekdayName(source, 'long') }), async () => {
       weekly = before;
     });
   }
@@ -60,14 +60,14 @@
       />
       <div class="periods">
         {#each periods as hours, n (n)}
-          {@const label = n === 0 ? name : s.nth(name, n + 1)}
+          {@const label = n === 0 ? name : s.nth({ day: name, n: n + 1 })}
           <TimeRange {label} bind:from={hours.from} bind:to={hours.to} />
           {#if n === 0}
-            <ActionMenu name={s.actions(name)} actions={actions(day)} />
+            <ActionMenu name={s.actions({ day: name })} actions={actions(day)} />
           {:else}
             <Button
               variant="quiet"
-              aria-label={s.remove(label)}
+              aria-label={s.remove({ day: label })}
               onclick={(event) => remove(event.currentTarget, hours)}
             >
               <X />

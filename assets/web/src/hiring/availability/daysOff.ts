@@ -2,7 +2,7 @@
 import { http } from '../../lib/api/http.ts';
 import type { Schemas } from '../../lib/api/schemas.ts';
 import { Resource } from '../../ui/resource.svelte.ts';
-import { availability } from '../strings/availability.ts';
+import { availability } from '#messages';
 import { dateRange } from './times.ts';
 
 export type DayOff = Schemas['DayOff'];
@@ -19,5 +19,9 @@ export async function changeDaysOff(body: Schemas['DaysOffBody']): Promise<DayOf
 export function warningsFor(dates: readonly string[], daysOff: readonly DayOff[]): string[] {
   return daysOff
     .filter(({ from, until }) => dates.some((date) => from <= date && date <= until))
-    .map(({ from, until, name }) => availability.daysOff.warning(dateRange(from, until), name));
+    .map(({ from, until, name }) => {
+      const dates = dateRange(from, until);
+      const s = availability.daysOff;
+      return name ? s.namedWarning({ dates, name }) : s.warning({ dates });
+    });
 }

@@ -1,12 +1,13 @@
 // Local dates (`2027-03-22`) and times of day (`09:30`), which belong to no time zone.
-import { availability } from '../strings/availability.ts';
+import { dateFormat } from '../../formats.ts';
+import { availability } from '#messages';
 import type { DailyHours } from './api.ts';
 
 export const DAY_MINUTES = 24 * 60;
 const MINUTE_MS = 60_000;
 
 const format = (options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat =>
-  new Intl.DateTimeFormat(undefined, { ...options, timeZone: 'UTC' });
+  dateFormat({ ...options, timeZone: 'UTC' });
 const CLOCK = format({ timeStyle: 'short' });
 const HOUR = format({ hour: 'numeric' });
 const DATE = format({ dateStyle: 'medium' });

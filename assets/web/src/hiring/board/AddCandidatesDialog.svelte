@@ -10,9 +10,7 @@
   import FormTrouble from '../../parts/FormTrouble.svelte';
   import Modal from '../../parts/Modal.svelte';
   import Notice from '../../parts/Notice.svelte';
-  import { boardText } from '../../shared/strings/board.ts';
-  import { imports } from '../../shared/strings/imports.ts';
-  import { positions } from '../../strings/positions.ts';
+  import { boardText, imports, positions } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Segmented from '../../ui/Segmented.svelte';
   import TextField from '../../ui/TextField.svelte';
@@ -54,7 +52,7 @@
     const who = name.trim();
     name = email = '';
     await ondone();
-    result = added > 0 ? s.addedOne(who) : s.knownOne(who);
+    result = added > 0 ? s.addedOne({ name: who }) : s.knownOne({ name: who });
   }
   async function addAll(): Promise<void> {
     const read = await list.confirmed();
@@ -62,7 +60,7 @@
     if (read.rows.some(isImportable)) {
       const { added, known } = await addList(position, list.source, list.options);
       await ondone();
-      result = [s.added(added), ...(known > 0 ? [s.known(known)] : [])].join(' ');
+      result = [s.added({ n: added }), ...(known > 0 ? [s.known({ n: known })] : [])].join(' ');
     } else if (list.preview) {
       throw new Error(imports.nothingReady);
     }
@@ -146,7 +144,7 @@
         {#if !list.preview}<Button onclick={onclose}>{s.done}</Button>{/if}
         <Button variant="primary" submit busy={form.busy || list.reading}>
           {#if form.busy}{s.busy}{:else}{list.preview
-              ? imports.importCandidates(ready)
+              ? imports.importCandidates({ n: ready })
               : s.add}{/if}
         </Button>
       </div>

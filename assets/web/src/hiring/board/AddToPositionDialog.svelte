@@ -12,7 +12,8 @@
   import { Resource } from '../../ui/resource.svelte.ts';
   import Select from '../../ui/Select.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
-  import { copyText as s, directoryText } from '../strings/table.ts';
+  import { someNames } from '../../shared/staffing/someNames.ts';
+  import { copyText as s, directoryText } from '#messages';
   import { peopleOf, type Row } from './rows.ts';
   import { namesOf } from './rules.ts';
 
@@ -43,18 +44,24 @@
     for (const [from, people] of Object.entries(peopleOf(copied))) {
       added += await pipeline.copy(from, people, to, agreed);
     }
-    const text = s.done(
-      namesOf(rows),
-      added,
-      options.find(({ value }) => value === to)?.label ?? '',
-    );
+    const position = options.find(({ value }) => value === to)?.label ?? '';
+    const partial = added === 0 ? s.done.none : s.done.some;
+    const message = added === rows.length ? s.done.all : partial;
+    const text = message({ count: rows.length, names: namesOf(rows), added, position });
     await ondone?.();
     toast.show(text);
     onclose();
   }
 </script>
 
-<FormDialog title={s.title(namesOf(rows))} action={s.action} {form} {checks} {run} {onclose}>
+<FormDialog
+  title={s.title({ names: namesOf(rows), count: rows.length })}
+  action={s.action}
+  {form}
+  {checks}
+  {run}
+  {onclose}
+>
   <Loaded resource={positions}>
     {#if options.length === 0}
       <Notice text={s.none}><Button href="/positions">{directoryText.toPositions}</Button></Notice>
@@ -70,7 +77,7 @@
       {#if toAsk.length > 0}
         <Checkbox
           name="agreed"
-          label={s.agreed(toAsk)}
+          label={s.agreed({ count: toAsk.length, names: someNames(toAsk) })}
           about={s.agreedAbout}
           bind:checked={agreed}
         />

@@ -4,9 +4,10 @@
   import X from '@lucide/svelte/icons/x';
   import Menu from '../../parts/Menu.svelte';
   import Checkbox from '../../ui/Checkbox.svelte';
-  import { filterText as s } from '../strings/table.ts';
+  import { filterText as s } from '#messages';
   import {
     type AnswerFilter,
+    answerText,
     conditionText,
     filterOf,
     FILTERS_MAX,
@@ -59,7 +60,7 @@
               <div class="options">
                 {#each optionsOf(question) as option (option)}
                   <Checkbox
-                    label={option}
+                    label={answerText(option, question)}
                     bind:checked={
                       () => chosen.includes(option), () => toggle(question.text, chosen, option)
                     }
@@ -74,13 +75,14 @@
   {/if}
   {#if value.length > 0}<div class="chips">
       {#each value as filter, n (n)}
-        {@const condition = conditionText(filter)}
+        {@const asked = questions.find(({ text }) => text === filter.question)}
+        {@const condition = conditionText(filter, asked)}
         <span class="badge" title="{filter.question} {condition}">
           <bdi class="question">{filter.question}</bdi>
           <bdi class="condition">{condition}</bdi>
           <button
             type="button"
-            aria-label={s.remove(filter.question)}
+            aria-label={s.remove({ question: filter.question })}
             onclick={() => remove(filter.question)}
           >
             <X />

@@ -1,6 +1,6 @@
 <!-- The bounds of a filter on a number. They apply on Enter, or when a field is left. -->
 <script lang="ts">
-  import { filterText as s } from '../strings/table.ts';
+  import { filterText as s } from '#messages';
   import type { AnswerFilter } from './answerFilters.ts';
 
   interface Props {

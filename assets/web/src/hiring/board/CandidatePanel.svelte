@@ -5,8 +5,7 @@
   import X from '@lucide/svelte/icons/x';
   import type { Component } from 'svelte';
   import type { Position } from '../../api/hiring.ts';
-  import { boardText } from '../../shared/strings/board.ts';
-  import { candidateText } from '../strings/candidates.ts';
+  import { boardText, candidateText, t } from '#messages';
   import Avatar from '../../ui/Avatar.svelte';
   import Button from '../../ui/Button.svelte';
   import Lazy from '../../ui/Lazy.svelte';
@@ -40,7 +39,7 @@
   <Button
     variant="quiet"
     aria-label={label}
-    title={s.withKey(label, key)}
+    title={s.withKey({ action: label, key })}
     busy={!works}
     onclick={run}
   >
@@ -67,7 +66,7 @@
     <div class="controls no-print">
       {@render control(ChevronUp, s.previous, 'K', panel.has(-1), () => panel.move(-1))}
       {@render control(ChevronDown, s.next, 'J', panel.has(1), () => panel.move(1))}
-      {@render control(X, s.close, 'Esc', true, () => panel.close())}
+      {@render control(X, s.close, t.keyNames.escape, true, () => panel.close())}
     </div>
   </header>
   <Lazy load={() => import('./CandidateProfile.svelte')}>

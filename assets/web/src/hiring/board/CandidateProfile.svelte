@@ -10,9 +10,7 @@
   import Timeline from '../candidates/Timeline.svelte';
   import Notice from '../../parts/Notice.svelte';
   import CandidateDialog from '../positions/forms/CandidateDialog.svelte';
-  import { boardText } from '../../shared/strings/board.ts';
-  import { candidateText as s } from '../strings/candidates.ts';
-  import { t } from '../../strings.ts';
+  import { boardText, candidateText as s, t } from '#messages';
   import AdjustmentRequest from '../today/AdjustmentRequest.svelte';
   import type { Action } from '../../ui/ActionMenu.svelte';
   import Button from '../../ui/Button.svelte';

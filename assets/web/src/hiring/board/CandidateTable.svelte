@@ -3,7 +3,7 @@
   import ArrowDown from '@lucide/svelte/icons/arrow-down';
   import ArrowUp from '@lucide/svelte/icons/arrow-up';
   import ChevronsUpDown from '@lucide/svelte/icons/chevrons-up-down';
-  import { boardText } from '../../shared/strings/board.ts';
+  import { boardText } from '#messages';
   import Checkbox from '../../ui/Checkbox.svelte';
   import { rowUrl } from './address.ts';
   import type { Column } from './columns.ts';
@@ -79,7 +79,7 @@
         <tr data-candidate={id} data-stage={row.stage} onclick={(event) => open(event, row)}>
           <td class="select">
             <Checkbox
-              label={bulk.select(name)}
+              label={bulk.select({ name })}
               hideLabel
               disabled={selection.isFull && !selection.has(row)}
               bind:checked={() => selection.has(row), (wanted) => selection.set([row], wanted)}

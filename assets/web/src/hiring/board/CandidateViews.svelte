@@ -2,8 +2,8 @@
 <script lang="ts">
   import type { Position } from '../../api/hiring.ts';
   import type { PipelinePage } from '../../shared/api/pipeline.ts';
-  import { boardText } from '../../shared/strings/board.ts';
-  import { pipelineText } from '../strings/pipeline.ts';
+  import { whole } from '../../formats.ts';
+  import { boardText, pipelineText } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Select from '../../ui/Select.svelte';
   import Tabs from '../../ui/Tabs.svelte';
@@ -38,24 +38,28 @@
     if (list.round) return roundUrl(list.round);
     return list.stage === 'new' ? `${path}?stage=new` : groupUrl(list.group);
   });
+  // Brackets keep the count apart from a title such as "Round 2".
+  function tabLabel(title: string, n: number): string {
+    return /\d$/.test(title) ? `${title} (${whole(n)})` : `${title} ${whole(n)}`;
+  }
   // A tab that is left out while it is empty.
   function optional(query: string, title: string, n: number): { href: string; label: string }[] {
     const href = `${path}?${query}`;
-    return n > 0 || href === current ? [{ href, label: s.tab(title, n) }] : [];
+    return n > 0 || href === current ? [{ href, label: tabLabel(title, n) }] : [];
   }
   let links = $derived([
-    { href: path, label: s.tab(s.active, page.active) },
+    { href: path, label: tabLabel(s.active, page.active) },
     ...optional('stage=new', pipelineText.stages.new, list.newCount),
     ...(position.rounds.length > 1 || list.newCount > 0 || list.round ? page.rounds : []).map(
       ({ round, count }) => ({
         href: roundUrl(round),
-        label: s.tab(roundTitle(position, round), count),
+        label: tabLabel(roundTitle(position, round), count),
       }),
     ),
     ...optional('not_told=true', s.notTold, page.not_told),
     ...optional('kept=true', s.kept, page.kept),
-    { href: groupUrl('archived'), label: s.tab(s.archived, page.archived) },
-    { href: groupUrl('all'), label: s.tab(s.all, list.size) },
+    { href: groupUrl('archived'), label: tabLabel(s.archived, page.archived) },
+    { href: groupUrl('all'), label: tabLabel(s.all, list.size) },
   ]);
   let stages = $derived(
     page.stages
@@ -66,7 +70,7 @@
         label:
           list.round || list.mark || list.answers.length > 0
             ? pipelineText.stages[stage]
-            : s.option(pipelineText.stages[stage], count),
+            : s.option({ stage: pipelineText.stages[stage], n: count }),
       })),
   );
   let selection = $derived(list.selection);
@@ -109,7 +113,7 @@
     actions={{ ...actions, isDue: actions.isDue && !opened }}
     busy={workflow.busy}
     all={offersAll
-      ? { label: boardText.bulk.selectAll(page.total), load: () => list.matches() }
+      ? { label: boardText.bulk.selectAll({ n: page.total }), load: () => list.matches() }
       : null}
   >
     {#snippet select()}
@@ -124,7 +128,7 @@
     {/snippet}
     <AnswerFilters questions={page.questions} value={list.answers} onchange={filterAnswers} />
   </ListToolbar>
-  <p class="hidden-text" role="status">{s.found(page.total)}</p>
+  <p class="hidden-text" role="status">{s.found({ n: page.total })}</p>
   <div class="results" tabindex="-1" bind:this={results}>
     {#if page.items.length > 0}
       <CandidateTable
@@ -148,7 +152,11 @@
 {#if page.total > PAGE_SIZE}
   <nav class="row apart" aria-label={s.pages}>
     <p class="small soft">
-      {s.range(list.offset + 1, list.offset + page.items.length, page.total)}
+      {s.range({
+        first: list.offset + 1,
+        last: list.offset + page.items.length,
+        total: page.total,
+      })}
     </p>
     <div class="row">
       <Button busy={list.offset === 0} onclick={() => turn(-1)}>{s.previous}</Button>

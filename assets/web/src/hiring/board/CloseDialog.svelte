@@ -10,13 +10,11 @@
   import Composer from '../../shared/mail/Composer.svelte';
   import { MessageDraft } from '../../shared/mail/draft.svelte.ts';
   import type { Addressee, OnProgress } from '../../shared/mail/recipients.ts';
-  import { emailText } from '../../shared/mail/strings.ts';
+  import { closingText as s, emailText, pipelineText } from '#messages';
   import Confirm from '../../ui/Confirm.svelte';
   import Loaded from '../../ui/Loaded.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';
   import { toast } from '../../ui/toast.svelte.ts';
-  import { closingText as s } from '../strings/closing.ts';
-  import { pipelineText } from '../strings/pipeline.ts';
 
   interface Props {
     position: Position;
@@ -29,7 +27,9 @@
   const position = untrack(() => given);
   const { id } = position;
   const closes = position.state === 'open';
-  const title = closes ? s.title(position.title) : s.tellTitle(position.title);
+  const title = closes
+    ? s.title({ position: position.title })
+    : s.tellTitle({ position: position.title });
   const resource = new Resource(() => pipeline.closing(id));
   const draft = new MessageDraft('closing', id, s.message);
   const waitingIn = ({ items, not_told }: Closing): ClosingCandidate[] => [...items, ...not_told];
@@ -49,17 +49,17 @@
   function effects({ interviews, sends_mail }: Closing): string {
     const { candidates, retention_days: days } = position;
     const all = [s.stops];
-    if (interviews > 0) all.push(s.cancels(interviews));
+    if (interviews > 0) all.push(s.cancels({ n: interviews }));
     if (interviews > 0 && !sends_mail) all.push(s.noCancellations);
     if (candidates > 0) {
       const day = days === null ? null : date(goesOn(new Date().toISOString(), days));
-      all.push(day ? s.deletesOn(candidates, day) : s.deletesByRule(candidates));
+      all.push(day ? s.deletesOn({ n: candidates, day }) : s.deletesByRule({ n: candidates }));
     }
     return all.join(' ');
   }
   async function finish(result = ''): Promise<void> {
     await ondone();
-    toast.show(`${closes ? s.closed(position.title) : ''} ${result}`.trim());
+    toast.show(`${closes ? s.closed({ position: position.title }) : ''} ${result}`.trim());
     onclose();
   }
   async function close(): Promise<void> {
@@ -79,7 +79,7 @@
       stage !== shown.get(person_id) && (stage === 'offer' || shown.get(person_id) === 'rejected');
     const moved = left.items.filter(isMoved);
     const changed = chosen.find((one) => moved.some((other) => other.person_id === one.person_id));
-    if (changed) throw new Error(s.changed(changed.display_name));
+    if (changed) throw new Error(s.changed({ name: changed.display_name }));
     const people = chosen.map((one) => one.person_id);
     const ids = new Set(people);
     const chosenIn = (state: Closing): number =>
@@ -90,7 +90,7 @@
       left = await pipeline.conclude(id, people.slice(n, n + BATCH), message);
     }
     if (waitingIn(left).length === 0) draft.forget();
-    const result = emailText[message ? 'queued' : 'marked'](before - chosenIn(left));
+    const result = emailText[message ? 'queued' : 'marked']({ n: before - chosenIn(left) });
     await finish(before === 0 ? s.alreadyDone : result);
   }
 </script>
@@ -104,7 +104,7 @@
     unselected={waiting.filter(mayHaveOffer).map((one) => one.person_id)}
     {draft}
     send={{
-      label: closes ? s.actions.email : emailText.send,
+      label: (n) => (closes ? s.actions.email : emailText.send)({ n }),
       run: (chosen, onprogress) => tell(chosen, draft.message, onprogress),
     }}
     mark={{
@@ -119,8 +119,8 @@
       <div class="stack tight">
         {#if closes}<p>{effects(state)}</p>{/if}
         <p>
-          {#if state.not_told.length > 0}{s.notTold(state.not_told.length)}{/if}
-          {#if state.items.length > 0}{s.active(state.items.length)}{/if}
+          {#if state.not_told.length > 0}{s.notTold({ n: state.not_told.length })}{/if}
+          {#if state.items.length > 0}{s.active({ n: state.items.length })}{/if}
         </p>
       </div>
     {/snippet}

@@ -4,7 +4,7 @@
   import RatingMark from '../../debrief/RatingMark.svelte';
   import { cellsOf, type Column } from '../../positions/compare.ts';
   import Quote from '../../shared/quotes/Quote.svelte';
-  import { positions } from '../../strings/positions.ts';
+  import { positions } from '#messages';
 
   interface Props {
     column: Column;
@@ -22,7 +22,7 @@
       return cellsOf(held, competency.id).map((cell) => ({
         cell,
         anchor: typeof cell.mark === 'number' ? anchors?.[cell.mark - 1] : undefined,
-        by: rounds.length > 1 ? s.by(cell.name, held.round) : cell.name,
+        by: rounds.length > 1 ? s.by({ rater: cell.name, round: held.round }) : cell.name,
       }));
     }),
   );

@@ -3,8 +3,7 @@
   import { voicesOf } from '../../debrief/rows.ts';
   import { asSentence } from '../../lib/errors.ts';
   import type { Column } from '../../positions/compare.ts';
-  import { debrief } from '../../strings/debrief.ts';
-  import { positions as s } from '../../strings/positions.ts';
+  import { debrief, positions as s } from '#messages';
   import RecommendationBadge from '../../shared/rounds/RecommendationBadge.svelte';
 
   let { column }: { column: Column } = $props();
@@ -17,17 +16,20 @@
     {@const decision = interviews.find((one) => one.interview_id === interview_id)?.decision}
     <div>
       <div class="row apart small">
-        <a href="/debriefs/{interview_id}" aria-label={s.people.debriefOf(display_name, round)}>
+        <a
+          href="/debriefs/{interview_id}"
+          aria-label={s.people.debriefOf({ name: display_name, round })}
+        >
           {round}
         </a>
-        {#if decision}<span class="soft">{s.people.outcome(decision)}</span>{/if}
+        {#if decision}<span class="soft">{s.people.outcome[decision]}</span>{/if}
       </div>
       <ul>
         {#each voicesOf(cards.open ? cards.items : []) as { person, name, recommendation, first } (person)}
           <li class="row apart">
             {name}
             <span>
-              {#if first}<span class="small soft">{was(names[first])}</span>{/if}
+              {#if first}<span class="small soft">{was({ first: names[first] })}</span>{/if}
               <RecommendationBadge {recommendation} />
             </span>
           </li>

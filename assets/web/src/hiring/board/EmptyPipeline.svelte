@@ -7,9 +7,7 @@
   import EmptyState from '../../ui/EmptyState.svelte';
   import Loaded from '../../ui/Loaded.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';
-  import { pageText } from '../strings/applications.ts';
-  import { boardText as s } from '../../shared/strings/board.ts';
-  import { positions } from '../../strings/positions.ts';
+  import { boardText as s, pageText, positions } from '#messages';
 
   interface Props {
     id: string;

@@ -3,7 +3,7 @@
   import Upload from '@lucide/svelte/icons/upload';
   import { saying } from '../../api/client.ts';
   import { droppedFiles } from '../applications/droppedFiles.ts';
-  import { boardText } from '../../shared/strings/board.ts';
+  import { boardText } from '#messages';
 
   interface Props {
     onfiles: (files: File[]) => void;

@@ -3,7 +3,7 @@
   import X from '@lucide/svelte/icons/x';
   import { onMount, type Snippet } from 'svelte';
   import { register } from '../../commands.svelte.ts';
-  import { boardText } from '../../shared/strings/board.ts';
+  import { boardText } from '#messages';
   import Button from '../../ui/Button.svelte';
   import SearchField from '../../ui/SearchField.svelte';
   import ActionButtons from './ActionButtons.svelte';
@@ -72,7 +72,12 @@
   {#if selection.rows.length > 0}
     <div class="row bulk" role="group" aria-label={s.label}>
       <div class="count">
-        <p role="status">{s.selected(selection.rows.length, SELECTION_MAX)}</p>
+        <p role="status">
+          {s.selected({
+            n: selection.rows.length,
+            isLimit: selection.rows.length >= SELECTION_MAX,
+          })}
+        </p>
         {#if all && !selection.isFull}
           <Button variant="quiet" busy={selection.busy} onclick={selectAll}>{all.label}</Button>
         {/if}

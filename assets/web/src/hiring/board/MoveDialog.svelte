@@ -5,8 +5,8 @@
   import { pipeline, type PipelineRow, type RoundChange } from '../../shared/api/pipeline.ts';
   import { Form } from '../../parts/form.svelte.ts';
   import Notice from '../../parts/Notice.svelte';
-  import { someNames } from '../../shared/strings/board.ts';
-  import { roundText as s } from '../strings/roundChanges.ts';
+  import { someNames } from '../../shared/staffing/someNames.ts';
+  import { roundText as s } from '#messages';
   import FormDialog from '../../ui/FormDialog.svelte';
   import Select from '../../ui/Select.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
@@ -41,13 +41,13 @@
     await workflow.checkUnchanged(rows);
     await pipeline.changeRound(position.id, change, idsOf(rows), round);
     await workflow.ondone(rows);
-    toast.show(text.done(names, roundTitle(position, round)));
+    toast.show(text.done({ count: names.length, names, round: roundTitle(position, round) }));
     onclose();
   }
 </script>
 
 <FormDialog
-  title={text.title(names)}
+  title={text.title({ count: names.length, names })}
   action={text.action}
   danger={interviews > 0}
   {form}
@@ -65,12 +65,12 @@
     bind:value={round}
   />
   {#if change === 'move' && repeating.length > 0}<Notice
-      text={s.repeats(namesOf(repeating))}
+      text={s.repeats({ count: repeating.length, names: namesOf(repeating) })}
     />{/if}
   {#if interviews + links > 0}
     <Notice
       kind="warn"
-      text={`${interviews ? s.cancels(interviews) : ''} ${links ? s.endsLinks(links) : ''}`}
+      text={`${interviews ? s.cancels({ n: interviews }) : ''} ${links ? s.endsLinks({ n: links }) : ''}`}
     />
   {/if}
 </FormDialog>

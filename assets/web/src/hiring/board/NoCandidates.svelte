@@ -1,6 +1,6 @@
 <!-- Says why a view or a filter shows no candidates, and leads to one that does. -->
 <script lang="ts">
-  import { boardText } from '../../shared/strings/board.ts';
+  import { boardText } from '#messages';
   import Button from '../../ui/Button.svelte';
 
   interface Props {

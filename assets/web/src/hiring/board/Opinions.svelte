@@ -4,7 +4,9 @@
   import ThumbsDown from '@lucide/svelte/icons/thumbs-down';
   import ThumbsUp from '@lucide/svelte/icons/thumbs-up';
   import type { PipelineRow } from '../../shared/api/pipeline.ts';
-  import { boardText } from '../../shared/strings/board.ts';
+  import { someNames } from '../../shared/staffing/someNames.ts';
+  import { whole } from '../../formats.ts';
+  import { boardText } from '#messages';
 
   let { opinions }: { opinions: PipelineRow['opinions'] } = $props();
   const s = boardText.opinions;
@@ -13,6 +15,8 @@
     { kind: 'no', Icon: ThumbsDown },
     { kind: 'asked', Icon: AtSign },
   ] as const;
+  const short = (names: string[]): string =>
+    names.length > 1 ? whole(names.length) : (names[0]?.split(' ')[0] ?? '');
 </script>
 
 {#each KINDS as { kind, Icon } (kind)}
@@ -20,9 +24,9 @@
     .filter((one) => (one.opinion ?? 'asked') === kind)
     .map((one) => one.display_name)}
   {#if names.length > 0}
-    {@const text = s[kind](names)}
+    {@const text = s[kind]({ count: names.length, names: someNames(names) })}
     <span class="small {kind}" role="img" aria-label={text} title={text}>
-      <Icon /><bdi>{kind === 'asked' ? s.waiting : s.short(names)}</bdi>
+      <Icon /><bdi>{kind === 'asked' ? s.waiting : short(names)}</bdi>
     </span>
   {/if}
 {/each}

@@ -17,10 +17,7 @@
   import PageHead from '../../parts/PageHead.svelte';
   import MissingCards from '../../positions/MissingCards.svelte';
   import PositionOwner from '../staffing/PositionOwner.svelte';
-  import { answersText } from '../../shared/strings/answers.ts';
-  import { boardText } from '../../shared/strings/board.ts';
-  import { closingText } from '../strings/closing.ts';
-  import { positions } from '../../strings/positions.ts';
+  import { answersText, boardText, closingText, positions } from '#messages';
   import ActionMenu, { type Action } from '../../ui/ActionMenu.svelte';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
@@ -102,7 +99,7 @@
     problem = '';
     try {
       await pipeline.reopen(position.id);
-      toast.show(s.reopened(position.title));
+      toast.show(s.reopened({ title: position.title }));
     } catch (error) {
       problem = saying(error);
     }
@@ -118,7 +115,7 @@
       <Button onclick={() => (dialog = 'add')}><Plus /><span>{positions.people.add}</span></Button>
     {/if}
     {#if untold > 0}
-      <Button {variant} busy={busy || list.loading} onclick={tell}>{s.tell(untold)}</Button>
+      <Button {variant} busy={busy || list.loading} onclick={tell}>{s.tell({ n: untold })}</Button>
     {:else if isOpen && list.newCount > 0}
       <Button {variant} href={reviewUrl}>{s.review}</Button>
     {/if}
@@ -126,13 +123,13 @@
   {#key position.id}<PositionOwner {position} {ondone} />{/key}
   {#if position.closed_at}
     <div class="row closed">
-      <Badge>{positions.closedOn(date(position.closed_at))}</Badge>
+      <Badge>{positions.closedOn({ when: date(position.closed_at) })}</Badge>
       {#if !position.totals}<Button {busy} onclick={reopen}>{s.reopen}</Button>{/if}
     </div>
   {/if}
 </div>
 {#if !isOpen && position.active > 0}
-  <Notice kind="warn" text={closingText.untold(position.active)}>
+  <Notice kind="warn" text={closingText.untold({ n: position.active })}>
     {#if position.may_decide}<Button onclick={() => (dialog = 'close')}>
         {closingText.tell}
       </Button>{/if}

@@ -6,9 +6,7 @@
   import type { Component } from 'svelte';
   import type { PipelineRow } from '../../shared/api/pipeline.ts';
   import { isOverdue } from '../../shared/schedule/held.ts';
-  import { boardText } from '../../shared/strings/board.ts';
-  import { heldText } from '../../shared/strings/held.ts';
-  import { positions } from '../../strings/positions.ts';
+  import { boardText, heldText, positions } from '#messages';
   import AdjustmentMark from '../today/AdjustmentMark.svelte';
   import Badge from '../../ui/Badge.svelte';
   import Opinions from './Opinions.svelte';
@@ -37,7 +35,9 @@
   {#if isLate && row.stage === 'scheduled'}
     <Badge tone="warn">{heldText.overdue}</Badge>
   {:else if current && row.stage === 'awaiting_scorecards'}
-    <Badge tone="warn">{positions.people.cards(current.cards.submitted, current.cards.due)}</Badge>
+    <Badge tone="warn">
+      {positions.people.cards({ submitted: current.cards.submitted, due: current.cards.due })}
+    </Badge>
   {:else}
     <StageBadge stage={row.stage} />
   {/if}
@@ -48,7 +48,7 @@
   {#if row.bounced}{@render mark(MailWarning, boardText.list.bounced)}{/if}
   {#if contested > 0}{@render mark(
       MessageSquareWarning,
-      positions.people.contested(contested),
+      positions.people.contested({ n: contested }),
     )}{/if}
 </span>
 

@@ -1,7 +1,7 @@
 <!-- A candidate's stage. Amber means that the hiring team has to act. -->
 <script lang="ts">
   import type { Stage } from '../../shared/api/pipeline.ts';
-  import { pipelineText } from '../strings/pipeline.ts';
+  import { pipelineText } from '#messages';
 
   let { stage }: { stage: Stage } = $props();
   const TONES: Partial<Record<Stage, string>> = {

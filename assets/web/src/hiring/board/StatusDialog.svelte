@@ -9,13 +9,12 @@
   import FormTrouble from '../../parts/FormTrouble.svelte';
   import Modal from '../../parts/Modal.svelte';
   import Notice from '../../parts/Notice.svelte';
-  import { boardText, someNames } from '../../shared/strings/board.ts';
-  import { t } from '../../strings.ts';
+  import { someNames } from '../../shared/staffing/someNames.ts';
+  import { boardText, statusText, t } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Checkbox from '../../ui/Checkbox.svelte';
   import TextField from '../../ui/TextField.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
-  import { statusText } from '../strings/closing.ts';
   import { cancelledBy, namesOf } from './rules.ts';
   import { StaleStatus, type Workflow } from './workflow.svelte.ts';
 
@@ -64,7 +63,11 @@
   }
   // Undoing the hire also publishes the page again.
   async function unpublish(): Promise<void> {
-    const [done, undoHire, { ondone }] = [s.done(status, names), toast.current?.undo, workflow];
+    const [done, undoHire, { ondone }] = [
+      s.done[status]({ count: names.length, names }),
+      toast.current?.undo,
+      workflow,
+    ];
     await applications.savePage(id, { enabled: false }).catch((error: unknown) => {
       throw new Error(`${done} ${statusText.stillPublished} ${saying(error)}`);
     });
@@ -87,7 +90,7 @@
   }
 </script>
 
-<Modal bind:open title={s.title(status, names)} {onclose}>
+<Modal bind:open title={s.title[status]({ count: names.length, names })} {onclose}>
   <form class="stack" novalidate onsubmit={submit}>
     <!-- Enter submits with the form's first button, which must be the primary action. -->
     <input type="submit" hidden disabled={isStale} />
@@ -109,14 +112,14 @@
         bind:checked={unpublishes}
       />
     {/if}
-    {#if cancelled > 0}<Notice kind="warn" text={s.cancels(cancelled)} />{/if}
+    {#if cancelled > 0}<Notice kind="warn" text={s.cancels({ n: cancelled })} />{/if}
     <div class="row">
       <Button onclick={() => (open = false)}>{t.cancel}</Button>
       {#if status === 'rejected'}
         <Button submit data-later busy={form.busy || isStale}>{statusText.later}</Button>
       {/if}
       <Button submit {variant} busy={form.busy || isStale}>
-        {status === 'rejected' ? s.andEmail : s.confirm(status, names)}
+        {status === 'rejected' ? s.andEmail : s.confirm[status]({ count: names.length, names })}
       </Button>
     </div>
   </form>

@@ -6,8 +6,7 @@
   import Modal from '../../parts/Modal.svelte';
   import Notice from '../../parts/Notice.svelte';
   import MarkHeld from '../../shared/schedule/MarkHeld.svelte';
-  import { boardText } from '../../shared/strings/board.ts';
-  import { positions } from '../../strings/positions.ts';
+  import { boardText, positions } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Confirm from '../../ui/Confirm.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
@@ -34,7 +33,7 @@
     await hiring.removeCandidate(position.id, row.person_id);
     onremoved();
     await workflow.ondone([row]);
-    toast.show(positions.people.removed(row.display_name));
+    toast.show(positions.people.removed({ name: row.display_name }));
   }
 </script>
 
@@ -110,9 +109,9 @@
   {:else if dialog.kind === 'remove'}
     {@const { row } = dialog}
     <Confirm
-      title={positions.people.removeTitle(row.display_name, position.title)}
-      text={positions.people.removeAbout(row.display_name)}
-      action={positions.people.removeNamed(row.display_name)}
+      title={positions.people.removeTitle({ name: row.display_name, position: position.title })}
+      text={positions.people.removeAbout({ name: row.display_name })}
+      action={positions.people.removeNamed({ name: row.display_name })}
       danger
       run={() => remove(row)}
       {onclose}
@@ -121,7 +120,7 @@
     <Modal open title={s.notCancelledTitle} {onclose}>
       {#each dialog.waiting as { person_id, interview_id, waits_for } (interview_id)}
         {@const name = dialog.rows.find((row) => row.person_id === person_id)?.display_name ?? ''}
-        <Notice kind="warn" text={s.notCancelled(name, waits_for)}>
+        <Notice kind="warn" text={s.notCancelled({ name, raters: waits_for })}>
           <Button onclick={() => openAppointment(interview_id, name)}>{s.openAppointment}</Button>
         </Notice>
       {/each}

@@ -3,9 +3,7 @@ import { hiring, type Position } from '../../api/hiring.ts';
 import type { PipelineRow, Stage } from '../../shared/api/pipeline.ts';
 import { dateTime } from '../../formats.ts';
 import { isOverdue, mayBeHeld } from '../../shared/schedule/held.ts';
-import { boardText } from '../../shared/strings/board.ts';
-import { heldText } from '../../shared/strings/held.ts';
-import { positions } from '../../strings/positions.ts';
+import { boardText, heldText, positions } from '#messages';
 import type { Action } from '../../ui/ActionMenu.svelte';
 import {
   allows,
@@ -71,7 +69,10 @@ function interviewActions({ position, row, workflow }: Application): Action[] {
   for (const one of row.interviews.filter(isUpcoming)) {
     const round = roundTitle(position, one.round);
     const action = (label: string, kind: 'appointment' | 'held'): Action => ({
-      label: one === current ? label : s.ofRound(label, round, dateTime(one.starts_at)),
+      label:
+        one === current
+          ? label
+          : s.ofRound({ action: label, round, when: dateTime(one.starts_at) }),
       run: () => workflow.open({ kind, interview: one.interview_id, name: row.display_name }),
     });
     actions.push(action(s.reschedule, 'appointment'));

@@ -1,6 +1,8 @@
 // Filters on the answers of an application form. The URL and the API hold them as the same JSON.
 import type { Schemas } from '../../lib/api/schemas.ts';
-import { filterText } from '../strings/table.ts';
+import { alternatives, numberFormat } from '../../formats.ts';
+import { lookUp } from '../../lib/names.ts';
+import { filterText } from '#messages';
 
 export type Question = Schemas['ApplicationQuestion'];
 
@@ -53,14 +55,18 @@ export function formatFilters(filters: readonly AnswerFilter[]): string | undefi
 function numberText(value: number | undefined): string {
   if (value === undefined) return '';
   const useGrouping = Math.abs(value) >= 10_000;
-  return value.toLocaleString(undefined, { useGrouping, maximumFractionDigits: 15 });
+  return numberFormat({ useGrouping, maximumFractionDigits: 15 }).format(value);
 }
 
-export function conditionText({ any_of, min, max }: AnswerFilter): string {
-  return any_of ? filterText.anyOf(any_of) : filterText.range(numberText(min), numberText(max));
+export function conditionText({ any_of, min, max }: AnswerFilter, question?: Question): string {
+  if (any_of) return alternatives(any_of.map((option) => answerText(option, question)));
+  const bounds = { min: numberText(min), max: numberText(max) };
+  if (min === undefined) return filterText.upTo(bounds);
+  return max === undefined ? filterText.atLeast(bounds) : filterText.range(bounds);
 }
 
 export function answerText(answer: string, question?: Question): string {
+  if (question?.kind === 'yes_no') return lookUp(filterText.yesNo, answer) ?? answer;
   if (question?.kind === 'number' && DECIMAL.test(answer)) return numberText(Number(answer));
   return question?.kind === 'multiple_choice' ? answer.replaceAll('\n', ', ') : answer;
 }

@@ -2,8 +2,8 @@
 import type { Position } from '../../api/hiring.ts';
 import { COMPARED_MAX, COMPARED_MIN, compareUrl } from '../../positions/compare.ts';
 import { BATCH_MAX, pipeline, type PipelineRow } from '../../shared/api/pipeline.ts';
-import { boardText } from '../../shared/strings/board.ts';
-import { positions } from '../../strings/positions.ts';
+import { bulkLabel } from './rows.ts';
+import { boardText, positions } from '#messages';
 import type { Action } from '../../ui/ActionMenu.svelte';
 import { toast } from '../../ui/toast.svelte.ts';
 import { type Actions, divided } from './actions.ts';
@@ -15,12 +15,14 @@ const s = boardText.bulk;
 function comparison(position: Position, rows: PipelineRow[]): Action[] {
   const areRated = rows.every((row) => row.interviews.some((one) => one.state === 'finished'));
   if (!areRated || rows.length < COMPARED_MIN || rows.length > COMPARED_MAX) return [];
-  return [{ label: positions.compare.act(rows.length), href: compareUrl(position, idsOf(rows)) }];
+  return [
+    { label: positions.compare.act({ n: rows.length }), href: compareUrl(position, idsOf(rows)) },
+  ];
 }
 
 function download(position: Position, rows: PipelineRow[]): Action {
   if (rows.length > BATCH_MAX)
-    return { label: s.export, run: () => toast.fail(s.exportLimit(BATCH_MAX)) };
+    return { label: s.export, run: () => toast.fail(s.exportLimit({ most: BATCH_MAX })) };
   const href = pipeline.exportUrl(position.id, { people: idsOf(rows).join(',') });
   return { label: s.export, href, download: true };
 }
@@ -33,10 +35,10 @@ export function bulkActions(position: Position, rows: PipelineRow[], workflow: W
       const some = rows.filter(
         (row) => allows(position, row, step) && (!schedules || needsTime(row)),
       );
-      const label = s.some(boardText.actions.names[step], some.length, rows.length);
+      const label = bulkLabel(boardText.actions.names[step], some.length, rows.length);
       const run = (): void =>
         schedules && some.length > BATCH_MAX
-          ? toast.fail(s.scheduleLimit(BATCH_MAX))
+          ? toast.fail(s.scheduleLimit({ most: BATCH_MAX }))
           : workflow.start(step, some);
       return some.length > 0 ? [{ label, run }] : [];
     });

@@ -1,7 +1,7 @@
 // The columns that follow a candidate's name and status.
 import type { Position } from '../../api/hiring.ts';
 import { elapsed, interviewTime, nearDay } from '../../shared/rounds/times.ts';
-import { boardText } from '../../shared/strings/board.ts';
+import { boardText } from '#messages';
 import { answerText, isTyped, type Question } from './answerFilters.ts';
 import type { CandidateList, SortKey } from './list.svelte.ts';
 import type { Row } from './rows.ts';

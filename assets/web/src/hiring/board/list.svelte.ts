@@ -2,8 +2,7 @@
 // survive a reload or a visit to a debrief.
 import { saying } from '../../api/client.ts';
 import { pipeline, type PipelinePage, type Query } from '../../shared/api/pipeline.ts';
-import { boardText } from '../../shared/strings/board.ts';
-import { pipelineText } from '../strings/pipeline.ts';
+import { boardText, pipelineText } from '#messages';
 import { idsIn, param, replaceParams } from './address.ts';
 import { type AnswerFilter, formatFilters, parseFilters } from './answerFilters.ts';
 import { inPosition, loadRows, type Row } from './rows.ts';

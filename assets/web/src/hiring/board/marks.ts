@@ -1,7 +1,7 @@
 // Marks candidates as told or to keep in mind, with undo.
 import { saying } from '../../api/client.ts';
 import { type Marks, pipeline } from '../../shared/api/pipeline.ts';
-import { boardText } from '../../shared/strings/board.ts';
+import { boardText } from '#messages';
 import { toast } from '../../ui/toast.svelte.ts';
 import { peopleOf, type Row } from './rows.ts';
 import { type Mark, namesOf } from './rules.ts';
@@ -32,7 +32,9 @@ export async function applyMark(
   const [change, undo] = CHANGES[mark];
   try {
     await save(change);
-    toast.show(boardText.marked[mark](namesOf(rows)), () => save(undo));
+    toast.show(boardText.marked[mark]({ names: namesOf(rows), count: namesOf(rows).length }), () =>
+      save(undo),
+    );
   } catch (error) {
     toast.fail(saying(error));
   }

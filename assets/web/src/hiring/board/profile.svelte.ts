@@ -2,7 +2,7 @@
 import { type Candidate, candidates } from '../../shared/api/candidates.ts';
 import { ApiError, saying } from '../../api/client.ts';
 import { pipeline, type PipelineRow } from '../../shared/api/pipeline.ts';
-import { candidateText } from '../strings/candidates.ts';
+import { candidateText } from '#messages';
 
 export class Profile {
   readonly id: string;

@@ -1,4 +1,5 @@
 // Candidates who may be in different positions.
+import { boardText } from '#messages';
 import { ApiError } from '../../api/client.ts';
 import { pipeline, type PipelineRow } from '../../shared/api/pipeline.ts';
 
@@ -29,4 +30,9 @@ export async function loadRows(people: People): Promise<Row[]> {
     }
   }
   return rows;
+}
+
+// The label of a bulk action that applies to `n` of the selected rows.
+export function bulkLabel(action: string, n: number, total: number): string {
+  return n < total ? boardText.bulk.some({ action, n, total }) : action;
 }

@@ -2,7 +2,7 @@
 import type { Position } from '../../api/hiring.ts';
 import type { PipelineRow, Stage, Status } from '../../shared/api/pipeline.ts';
 import type { Meeting } from '../../positions/standing.ts';
-import { boardText } from '../../shared/strings/board.ts';
+import { boardText } from '#messages';
 
 export type Step = keyof typeof boardText.actions.names;
 export type Mark = keyof typeof boardText.marked;

@@ -7,7 +7,7 @@ import {
   type Status,
   type Waiting,
 } from '../../shared/api/pipeline.ts';
-import { boardText } from '../../shared/strings/board.ts';
+import { boardText } from '#messages';
 import { toast } from '../../ui/toast.svelte.ts';
 import { applyMark } from './marks.ts';
 import { inPosition } from './rows.ts';
@@ -77,7 +77,7 @@ export class Workflow {
       });
     await this.ondone(rows);
     const cleared = rows[0]?.stage === 'new' ? s.shortlisted : s.reinstated;
-    const text = status ? s.done(status, namesOf(rows)) : cleared(namesOf(rows));
+    const text = (status ? s.done[status] : cleared)({ count: rows.length, names: namesOf(rows) });
     const isReversible = !status || cancelledBy(status, rows).length === 0;
     toast.show(text, isReversible ? () => this.restore(rows, items) : undefined);
     if (waiting.length > 0) this.open({ kind: 'uncancelled', rows, waiting });
@@ -126,7 +126,7 @@ export class Workflow {
     const changed = rows.filter((row) => stages[row.person_id] !== row.stage);
     if (changed.length === 0) return;
     await this.ondone([]);
-    throw new StaleStatus(s.stale(namesOf(changed)));
+    throw new StaleStatus(s.stale({ names: namesOf(changed), count: namesOf(changed).length }));
   }
 }
 

@@ -7,8 +7,7 @@
   import CopyText from '../../parts/CopyText.svelte';
   import Notice from '../../parts/Notice.svelte';
   import { reachOf } from '../../parts/reach.ts';
-  import { t } from '../../strings.ts';
-  import { linksText as s } from '../strings/bookingLinks.ts';
+  import { linksText as s, t } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Disclosure from '../../ui/Disclosure.svelte';
 
@@ -25,7 +24,7 @@
 </script>
 
 {#if first && links.length === 1}
-  <CopyField label={s.linkFor(first.name)} value={first.url} />
+  <CopyField label={s.linkFor({ name: first.name })} value={first.url} />
 {:else if first}
   {#if reachOf(new URL(first.url)) === 'here'}
     <Notice kind="warn" text={s.hereOnly}>
@@ -36,8 +35,11 @@
     {#each links as { name, url } (url)}
       <li>
         <span>{name}</span>
-        <input class="input" readonly aria-label={s.linkFor(name)} value={url} />
-        <Button aria-label={s.copyFor(name)} onclick={(event) => copy(url, event.currentTarget)}>
+        <input class="input" readonly aria-label={s.linkFor({ name })} value={url} />
+        <Button
+          aria-label={s.copyFor({ name })}
+          onclick={(event) => copy(url, event.currentTarget)}
+        >
           {#if copied.has(url)}<Check />{/if}{s.copy}
         </Button>
       </li>

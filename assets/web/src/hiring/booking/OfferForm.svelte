@@ -8,8 +8,9 @@
   import PeoplePicker from '../positions/forms/PeoplePicker.svelte';
   import type { Colleague } from '../../positions/position.ts';
   import { wallOf } from '../../positions/zone.ts';
-  import { t } from '../../strings.ts';
-  import { linksText as s } from '../strings/bookingLinks.ts';
+  import { list } from '../../formats.ts';
+  import { optionsOf } from '../../ui/options.ts';
+  import { emailText, formatText, linksText as s, t } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Checkbox from '../../ui/Checkbox.svelte';
   import Disclosure from '../../ui/Disclosure.svelte';
@@ -24,8 +25,6 @@
     type Recipient,
   } from '../../shared/booking/api.ts';
   import { Draft } from '../../lib/draft.svelte.ts';
-  import { emailText } from '../../shared/mail/strings.ts';
-  import { formatText } from '../../shared/strings/formats.ts';
   import DaysOffButton from '../availability/DaysOffButton.svelte';
   import { checkNote, noteBody } from '../mail/note.ts';
   import FormActions from '../positions/forms/FormActions.svelte';
@@ -41,7 +40,10 @@
   }
   let { position, colleagues, candidates, onsend, oncancel }: Props = $props();
   const PREVIEW_DELAY_MS = 150;
-  const NOTICES = [0, 4, 12, 24, 48].map((value) => ({ value, label: s.noticeOption(value) }));
+  const NOTICES = [0, 4, 12, 24, 48].map((value) => ({
+    value,
+    label: s.noticeOption({ hours: value }),
+  }));
   const inDays = (days: number): string =>
     wallOf(new Date(Date.now() + days * 86_400_000).toISOString(), ownZone()).date;
 
@@ -165,7 +167,9 @@
 
 <div class="stack" bind:this={element}>
   {#each shown?.preview.candidates ?? [] as { candidate, times_request } (candidate)}
-    {#if times_request}<Notice text={s.asked(nameOf(candidate), times_request)} />{/if}
+    {#if times_request}<Notice
+        text={s.asked({ name: nameOf(candidate), note: times_request })}
+      />{/if}
   {/each}
   {#if position.rounds.length > 1}
     <Select
@@ -173,7 +177,11 @@
       label={s.round}
       options={position.rounds.map((one) => ({
         value: one.id,
-        label: s.roundOption(one.title, one.minutes, formatText.names[one.format ?? 'video']),
+        label: s.roundOption({
+          title: one.title,
+          minutes: one.minutes,
+          format: formatText.names[one.format ?? 'video'],
+        }),
       }))}
       bind:value={roundId}
     />
@@ -181,7 +189,7 @@
   <div class="stack tight">
     {#if usual.length > 0}
       <div class="panel">
-        <p><strong>{s.interviewers}</strong><br />{s.names(interviewers.map(nameOf))}</p>
+        <p><strong>{s.interviewers}</strong><br />{list(interviewers.map(nameOf))}</p>
         <Button
           variant="quiet"
           aria-label={s.changeInterviewers}
@@ -202,11 +210,11 @@
       />
     {/if}
     {#if interviewers.length > 1}
-      <Segmented label={s.attendance} options={s.attendances} bind:value={attendance} />
+      <Segmented label={s.attendance} options={optionsOf(s.attendances)} bind:value={attendance} />
     {/if}
   </div>
   <div class="row source">
-    <Segmented showLabel label={s.source} options={s.sources} bind:value={source} />
+    <Segmented showLabel label={s.source} options={optionsOf(s.sources)} bind:value={source} />
     {#if source === 'hours'}<DaysOffButton quiet onclose={() => (visits += 1)} />{/if}
   </div>
   {#if source === 'picked'}
@@ -255,7 +263,7 @@
   <FormActions>
     <Button onclick={oncancel}>{t.cancel}</Button>
     <Button variant="primary" busy={busy || count === 0} onclick={send}>
-      {emails ? s.send(count) : s.create(count)}
+      {emails ? s.send({ n: count }) : s.create({ n: count })}
     </Button>
   </FormActions>
 </div>

@@ -4,7 +4,8 @@
   import type { Id } from '../../api/types.ts';
   import Notice from '../../parts/Notice.svelte';
   import { session } from '../../session.svelte.ts';
-  import { linksText as s } from '../strings/bookingLinks.ts';
+  import { fewNames } from '../../shared/staffing/someNames.ts';
+  import { linksText as s } from '#messages';
   import { ownZone } from '../../visit/when.ts';
   import type { Preview } from '../../shared/booking/api.ts';
   import { label } from '../../shared/booking/days.ts';
@@ -26,11 +27,15 @@
     const { slots, capacity, without_hours } = preview;
     const inactive = names(preview.candidates.filter((one) => !one.is_active));
     const found: string[] = [];
-    if (without_hours.length > 0) found.push(s.withoutHours(without_hours.map(nameOf)));
-    if (picked > slots) found.push(s.clashes(picked - slots));
+    if (without_hours.length > 0)
+      found.push(
+        s.withoutHours({ count: without_hours.length, names: fewNames(without_hours.map(nameOf)) }),
+      );
+    if (picked > slots) found.push(s.clashes({ n: picked - slots }));
     else if (slots === 0) found.push(without_hours.length > 0 ? s.sendAnyway : s.noSlots);
-    if (slots > 0 && capacity < active.length) found.push(s.tooFew(capacity, active.length));
-    if (inactive.length > 0) found.push(s.inactive(inactive));
+    if (slots > 0 && capacity < active.length) found.push(s.tooFew({ capacity, n: active.length }));
+    if (inactive.length > 0)
+      found.push(s.inactive({ count: inactive.length, names: fewNames(inactive) }));
     return found;
   });
 </script>
@@ -38,8 +43,8 @@
 {#if preview.first_slot}
   <p class="count">
     <CalendarCheck />
-    <strong>{s.onOffer(preview.slots)}</strong>
-    <span class="soft">{s.earliest(label(preview.first_slot, ownZone(), 'moment'))}</span>
+    <strong>{s.onOffer({ n: preview.slots })}</strong>
+    <span class="soft">{s.earliest({ when: label(preview.first_slot, ownZone(), 'moment') })}</span>
   </p>
 {/if}
 {#if warnings.length > 0}
@@ -49,13 +54,15 @@
     {/if}
   </Notice>
 {/if}
-{#if moving.length > 0}<p class="soft">{s.reschedules(moving)}</p>{/if}
+{#if moving.length > 0}<p class="soft">
+    {s.reschedules({ count: moving.length, names: fewNames(moving) })}
+  </p>{/if}
 {#each active as one (one.candidate)}
   {@const name = nameOf(one.candidate)}
   {#if one.minutes > minutes && one.slots === 0}
-    <Notice kind="warn" text={s.extraTime(name, one.minutes, 0)} />
+    <Notice kind="warn" text={s.extraTime({ name, minutes: one.minutes, slots: 0 })} />
   {:else if one.minutes > minutes}
-    <p class="soft">{s.extraTime(name, one.minutes, one.slots)}</p>
+    <p class="soft">{s.extraTime({ name, minutes: one.minutes, slots: one.slots })}</p>
   {/if}
 {/each}
 

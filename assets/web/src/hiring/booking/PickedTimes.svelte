@@ -4,7 +4,7 @@
   import { untrack } from 'svelte';
   import type { Time } from '../../api/types.ts';
   import { city, momentOf, wallOf } from '../../positions/zone.ts';
-  import { linksText as s } from '../strings/bookingLinks.ts';
+  import { linksText as s } from '#messages';
   import Button from '../../ui/Button.svelte';
   import TextField from '../../ui/TextField.svelte';
   import { ownZone } from '../../visit/when.ts';
@@ -46,7 +46,7 @@
 <div class="stack tight">
   <form novalidate onsubmit={add} bind:this={form}>
     <TextField name="date" type="date" label={s.date} bind:value={date} />
-    <TextField name="time" type="time" label={s.time(city(zone))} bind:value={time} />
+    <TextField name="time" type="time" label={s.time({ city: city(zone) })} bind:value={time} />
     <Button submit>{s.add}</Button>
   </form>
   {#if error}<p class="small" role="alert">{error}</p>{/if}
@@ -54,7 +54,9 @@
     <ul class="row">
       {#each times as at (at)}
         {@const when = label(at, zone, 'moment')}
-        <li><Button aria-label={s.remove(when)} onclick={() => remove(at)}>{when}<X /></Button></li>
+        <li>
+          <Button aria-label={s.remove({ when })} onclick={() => remove(at)}>{when}<X /></Button>
+        </li>
       {/each}
     </ul>
   {/if}

@@ -6,7 +6,8 @@
   import type { Id } from '../../api/types.ts';
   import Modal from '../../parts/Modal.svelte';
   import Notice from '../../parts/Notice.svelte';
-  import { linksText as s } from '../strings/bookingLinks.ts';
+  import { fewNames } from '../../shared/staffing/someNames.ts';
+  import { linksText as s } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Loaded from '../../ui/Loaded.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';
@@ -65,21 +66,24 @@
   }
 
   function closed(): void {
-    if (emailed.length > 0) toast.show(s.sent(emailed));
+    if (emailed.length > 0) toast.show(s.sent({ count: emailed.length, names: emailed }));
     if (step > 0) ondone();
     onclose();
   }
 </script>
 
-<Modal bind:open firm title={s.title(selected.length)} onclose={closed}>
+<Modal bind:open firm title={s.title({ n: selected.length })} onclose={closed}>
   <Loaded resource={data}>
     {#snippet children({ position, colleagues, groups })}
       {@const group = groups[step]}
       {@const later = groups.slice(step + 1).flat().length}
-      {#if emailed.length > 0}<Notice kind="good" text={s.sent(emailed)} />{/if}
+      {#if emailed.length > 0}<Notice
+          kind="good"
+          text={s.sent({ count: emailed.length, names: emailed })}
+        />{/if}
       <p class="soft" tabindex="-1" bind:this={intro}>
-        {group ? s.to(group.map(({ name }) => name)) : s.notEmailed}
-        {#if later > 0}<br />{s.others(later)}{/if}
+        {group ? s.to({ names: fewNames(group.map(({ name }) => name)) }) : s.notEmailed}
+        {#if later > 0}<br />{s.others({ n: later })}{/if}
       </p>
       {#each groups.slice(step, step + 1) as current (current)}
         <OfferForm {position} {colleagues} candidates={current} onsend={send} oncancel={cancel} />

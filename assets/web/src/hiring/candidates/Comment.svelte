@@ -10,7 +10,7 @@
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
   import Confirm from '../../ui/Confirm.svelte';
-  import { candidateText } from '../strings/candidates.ts';
+  import { candidateText } from '#messages';
 
   interface Props {
     candidate: Candidate;
@@ -26,7 +26,7 @@
     candidate.applications.length > 1 &&
       candidate.applications.find((one) => one.position_id === comment.position_id)?.title,
   );
-  let asked = $derived(comment.mentions.length > 0 && s.asked(comment.mentions));
+  let asked = $derived(comment.mentions.length > 0 && s.asked({ names: comment.mentions }));
 
   async function remove(): Promise<void> {
     const { id } = comment;
@@ -50,7 +50,7 @@
     <p class="small soft">{[when, position, asked].filter(Boolean).join(' · ')}</p>
   </div>
   {#if comment.by === session.me?.id || session.me?.role === 'admin'}
-    {@const label = s.removeNamed(comment.display_name, when)}
+    {@const label = s.removeNamed({ name: comment.display_name, when })}
     <Button variant="quiet" aria-label={label} onclick={() => (deleting = true)}><Trash /></Button>
   {/if}
 </div>

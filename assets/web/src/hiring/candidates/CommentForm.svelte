@@ -8,13 +8,14 @@
   import Notice from '../../parts/Notice.svelte';
   import { type Candidate, candidates, type Colleague } from '../../shared/api/candidates.ts';
   import Button from '../../ui/Button.svelte';
-  import { candidateText } from '../strings/candidates.ts';
+  import { candidateText } from '#messages';
   import MentionField from './MentionField.svelte';
   import { findMentions } from './mentions.ts';
 
   let { candidate, onsaved }: { candidate: Candidate; onsaved: (saved: Candidate) => void } =
     $props();
   const s = candidateText.comments;
+  const asMention = (name: string): string => `@${name}`;
   // The server's limits.
   const BYTES_MAX = 4000;
   const COMMENTS_MAX = 200;
@@ -50,7 +51,7 @@
 
   function check(): string | undefined {
     if (candidate.comments.length >= COMMENTS_MAX) return s.full;
-    if (asked.length > MENTIONS_MAX) return s.tooMany(MENTIONS_MAX);
+    if (asked.length > MENTIONS_MAX) return s.tooMany({ max: MENTIONS_MAX });
     const { text } = draft;
     return new TextEncoder().encode(text).length > BYTES_MAX ? s.tooLong : needed(text);
   }
@@ -86,16 +87,23 @@
   {#if draft.text && !isPicking}
     <div class="row">
       <p class="small soft" aria-live="polite">
-        {asked.length > 0 ? s.willAsk(asked) : s.about(position?.title)}
+        {#if asked.length > 0}
+          {s.willAsk({ count: asked.length, names: asked })}
+        {:else}
+          {position ? s.aboutPosition({ position: position.title }) : s.about}
+        {/if}
       </p>
       <Button submit busy={form.busy}>{form.busy ? s.adding : s.add}</Button>
     </div>
   {/if}
   {#if !isPicking}
-    {#if mentions.unknown.length > 0}<Notice kind="warn" text={s.unknown(mentions.unknown)} />{/if}
+    {#if mentions.unknown.length > 0}<Notice
+        kind="warn"
+        text={s.unknown({ mentions: mentions.unknown.map(asMention) })}
+      />{/if}
     {#if mentions.ambiguous.length > 0}<Notice
         kind="warn"
-        text={s.ambiguous(mentions.ambiguous)}
+        text={s.ambiguous({ mentions: mentions.ambiguous.map(asMention) })}
       />{/if}
   {/if}
 </form>

@@ -4,8 +4,7 @@
   import { tick } from 'svelte';
   import { type Candidate, candidates } from '../../shared/api/candidates.ts';
   import { date } from '../../formats.ts';
-  import { candidateText } from '../strings/candidates.ts';
-  import { cvText } from '../../shared/strings/cv.ts';
+  import { candidateText, cvText } from '#messages';
   import ActionMenu, { type Action } from '../../ui/ActionMenu.svelte';
   import Button from '../../ui/Button.svelte';
   import Confirm from '../../ui/Confirm.svelte';
@@ -50,7 +49,7 @@
   async function upload(file: File): Promise<void> {
     onsaved(await candidates.uploadCv(candidate, file));
     replacing = false;
-    await confirm(cvText.done(file.name));
+    await confirm(cvText.done({ file: file.name }));
   }
   async function remove(): Promise<void> {
     await candidates.deleteCv(candidate);
@@ -72,7 +71,9 @@
     <div class="file">
       <p class="small">
         <bdi>{cv.file_name}</bdi><br />
-        <span class="soft">{cvText.uploaded(cv.by_candidate, date(cv.uploaded_at))}</span>
+        <span class="soft">
+          {cvText.uploaded({ byCandidate: cv.by_candidate, when: date(cv.uploaded_at) })}
+        </span>
       </p>
       <Button
         variant="quiet"
@@ -102,7 +103,7 @@
 </div>
 {#if deleting}
   <Confirm
-    title={s.removeTitle(cv?.file_name ?? '')}
+    title={s.removeTitle({ file: cv?.file_name ?? '' })}
     text={s.removeAbout}
     action={s.remove}
     danger

@@ -5,7 +5,8 @@
   import { candidateUrl } from '../board/address.ts';
   import StageBadge from '../board/StageBadge.svelte';
   import { date } from '../../formats.ts';
-  import { candidateText, detailLabels, detailNames } from '../strings/candidates.ts';
+  import { candidateText, detailLabels } from '#messages';
+  import { detailNames } from './detailNames.ts';
   import Badge from '../../ui/Badge.svelte';
   import { dialLink } from '../../shared/rounds/format.ts';
   import { mailto } from './contact.ts';

@@ -3,7 +3,7 @@
   import { tabStore } from '../../lib/storage.ts';
   import type { Candidate, CandidateDetails } from '../../shared/api/candidates.ts';
   import Disclosure from '../../ui/Disclosure.svelte';
-  import { candidateText } from '../strings/candidates.ts';
+  import { candidateText } from '#messages';
   import { dialLink } from '../../shared/rounds/format.ts';
   import Details from './Details.svelte';
 

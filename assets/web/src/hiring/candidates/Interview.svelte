@@ -8,10 +8,7 @@
   import { isOverdue, mayBeHeld } from '../../shared/schedule/held.ts';
   import MarkHeld from '../../shared/schedule/MarkHeld.svelte';
   import { session } from '../../session.svelte.ts';
-  import { candidateText } from '../strings/candidates.ts';
-  import { debrief } from '../../strings/debrief.ts';
-  import { heldText } from '../../shared/strings/held.ts';
-  import { t } from '../../strings.ts';
+  import { candidateText, debrief, heldText, t } from '#messages';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
   import ScorecardLine from './ScorecardLine.svelte';
@@ -40,7 +37,7 @@
     const owes = own?.state === 'empty' || own?.state === 'draft';
     if (stage !== 'finished' && !(overdue && owes)) return { label: s.room, href: `/rooms/${id}` };
     return owes && !interview.open
-      ? { label: s.rate, href: `/scorecards/${id}` }
+      ? { label: s.rate, href: `/scorecards/${id}`, isScorecard: true }
       : { label: s.debrief, href: `/debriefs/${id}` };
   });
 </script>
@@ -48,7 +45,7 @@
 <article>
   <div class="row">
     <h3>
-      {#if next}<a href={next.href} aria-label={s.named(next.label, title)}>
+      {#if next}<a href={next.href} aria-label={t.labelled({ label: next.label, value: title })}>
           {title}
         </a>{:else}{title}{/if}
     </h3>
@@ -69,17 +66,22 @@
   {/each}
   {#each [...decisions].reverse() as { outcome, reason, display_name, at }, n (n)}
     <div class="decision small" class:soft={n > 0}>
-      <strong>{n > 0 ? s.earlier : s.decision}: {debrief.decision.outcomes[outcome]}</strong>
+      <strong>
+        {t.labelled({
+          label: n > 0 ? s.earlier : s.decision,
+          value: debrief.decision.outcomes[outcome],
+        })}
+      </strong>
       <p class="written" dir="auto">{reason}</p>
       <p class="soft">{display_name} · {nearDay(at)}</p>
     </div>
   {/each}
   {#if isBlind}<p class="small soft">{s.blind}</p>{/if}
-  {#if next && (isElsewhere || next.label === s.rate)}
+  {#if next && (isElsewhere || next.isScorecard)}
     <div class="row">
       <Button href={next.href}>{next.label}</Button>
       {#if mayMark && isElsewhere}
-        <Button aria-label={heldText.markNamed(title)} onclick={() => (marking = true)}>
+        <Button aria-label={heldText.markNamed({ what: title })} onclick={() => (marking = true)}>
           {heldText.mark}
         </Button>
       {/if}

@@ -3,7 +3,7 @@
   import { tick } from 'svelte';
   import Field from '../../parts/Field.svelte';
   import type { Colleague } from '../../shared/api/candidates.ts';
-  import { candidateText } from '../strings/candidates.ts';
+  import { candidateText } from '#messages';
   import { mentionOf, partialMention, suggest } from './mentions.ts';
 
   interface Props {

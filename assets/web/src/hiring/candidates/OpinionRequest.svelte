@@ -7,7 +7,7 @@
   import type { PipelineRow } from '../../shared/api/pipeline.ts';
   import Button from '../../ui/Button.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
-  import { candidateText } from '../strings/candidates.ts';
+  import { candidateText } from '#messages';
 
   interface Props {
     candidate: Candidate;
@@ -41,7 +41,7 @@
       const saved = await candidates.comment(id, { text: '', position_id, opinion });
       root?.closest<HTMLElement>('[tabindex]')?.focus({ preventScroll: true });
       onsaved(saved);
-      toast.show(s.replied(s.opinions[opinion]));
+      toast.show(s.replied({ opinion: s.opinions[opinion] }));
     } catch (error) {
       problem = saying(error);
     }
@@ -52,7 +52,7 @@
 {#if question}
   <div class="request stack tight no-print" bind:this={root}>
     <div>
-      <strong>{s.asksYou(question.display_name)}</strong>
+      <strong>{s.asksYou({ name: question.display_name })}</strong>
       <p dir="auto">{question.text}</p>
     </div>
     <div class="row">

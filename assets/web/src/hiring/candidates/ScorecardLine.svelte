@@ -3,7 +3,7 @@
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import type { Schemas } from '../../lib/api/schemas.ts';
   import RecommendationBadge from '../../shared/rounds/RecommendationBadge.svelte';
-  import { candidateText } from '../strings/candidates.ts';
+  import { candidateText } from '#messages';
   import Avatar from '../../ui/Avatar.svelte';
   import Badge from '../../ui/Badge.svelte';
 
@@ -31,7 +31,9 @@
     <div class="stack tight">
       {#if content.summary}<p class="written" dir="auto">{content.summary}</p>{/if}
       <ul class="small soft">
-        {#each content.ratings as one, n (n)}<li>{s.rating(one.competency, one.rating)}</li>{/each}
+        {#each content.ratings as { competency, rating }, n (n)}<li>
+            {rating === null ? s.notAssessed({ competency }) : s.rating({ competency, rating })}
+          </li>{/each}
       </ul>
     </div>
   </details>

@@ -5,8 +5,8 @@
   import type { Candidate } from '../../shared/api/candidates.ts';
   import { nearTime } from '../../shared/rounds/times.ts';
   import { asSentence } from '../../lib/errors.ts';
-  import { candidateText } from '../strings/candidates.ts';
-  import { emailName } from '../../shared/strings/mail.ts';
+  import { candidateText } from '#messages';
+  import { emailName } from '../../shared/mail/emailName.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
   import Comment from './Comment.svelte';
@@ -25,6 +25,11 @@
     ),
   );
 
+  function describe(event: (typeof events)[number]): string {
+    const [subject, round, by] = [event.subject ?? '', event.reason ?? '', event.by ?? ''];
+    const values = { subject, position: subject, interview: subject, round, by, hasActor: !!by };
+    return s.events[event.kind](values);
+  }
   async function showAll(): Promise<void> {
     showsAll = true;
     await tick();
@@ -35,14 +40,14 @@
 <ol bind:this={list}>
   {#each entries as entry, n ('kind' in entry ? n : entry.id)}
     {#if 'kind' in entry}
-      {@const { kind, subject, by, at, reason, email } = entry}
+      {@const { kind, by, at, reason, email } = entry}
       <li tabindex="-1">
         <span class="marker" class:dot={!email}>
           {#if email}<Mail />{/if}
         </span>
         {#if email}
           <p>
-            {s.events.email(email.subject ?? emailName(email.kind))}
+            {s.events.email({ subject: email.subject ?? emailName(email.kind) })}
             <Badge tone={email.status === 'failed' ? 'bad' : 'neutral'}>
               {s.delivery[email.status]}
             </Badge>
@@ -57,9 +62,9 @@
             </details>
           {/if}
         {:else if kind === 'moved_to_round' || kind === 'skipped_round'}
-          <p>{s.events[kind](s.roundOf(reason ?? '', subject ?? ''), by ?? '')}</p>
+          <p>{describe(entry)}</p>
         {:else}
-          <p>{s.events[kind](subject ?? '', by ?? '')}</p>
+          <p>{describe(entry)}</p>
           {#if reason}<p class="written soft"><q dir="auto">{reason}</q></p>{/if}
         {/if}
         <p class="small soft">
@@ -72,7 +77,7 @@
   {/each}
 </ol>
 {#if !showsAll && events.length > FIRST}
-  <p><Button onclick={showAll}>{s.all(events.length)}</Button></p>
+  <p><Button onclick={showAll}>{s.all({ n: events.length })}</Button></p>
 {/if}
 
 <style>

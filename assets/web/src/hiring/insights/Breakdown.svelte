@@ -11,7 +11,8 @@
 
 <script lang="ts">
   import { number } from '../../formats.ts';
-  import { insights } from '../strings/insights.ts';
+  import { duration } from './duration.ts';
+  import { insights } from '#messages';
   import Button from '../../ui/Button.svelte';
   import FigureTable from './FigureTable.svelte';
 
@@ -24,20 +25,20 @@
 
   function figures({ counts }: Group): (string | null)[] {
     const { applied, interviewed, offers, hired, hours_to_hire: hours } = counts;
-    const time = hours === null ? null : s.duration(hours);
+    const time = hours === null ? null : duration(hours);
     return [...[applied, interviewed, offers, hired].map(number), time];
   }
 </script>
 
 <section>
   <h2>{title}</h2>
-  <FigureTable label={title} columns={[column, ...s.counts]} {rows} {figures}>
+  <FigureTable label={title} columns={[column, ...Object.values(s.counts)]} {rows} {figures}>
     {#snippet name(group)}
       {#if group.href}<a href={group.href}>{group.title}</a>{:else}{group.title}{/if}
     {/snippet}
   </FigureTable>
   {#if rows.length < groups.length}
-    <Button onclick={() => (showsAll = true)}>{s.more(groups.length)}</Button>
+    <Button onclick={() => (showsAll = true)}>{s.more({ n: groups.length })}</Button>
   {/if}
 </section>
 

@@ -1,7 +1,8 @@
 <!-- How many candidates reach each stage, and how long they stay in it. -->
 <script lang="ts">
   import { number, percent } from '../../formats.ts';
-  import { insights } from '../strings/insights.ts';
+  import { duration } from './duration.ts';
+  import { insights } from '#messages';
   import type { Funnel, FunnelStep } from './api.ts';
   import Bar from './Bar.svelte';
   import FigureTable from './FigureTable.svelte';
@@ -15,17 +16,18 @@
   const figures = (step: FunnelStep): (string | null)[] => [
     percent(step.reached / total.applied),
     step.kind === 'hired' ? null : number(step.active),
-    step.mean_hours === null ? null : s.duration(step.mean_hours),
+    step.mean_hours === null ? null : duration(step.mean_hours),
   ];
 
   let slowest = $derived(steps.reduce((a, b) => (hoursOf(b) > hoursOf(a) ? b : a)));
 </script>
 
 <Finding
-  text={s.finding(total.applied, total.interviewed, total.hired)}
+  text={s.finding({ applied: total.applied, interviewed: total.interviewed, hired: total.hired })}
   notes={[
-    total.hours_to_hire !== null && s.timeToHire(s.duration(total.hours_to_hire)),
-    hoursOf(slowest) > 0 && s.slowest(titleOf(slowest), s.duration(hoursOf(slowest))),
+    total.hours_to_hire !== null && s.timeToHire({ time: duration(total.hours_to_hire) }),
+    hoursOf(slowest) > 0 &&
+      s.slowest({ stage: titleOf(slowest), time: duration(hoursOf(slowest)) }),
   ]}
 />
 <FigureTable

@@ -5,8 +5,7 @@
   import { spans, wayOf } from '../../debrief/measures.ts';
   import { points } from '../../formats.ts';
   import PageHead from '../../parts/PageHead.svelte';
-  import { incomplete } from '../../shared/strings/incomplete.ts';
-  import { insights } from '../strings/insights.ts';
+  import { incomplete, insights } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Disclosure from '../../ui/Disclosure.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
@@ -14,7 +13,7 @@
   import { Resource } from '../../ui/resource.svelte.ts';
   import Values from '../../ui/Values.svelte';
   import DifferenceBar from './DifferenceBar.svelte';
-  import { LATEST_INTERVIEWS, withInterval } from './estimate.ts';
+  import { LATEST_INTERVIEWS, levelsApart, withInterval } from './estimate.ts';
   import Finding from './Finding.svelte';
 
   const s = insights.agreement;
@@ -28,10 +27,10 @@
       {@const way = wayOf(severity.value)}
       {@const mayBeChance = spans(severity, 0)}
       <Finding
-        text={s.ownFinding(severity.value, way)}
+        text={s.ownFinding({ levels: levelsApart(severity.value), way })}
         tone={way === 'same' ? 'good' : undefined}
         notes={[
-          s.basis(n_ratings, n_interviews),
+          s.basis({ ratings: n_ratings, interviews: n_interviews }),
           way !== 'same' && (mayBeChance ? s.chance : s.peopleAbout),
           !complete && incomplete.ownRatings,
         ]}
@@ -43,7 +42,11 @@
         <Values values={[[s.meanDifference, withInterval(severity, points)]]} />
       </Disclosure>
     {:else}
-      <EmptyState icon={Users} title={s.thin} text="{s.ownThin} {s.soFar(n_interviews)}" />
+      <EmptyState
+        icon={Users}
+        title={s.thin}
+        text="{s.ownThin} {s.soFar({ interviews: n_interviews })}"
+      />
     {/if}
   {/snippet}
 </Loaded>

@@ -3,7 +3,7 @@
   import type { Fairness } from '../../api/hiring.ts';
   import { FOUR_FIFTHS, spans } from '../../debrief/measures.ts';
   import { figure, percent } from '../../formats.ts';
-  import { insights } from '../strings/insights.ts';
+  import { insights, t } from '#messages';
   import Badge from '../../ui/Badge.svelte';
   import Disclosure from '../../ui/Disclosure.svelte';
   import Bar from './Bar.svelte';
@@ -19,12 +19,15 @@
   let groups = $derived(shown.flatMap(({ rows }) => rows));
   let lower = $derived(groups.filter((row) => row.below_four_fifths));
   let mayBeChance = $derived(lower.every(({ ratio }) => ratio && spans(ratio, FOUR_FIFTHS)));
-  let basis = $derived([s.basis(report.n), report.unknown > 0 && s.unanswered(report.unknown)]);
+  let basis = $derived([
+    s.basis({ n: report.n }),
+    report.unknown > 0 && s.unanswered({ n: report.unknown }),
+  ]);
 </script>
 
 {#if lower.length > 0}
   <Finding
-    text={s.lower(lower.map(({ group }) => group))}
+    text={s.lower({ count: lower.length, group: lower.map(({ group }) => group) })}
     tone="warn"
     notes={[mayBeChance && s.chance, s.review, ...basis]}
   />
@@ -38,9 +41,9 @@
     <h2>{title}</h2>
     <FigureTable
       label={title}
-      columns={s.columns}
+      columns={Object.values(s.columns)}
       {rows}
-      figures={({ selected, n }) => [s.of(selected, n)]}
+      figures={({ selected, n }) => [s.of({ selected, total: n })]}
     >
       {#snippet name(row)}
         <span class="row">
@@ -52,14 +55,16 @@
         <Bar text={percent(selected / n)} to={selected / n} tone={isLow ? 'warn' : 'info'} />
       {/snippet}
     </FigureTable>
-    {#if left_out > 0}<p class="small soft">{s.leftOut(left_out)}</p>{/if}
+    {#if left_out > 0}<p class="small soft">{s.leftOut({ n: left_out })}</p>{/if}
   </section>
 {/each}
-{#if hidden.length > 0}<p class="small soft">{s.hidden(hidden.map(({ title }) => title))}</p>{/if}
+{#if hidden.length > 0}<p class="small soft">
+    {s.hidden({ tables: hidden.map(({ title }) => t.quoted({ text: title })) })}
+  </p>{/if}
 <Disclosure title={insights.statistics}>
   <FigureTable
     label={insights.statistics}
-    columns={s.detailColumns}
+    columns={Object.values(s.detailColumns)}
     rows={groups}
     figures={({ rate, ratio }) => [
       withInterval(rate, percent),

@@ -6,8 +6,7 @@
   import { figure, number, points } from '../../formats.ts';
   import PageHead from '../../parts/PageHead.svelte';
   import { queryParam } from '../../router.svelte.ts';
-  import { incomplete } from '../../shared/strings/incomplete.ts';
-  import { insights } from '../strings/insights.ts';
+  import { incomplete, insights } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Disclosure from '../../ui/Disclosure.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
@@ -22,7 +21,7 @@
 
   const s = insights.agreement;
   const PERIODS = [
-    ...['3', '12'].map((value) => ({ value, label: s.lastMonths(value) })),
+    ...['3', '12'].map((value) => ({ value, label: s.lastMonths({ n: Number(value) }) })),
     { value: 'all', label: insights.allTime },
   ];
 
@@ -69,7 +68,7 @@
   <Filter
     name="months"
     label={insights.period}
-    all={s.latest(LATEST_INTERVIEWS)}
+    all={s.latest({ n: LATEST_INTERVIEWS })}
     options={PERIODS}
     bind:value={months}
   />
@@ -82,7 +81,7 @@
         text={s.findings[band]}
         tone={band === 'reliable' ? 'good' : 'warn'}
         notes={[
-          s.basis(n_ratings, n_interviews),
+          s.basis({ ratings: n_ratings, interviews: n_interviews }),
           !isSure(alpha) && s.unsure,
           !complete && months !== '' && incomplete.agreement,
         ]}
@@ -102,7 +101,7 @@
         <p class="small soft">{s.peopleAbout}</p>
         <FigureTable
           label={s.people}
-          columns={s.columns}
+          columns={Object.values(s.columns)}
           rows={people}
           figures={(person) => [number(person.n_ratings)]}
         >
@@ -117,7 +116,7 @@
       <Disclosure title={insights.statistics}>
         <FigureTable
           label={insights.statistics}
-          columns={s.detailColumns}
+          columns={Object.values(s.detailColumns)}
           rows={statistics}
           figures={({ value }) => [value]}
         >

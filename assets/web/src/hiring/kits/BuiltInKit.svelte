@@ -5,7 +5,7 @@
   import { inInterviewerVoice } from '../../shared/kits/voice.ts';
   import Notice from '../../parts/Notice.svelte';
   import PageHead from '../../parts/PageHead.svelte';
-  import { kits as s } from '../../strings/kits.ts';
+  import { kits as s } from '#messages';
   import ActionMenu from '../../ui/ActionMenu.svelte';
   import Button from '../../ui/Button.svelte';
   import DetailsRow from '../../ui/DetailsRow.svelte';
@@ -31,14 +31,15 @@
 
 <div class="stack">
   <PageHead title={kit.title} about={kit.description} back={{ href: '/kits', label: s.all }}>
-    <ActionMenu name={s.list.moreFor(kit.title)} actions={downloads(kit)} />
+    <ActionMenu name={s.list.moreFor({ title: kit.title })} actions={downloads(kit)} />
     <Button variant="primary" {busy} onclick={duplicate}>{s.duplicateToEdit}</Button>
   </PageHead>
   {#if problem}<Notice kind="bad" text={problem} />{/if}
   <Section wide title={s.fields.questions}>
     <ol>
       {#each kit.questions as question, index (question.id)}
-        {@const note = s.questionNote(competencyOf(question), question.minutes)}
+        {@const length = question.minutes && s.minutes({ n: question.minutes })}
+        {@const note = [competencyOf(question), length].filter(Boolean).join(' · ')}
         <DetailsRow title="{index + 1}. {question.text}" {note}>
           <Values
             values={[
@@ -61,9 +62,14 @@
     <ul>
       {#each kit.competencies as { id, name, about, anchors } (id)}
         {@const asked = kit.questions.filter(({ competency }) => competency === id)}
-        <DetailsRow title={name} note={s.competencyNote(asked.length, time(asked).minutes)}>
+        <DetailsRow
+          title={name}
+          note={s.competencyNote({ n: asked.length, minutes: time(asked).minutes })}
+        >
           <p>{about}</p>
-          <Values values={LEVELS.map((level) => [s.level(level), anchors[level]] as const)} />
+          <Values
+            values={LEVELS.map((level) => [s.level({ level: level + 1 }), anchors[level]] as const)}
+          />
         </DetailsRow>
       {/each}
     </ul>

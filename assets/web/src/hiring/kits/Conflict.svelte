@@ -6,7 +6,7 @@
   import Modal from '../../parts/Modal.svelte';
   import Notice from '../../parts/Notice.svelte';
   import { session } from '../../session.svelte.ts';
-  import { kits as s } from '../../strings/kits.ts';
+  import { kits as s } from '#messages';
   import { differences } from '../../kits/changes.ts';
   import Changes from '../../kits/Changes.svelte';
   import { merged } from './merge.ts';
@@ -22,9 +22,9 @@
 
   let { base, theirs, draft, published } = $derived(conflict);
   let cause = $derived.by(() => {
-    if (!draft) return s.conflict.published(published?.version ?? 0);
+    if (!draft) return s.conflict.published({ version: published?.version ?? 0 });
     const who = draft.by === session.me?.display_name ? s.conflict.you : draft.by;
-    return s.conflict.saved(who, dateTime(draft.at));
+    return s.conflict.saved({ by: who, when: dateTime(draft.at) });
   });
   let combined = $derived(merged(base, text, theirs));
   // The fields in which it matters whose edit wins.

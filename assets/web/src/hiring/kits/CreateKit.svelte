@@ -4,7 +4,7 @@
   import FormTrouble from '../../parts/FormTrouble.svelte';
   import PageHead from '../../parts/PageHead.svelte';
   import { go } from '../../router.svelte.ts';
-  import { kits as s } from '../../strings/kits.ts';
+  import { kits as s } from '#messages';
   import Button from '../../ui/Button.svelte';
   import TextField from '../../ui/TextField.svelte';
   import { begun } from '../../kits/begin.ts';

@@ -5,7 +5,7 @@
   import Lazy from '../../ui/Lazy.svelte';
   import Disclosure from '../../ui/Disclosure.svelte';
   import { canRun } from '../../realtime/runner/run.ts';
-  import { kitCodeText as s } from '../strings/kitCode.ts';
+  import { kitCodeText as s } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Segmented from '../../ui/Segmented.svelte';
   import Select from '../../ui/Select.svelte';
@@ -30,7 +30,10 @@
   let languages = $derived(
     [...new Set([...(onchange ? LANGUAGES.keys() : []), ...written])].map((value) => ({
       value,
-      label: onchange && value in code ? s.written(languageName(value)) : languageName(value),
+      label:
+        onchange && value in code
+          ? s.written({ language: languageName(value) })
+          : languageName(value),
     })),
   );
   let parts = $derived(
@@ -39,7 +42,7 @@
   let shown = $derived(parts.includes(part) ? part : 'starter');
   let about = $derived.by(() => {
     if (shown !== 'tests') return s.about[shown];
-    if (!canRun(language)) return s.cannotRun(languageName(language));
+    if (!canRun(language)) return s.cannotRun({ language: languageName(language) });
     return language === 'sql' ? s.about.sqlTests : s.about.tests;
   });
   let failed = $derived(Object.keys(errors).find((field) => field.startsWith(`${place}.code`)));
@@ -60,11 +63,14 @@
     if (!template) return;
     onchange?.(Object.fromEntries(Object.entries(code).filter(([other]) => other !== name)));
     const undo = async () => onchange?.({ ...code, [name]: template });
-    toast.show(s.removed(languageName(name)), undo);
+    toast.show(s.removed({ language: languageName(name) }), undo);
   }
 </script>
 
-<Disclosure title={s.title(written.map(languageName))} bind:open>
+<Disclosure
+  title={s.title({ languages: written.map(languageName), count: written.map(languageName).length })}
+  bind:open
+>
   <div class="choice">
     <Select name="{place}.code" label={s.language} options={languages} bind:value={language} />
     <Segmented
@@ -80,7 +86,7 @@
         <CodeView
           code={code[language]?.[shown] ?? ''}
           {language}
-          label={s.field(languageName(language), shown)}
+          label={s.field[shown]({ language: languageName(language) })}
           onchange={onchange && write}
         />
       {/key}
@@ -96,7 +102,9 @@
         {/if}
       </p>
       {#if language in code}
-        <Button variant="quiet" onclick={remove}>{s.remove(languageName(language))}</Button>
+        <Button variant="quiet" onclick={remove}>
+          {s.remove({ language: languageName(language) })}
+        </Button>
       {/if}
     </div>
   {/if}

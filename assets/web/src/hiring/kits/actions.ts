@@ -2,7 +2,7 @@
 import { hiring, type KitFormat, type WholeKit } from '../../api/hiring.ts';
 import { announce } from '../../parts/announce.svelte.ts';
 import { go } from '../../router.svelte.ts';
-import { kits as s } from '../../strings/kits.ts';
+import { kits as s } from '#messages';
 import { duplicated } from '../../kits/begin.ts';
 import { formatName } from './formatName.ts';
 
@@ -10,7 +10,7 @@ const FORMATS: readonly KitFormat[] = ['toml', 'yaml', 'csv'];
 
 export function downloads(kit: WholeKit): { label: string; href: string; download: true }[] {
   return FORMATS.map((format) => ({
-    label: s.list.download(formatName(format, kit)),
+    label: s.list.download({ format: formatName(format, kit) }),
     href: hiring.kitFileUrl(kit.id, format),
     download: true,
   }));
@@ -18,5 +18,5 @@ export function downloads(kit: WholeKit): { label: string; href: string; downloa
 
 export async function editCopy(kit: WholeKit): Promise<void> {
   go(`/kits/${await duplicated(kit)}`);
-  announce(s.copied(s.copyOf(kit.title)));
+  announce(s.copied({ title: s.copyOf({ title: kit.title }) }));
 }

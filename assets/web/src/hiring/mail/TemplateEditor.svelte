@@ -7,7 +7,7 @@
   import { Form, needed } from '../../parts/form.svelte.ts';
   import FormTrouble from '../../parts/FormTrouble.svelte';
   import Notice from '../../parts/Notice.svelte';
-  import { emailTemplates as s } from '../../shared/strings/emailTemplates.ts';
+  import { emailTemplates as s } from '#messages';
   import Button from '../../ui/Button.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
   import MessageFields from '../../shared/mail/MessageFields.svelte';

@@ -3,7 +3,7 @@
   import type { EmailText, Template } from '../../shared/api/mail.ts';
   import { dateTime } from '../../formats.ts';
   import { session } from '../../session.svelte.ts';
-  import { emailTemplates as s } from '../../shared/strings/emailTemplates.ts';
+  import { emailTemplates as s } from '#messages';
   import { fill } from '../../shared/mail/placeholders.ts';
 
   interface Props {
@@ -13,6 +13,17 @@
   }
   let { template, text, organisation }: Props = $props();
   const sender = session.me?.display_name ?? '';
+  const INTERVIEW = ['position', 'round', 'when', 'duration', 'interviewers'] as const;
+  // What the server adds below the message.
+  const DETAILS: Partial<Record<Template['name'], readonly (typeof INTERVIEW)[number][]>> = {
+    application_confirmation: ['position'],
+    application_receipt: ['position'],
+    booking_link: ['position', 'round', 'duration'],
+    invitation: INTERVIEW,
+    update: INTERVIEW,
+    reminder: INTERVIEW,
+    cancellation: ['position', 'round', 'when'],
+  };
   const HOUR_MS = 3_600_000;
   const when = dateTime(new Date((Math.ceil(Date.now() / HOUR_MS) + 24) * HOUR_MS).toISOString());
   let sample = $derived({ ...s.sample, organisation, sender, when });
@@ -21,6 +32,7 @@
   );
   let email = $derived(fill(text, Object.fromEntries(allowed)));
   let info = $derived(s.templates[template.name]);
+  let details = $derived(DETAILS[template.name]);
 </script>
 
 <figure aria-label={s.preview}>
@@ -31,9 +43,9 @@
   <div class="stack email">
     <p class="organisation">{organisation}</p>
     <p class="message" dir="auto">{email.text.trim()}</p>
-    {#if info.details}
+    {#if details}
       <dl>
-        {#each info.details as detail (detail)}
+        {#each details as detail (detail)}
           <div>
             <dt class="soft">{s.details[detail]}</dt>
             <dd>{sample[detail]}</dd>
@@ -41,7 +53,7 @@
         {/each}
       </dl>
     {/if}
-    <p class="action">{info.button ?? s.reply(sender)}</p>
+    <p class="action">{'button' in info ? info.button : s.reply({ name: sender })}</p>
   </div>
 </figure>
 

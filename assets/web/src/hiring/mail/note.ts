@@ -1,7 +1,7 @@
 // The personal note that a booking link or a cancellation can carry.
 import { checkPlaceholders } from '../../shared/mail/placeholders.ts';
 import { PLACEHOLDERS } from '../../shared/mail/recipients.ts';
-import { emailText } from '../../shared/mail/strings.ts';
+import { emailText } from '#messages';
 
 // The server's limit.
 const BYTES_MAX = 2000;

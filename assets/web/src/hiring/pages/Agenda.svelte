@@ -12,7 +12,8 @@
   import { decides } from '../../lib/roles.ts';
   import { queryParam } from '../../router.svelte.ts';
   import { session } from '../../session.svelte.ts';
-  import { agendaText as s } from '../strings/agenda.ts';
+  import { capitalised, dateFormat } from '../../formats.ts';
+  import { agendaText as s } from '#messages';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
   import Disclosure from '../../ui/Disclosure.svelte';
@@ -22,17 +23,17 @@
   import Segmented from '../../ui/Segmented.svelte';
   import ShowMore from '../../ui/ShowMore.svelte';
 
-  const RANGE = new Intl.DateTimeFormat(undefined, {
+  const RANGE = dateFormat({
     day: 'numeric',
     month: 'short',
     year: 'numeric',
   });
-  const DAY = new Intl.DateTimeFormat(undefined, {
+  const DAY = dateFormat({
     weekday: 'long',
     day: 'numeric',
     month: 'long',
   });
-  const ZONE = new Intl.DateTimeFormat(undefined, { timeZoneName: 'longGeneric' });
+  const ZONE = dateFormat({ timeZoneName: 'longGeneric' });
   const zone = ZONE.formatToParts().find((part) => part.type === 'timeZoneName')?.value ?? '';
   const manages = decides(session.me?.role);
   const options = (['all', 'mine'] as const).map((value) => ({ value, label: s.scopes[value] }));
@@ -60,7 +61,7 @@
   {#each byDay(monday, items) as { day, entries } (dateKey(day))}
     <section>
       <h2>
-        {DAY.format(day)}
+        {capitalised(DAY.format(day))}
         {#if dateKey(day) === dateKey(new Date())}<Badge tone="info">{s.today}</Badge>{/if}
       </h2>
       <ul>
@@ -73,7 +74,7 @@
 {/snippet}
 
 <div class="stack">
-  <PageHead title={s.title} about={s.zone(zone)}>
+  <PageHead title={s.title} about={s.zone({ zone })}>
     {#if manages}
       <Segmented
         label={s.whose}
@@ -97,7 +98,7 @@
       {@const today = plusDays(new Date(), 0)}
       {@const past = items.filter((one) => new Date(one.starts_at) < today)}
       {#if past.length > 0 && past.length < items.length}
-        <Disclosure title={s.earlier(past.length)}>{@render days(past)}</Disclosure>
+        <Disclosure title={s.earlier({ n: past.length })}>{@render days(past)}</Disclosure>
         {@render days(items.slice(past.length))}
       {:else if items.length > 0}
         {@render days(items)}

@@ -9,7 +9,7 @@
   import { session } from '../../session.svelte.ts';
   import PageHead from '../../parts/PageHead.svelte';
   import { wallOf } from '../../positions/zone.ts';
-  import { availability as s } from '../strings/availability.ts';
+  import { availability as s } from '#messages';
   import Loaded from '../../ui/Loaded.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';
 

@@ -11,8 +11,7 @@
   import Notice from '../../parts/Notice.svelte';
   import PageHead from '../../parts/PageHead.svelte';
   import { go, queryParam } from '../../router.svelte.ts';
-  import { candidateText as s } from '../strings/candidates.ts';
-  import { t } from '../../strings.ts';
+  import { candidateText as s, t } from '#messages';
   import { refreshToday } from '../../shared/today/today.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';

@@ -8,7 +8,7 @@
   import PageHead from '../../parts/PageHead.svelte';
   import { go, queryParam, router } from '../../router.svelte.ts';
   import type { ListedCandidate } from '../../shared/api/pipeline.ts';
-  import { boardText } from '../../shared/strings/board.ts';
+  import { boardText, directoryText } from '#messages';
   import { refreshToday } from '../../shared/today/today.svelte.ts';
   import type { Action } from '../../ui/ActionMenu.svelte';
   import Button from '../../ui/Button.svelte';
@@ -28,9 +28,8 @@
   import ListToolbar from '../board/ListToolbar.svelte';
   import { applyMark } from '../board/marks.ts';
   import NoCandidates from '../board/NoCandidates.svelte';
-  import { peopleOf, type Row } from '../board/rows.ts';
+  import { bulkLabel, peopleOf, type Row } from '../board/rows.ts';
   import { allowedMarks, idsOf, type Mark } from '../board/rules.ts';
-  import { directoryText } from '../strings/table.ts';
 
   const { list: s, bulk } = boardText;
   const { names } = boardText.actions;
@@ -53,7 +52,7 @@
   let options = $derived(
     (positions.value?.items ?? []).map(({ id, title, closed_at }) => ({
       value: id,
-      label: closed_at ? directoryText.closed(title) : title,
+      label: closed_at ? directoryText.closed({ title }) : title,
     })),
   );
   let offersAll = $derived(
@@ -87,7 +86,7 @@
       await applyMark(mark, rows, changed);
       busy = false;
     }
-    const label = bulk.some(names[mark], rows.length, selection.rows.length);
+    const label = bulkLabel(names[mark], rows.length, selection.rows.length);
     return rows.length > 0 ? [{ label, run: () => void run() }] : [];
   }
   // An email is about one position. Of two with the same label, the second follows the first.
@@ -95,9 +94,10 @@
     const all = Object.keys(peopleOf(selection.rows)).map((id, _, ids) => {
       const rows = selection.rows.filter((row) => row.position_id === id);
       const title = options.find(({ value }) => value === id)?.label;
-      const name = ids.length > 1 && title ? directoryText.writeAbout(title) : names.write;
+      const name =
+        ids.length > 1 && title ? directoryText.writeAbout({ position: title }) : names.write;
       const run = (): void => void (writing = { position: id, rows });
-      return { label: bulk.some(name, rows.length, selection.rows.length), run };
+      return { label: bulkLabel(name, rows.length, selection.rows.length), run };
     });
     return all.filter((one) => one === all.find(({ label }) => label === one.label));
   }
@@ -144,7 +144,9 @@
     <Loaded resource={list}>
       {#snippet children({ next })}
         {@const { rows, shown } = directory}
-        <p class="hidden-text" role="status">{directoryText.found(rows.length, next !== null)}</p>
+        <p class="hidden-text" role="status">
+          {directoryText.found({ n: rows.length, hasMore: next !== null })}
+        </p>
         {#if rows.length > 0 || next}
           <CandidateTable {rows} {columns} {selection} onopen={(row) => go(rowUrl(row))} />
         {:else if shown['q'] || shown['position_id']}

@@ -8,7 +8,7 @@
   import CopyField from '../../parts/CopyField.svelte';
   import PageHead from '../../parts/PageHead.svelte';
   import { session } from '../../session.svelte.ts';
-  import { careersSettingsText as s } from '../../shared/strings/careers.ts';
+  import { careersSettingsText as s } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Loaded from '../../ui/Loaded.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';

@@ -21,9 +21,7 @@
     versionsOf,
   } from '../../positions/compare.ts';
   import { standings } from '../../positions/standing.ts';
-  import { answersText } from '../../shared/strings/answers.ts';
-  import { boardText } from '../../shared/strings/board.ts';
-  import { positions } from '../../strings/positions.ts';
+  import { answersText, boardText, positions } from '#messages';
   import Avatar from '../../ui/Avatar.svelte';
   import Button from '../../ui/Button.svelte';
   import Checkbox from '../../ui/Checkbox.svelte';
@@ -119,7 +117,7 @@
       <Notice kind="warn" text={columns.length < COMPARED_MIN ? s.few : s.differs}>
         <ul>
           {#each versions.length > 1 ? versions : [] as one, n (n)}
-            <li>{s.version(one.title, one.version, one.names)}</li>
+            <li>{s.version({ title: one.title, version: one.version, names: one.names })}</li>
           {/each}
         </ul>
       </Notice>

@@ -5,8 +5,7 @@
   import TemplateEditor from '../mail/TemplateEditor.svelte';
   import PageHead from '../../parts/PageHead.svelte';
   import { go, queryParam } from '../../router.svelte.ts';
-  import { emailTemplates as s } from '../../shared/strings/emailTemplates.ts';
-  import { t } from '../../strings.ts';
+  import { emailTemplates as s, t } from '#messages';
   import Loaded from '../../ui/Loaded.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';
   import Select from '../../ui/Select.svelte';

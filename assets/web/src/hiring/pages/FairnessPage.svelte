@@ -8,7 +8,7 @@
   import SelectionRates from '../insights/SelectionRates.svelte';
   import PageHead from '../../parts/PageHead.svelte';
   import { queryParam } from '../../router.svelte.ts';
-  import { insights } from '../strings/insights.ts';
+  import { insights } from '#messages';
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import Loaded from '../../ui/Loaded.svelte';

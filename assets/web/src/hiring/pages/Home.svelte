@@ -8,9 +8,7 @@
   import { decides } from '../../lib/roles.ts';
   import { queryParam } from '../../router.svelte.ts';
   import { session } from '../../session.svelte.ts';
-  import { welcome } from '../../shared/strings/features.ts';
-  import { todayText as s } from '../../shared/strings/today.ts';
-  import { t } from '../../strings.ts';
+  import { t, todayText as s, welcome } from '#messages';
   import PastInterviews from '../today/PastInterviews.svelte';
   import TaskList from '../today/TaskList.svelte';
   import { refreshToday, today, watchToday } from '../../shared/today/today.svelte.ts';

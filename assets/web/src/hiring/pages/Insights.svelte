@@ -8,13 +8,14 @@
   import FunnelStages from '../insights/FunnelStages.svelte';
   import PageHead from '../../parts/PageHead.svelte';
   import { queryParam } from '../../router.svelte.ts';
-  import { insights } from '../strings/insights.ts';
+  import { dateFormat } from '../../formats.ts';
+  import { insights } from '#messages';
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import Loaded from '../../ui/Loaded.svelte';
 
   const s = insights.funnel;
-  const MONTH = new Intl.DateTimeFormat(undefined, {
+  const MONTH = dateFormat({
     month: 'short',
     year: 'numeric',
     timeZone: 'UTC',
@@ -22,7 +23,10 @@
   const now = new Date();
   const PERIODS = [0, 2, 5, 11].map((monthsBack) => {
     const start = new Date(Date.UTC(now.getUTCFullYear(), now.getUTCMonth() - monthsBack));
-    return { value: start.toISOString().slice(0, 7), label: s.since(MONTH.format(start)) };
+    return {
+      value: start.toISOString().slice(0, 7),
+      label: s.since({ month: MONTH.format(start) }),
+    };
   });
 
   let position = $derived(queryParam('position') ?? '');
@@ -35,7 +39,7 @@
   let positions = $derived(
     (report.value?.positions ?? []).map(({ position_id: id, title, closed, counts }) => ({
       id,
-      title: closed ? insights.closed(title) : title,
+      title: closed ? insights.closed({ title }) : title,
       href: `/insights?position=${id}${since && `&since=${since}`}`,
       counts,
     })),

@@ -3,7 +3,7 @@
   import { untrack } from 'svelte';
   import Notice from '../../parts/Notice.svelte';
   import PageHead from '../../parts/PageHead.svelte';
-  import { kits as s } from '../../strings/kits.ts';
+  import { kits as s } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Loaded from '../../ui/Loaded.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';

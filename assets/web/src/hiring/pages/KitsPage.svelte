@@ -9,8 +9,7 @@
   import PageHead from '../../parts/PageHead.svelte';
   import { queryParam, setQueryParam } from '../../router.svelte.ts';
   import { iconOf } from '../../shared/kits/kitIcons.ts';
-  import { access } from '../../shared/strings/access.ts';
-  import { kits as s } from '../../strings/kits.ts';
+  import { access, kits as s } from '#messages';
   import ActionMenu, { type Action } from '../../ui/ActionMenu.svelte';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
@@ -38,7 +37,7 @@
   }
   async function remove({ id, title }: WholeKit): Promise<void> {
     await hiring.deleteKit(id);
-    toast.show(access.kit.removed(title));
+    toast.show(access.kit.removed({ kit: title }));
     await list.load();
   }
 </script>
@@ -47,7 +46,7 @@
   {#if rows.length > 0}
     <section class="stack tight">
       <h2 class="eyebrow">{label}</h2>
-      <Table {label} columns={s.list.columns} {rows}>
+      <Table {label} columns={Object.values(s.list.columns)} {rows}>
         {#snippet cells(kit)}
           {@const Icon = iconOf(kit.id)}
           <th scope="row">
@@ -57,8 +56,8 @@
               {#if kit.practice && !kit.built_in}<Badge tone="info">{s.list.practice}</Badge>{/if}
             </div>
           </th>
-          <td>{s.edit.asked(kit.questions.length)}</td>
-          <td><ActionMenu name={s.list.moreFor(kit.title)} actions={actions(kit)} /></td>
+          <td>{s.edit.asked({ n: kit.questions.length })}</td>
+          <td><ActionMenu name={s.list.moreFor({ title: kit.title })} actions={actions(kit)} /></td>
         {/snippet}
       </Table>
     </section>
@@ -83,16 +82,16 @@
       {#if drafts.length > 0}
         <section class="stack tight">
           <h2 class="eyebrow">{s.list.drafts}</h2>
-          <Table label={s.list.drafts} columns={s.list.draftColumns} rows={drafts}>
+          <Table label={s.list.drafts} columns={Object.values(s.list.draftColumns)} rows={drafts}>
             {#snippet cells({ id, title, by, at })}
               {@const version = all.items.find((kit) => kit.id === id)?.version}
               <th scope="row">
                 <div class="row name">
                   <a href="/kits/{id}">{title || s.untitled}</a>
-                  <span class="soft">{s.list.draftBy(by, date(at))}</span>
+                  <span class="soft">{s.list.draftBy({ by, when: date(at) })}</span>
                 </div>
               </th>
-              <td><Badge>{version ? s.list.draftOf(version) : s.list.draftNew}</Badge></td>
+              <td><Badge>{version ? s.list.draftOf({ version }) : s.list.draftNew}</Badge></td>
             {/snippet}
           </Table>
         </section>
@@ -118,7 +117,7 @@
   {@const kit = deleting}
   <Confirm
     danger
-    title={access.kit.title(kit.title)}
+    title={access.kit.title({ kit: kit.title })}
     text={access.kit.about}
     action={access.kit.confirm}
     run={() => remove(kit)}

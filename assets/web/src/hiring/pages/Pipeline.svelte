@@ -18,9 +18,9 @@
   import Notice from '../../parts/Notice.svelte';
   import PageHead from '../../parts/PageHead.svelte';
   import { queryParam, router } from '../../router.svelte.ts';
-  import { boardText as s } from '../../shared/strings/board.ts';
-  import { positions } from '../../strings/positions.ts';
-  import { t } from '../../strings.ts';
+  import { lookUp, plain } from '../../lib/names.ts';
+  import { whole } from '../../formats.ts';
+  import { boardText as s, positions, t } from '#messages';
   import { refreshToday } from '../../shared/today/today.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';
@@ -146,10 +146,11 @@
         />
       {/if}
       {#if position.totals}
-        <p class="soft">{positions.people.gone(position.totals.candidates)}</p>
+        <p class="soft">{positions.people.gone({ n: position.totals.candidates })}</p>
         <ul>
           {#each Object.entries(position.totals.outcomes) as [outcome, n] (outcome)}
-            <li>{positions.people.outcome(outcome)}: <span class="number">{n}</span></li>
+            {@const label = lookUp(positions.people.outcome, outcome) ?? plain(outcome)}
+            <li>{t.labelled({ label, value: whole(n) })}</li>
           {/each}
         </ul>
       {/if}

@@ -6,7 +6,7 @@
   import { pipeline } from '../../shared/api/pipeline.ts';
   import PageHead from '../../parts/PageHead.svelte';
   import { queryParam, setQueryParam } from '../../router.svelte.ts';
-  import { answersText as s } from '../../shared/strings/answers.ts';
+  import { answersText as s } from '#messages';
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import Loaded from '../../ui/Loaded.svelte';

@@ -9,9 +9,7 @@
   import PageHead from '../../parts/PageHead.svelte';
   import NewPositionDialog from '../positions/forms/NewPositionDialog.svelte';
   import { queryParam, setQueryParam } from '../../router.svelte.ts';
-  import { boardText } from '../../shared/strings/board.ts';
-  import { positions } from '../../strings/positions.ts';
-  import { t } from '../../strings.ts';
+  import { boardText, positions, t } from '#messages';
   import ActionMenu from '../../ui/ActionMenu.svelte';
   import Badge, { type Tone } from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
@@ -53,11 +51,16 @@
   }
 </script>
 
-{#snippet shortcut(position: PositionLine, stage: Stage, tone: Tone, text: (n: number) => string)}
+{#snippet shortcut(
+  position: PositionLine,
+  stage: Stage,
+  tone: Tone,
+  text: (values: { n: number }) => string,
+)}
   {@const count = position.stages.find((one) => one.stage === stage)?.count}
   {#if count}
     <a class="shortcut" href="/positions/{position.id}?stage={stage}">
-      <Badge {tone}>{text(count)}</Badge>
+      <Badge {tone}>{text({ n: count })}</Badge>
     </a>
   {/if}
 {/snippet}
@@ -77,13 +80,13 @@
         {@render shortcut(position, 'new', 'info', s.stages.new)}
         {@render shortcut(position, 'to_schedule', 'neutral', s.stages.to_schedule)}
         {@render shortcut(position, 'awaiting_scorecards', 'warn', () =>
-          s.scorecards(position.cards_missing),
+          s.scorecards({ n: position.cards_missing }),
         )}
         {@render shortcut(position, 'awaiting_decision', 'warn', s.stages.awaiting_decision)}
       {/if}
     </div>
   </td>
-  <td>{s.count(position.closed_at ? position.candidates : position.active)}</td>
+  <td>{s.count({ n: position.closed_at ? position.candidates : position.active })}</td>
   <td>{nearDay(position.closed_at ?? position.created_at)}</td>
 {/snippet}
 
@@ -107,7 +110,13 @@
         <p class="soft">{s.noneClosed}</p>
       {:else}
         {@const columns = isClosed ? s.closedColumns : s.columns}
-        <Table label={positions.title} {columns} rows={items} {cells} showHeader />
+        <Table
+          label={positions.title}
+          columns={Object.values(columns)}
+          rows={items}
+          {cells}
+          showHeader
+        />
       {/if}
       {#if next}<p><Button onclick={() => list.load()}>{t.more}</Button></p>{/if}
     {/snippet}

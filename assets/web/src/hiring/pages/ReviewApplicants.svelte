@@ -5,8 +5,7 @@
   import Notice from '../../parts/Notice.svelte';
   import { router } from '../../router.svelte.ts';
   import { pipeline } from '../../shared/api/pipeline.ts';
-  import { t } from '../../strings.ts';
-  import { positions } from '../../strings/positions.ts';
+  import { positions, screeningText as s, t } from '#messages';
   import Button from '../../ui/Button.svelte';
   import { frame } from '../../ui/frame.svelte.ts';
   import { Resource } from '../../ui/resource.svelte.ts';
@@ -18,7 +17,6 @@
   import QueueEnd from '../review/QueueEnd.svelte';
   import ReviewHeader from '../review/ReviewHeader.svelte';
   import ReviewKeys from '../review/ReviewKeys.svelte';
-  import { reviewText as s } from '../strings/review.ts';
 
   let { id: routeId }: { id: string } = $props();
   const id = untrack(() => routeId);
@@ -66,7 +64,7 @@
   }
 </script>
 
-<svelte:head><title>{t.title(s.title)}</title></svelte:head>
+<svelte:head><title>{t.title({ page: s.title })}</title></svelte:head>
 <svelte:document onvisibilitychange={resume} />
 <ReviewKeys {queue} {decisions} />
 

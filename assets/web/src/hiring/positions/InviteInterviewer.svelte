@@ -7,8 +7,7 @@
   import Field from '../../parts/Field.svelte';
   import { address, needed } from '../../parts/form.svelte.ts';
   import Notice from '../../parts/Notice.svelte';
-  import { formText } from '../strings/positionForms.ts';
-  import { t } from '../../strings.ts';
+  import { formText, t } from '#messages';
   import type { Colleague } from '../../positions/position.ts';
 
   let { oninvited }: { oninvited: (colleague: Colleague) => void } = $props();
@@ -59,9 +58,9 @@
 <div class="stack tight" bind:this={box}>
   {#each links as link (link.url)}
     {#if link.emailed}
-      <p class="small soft" role="status">{s.emailed(link.name)}</p>
+      <p class="small soft" role="status">{s.emailed({ name: link.name })}</p>
     {:else}
-      <CopyField label={s.link(link.name)} value={link.url} second />
+      <CopyField label={s.link({ name: link.name })} value={link.url} second />
       <p class="small soft">{s.about}</p>
     {/if}
   {/each}

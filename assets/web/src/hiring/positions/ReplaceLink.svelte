@@ -3,8 +3,7 @@
   import { type Appointment, hiring, type Letter } from '../../api/hiring.ts';
   import { Form } from '../../parts/form.svelte.ts';
   import FormTrouble from '../../parts/FormTrouble.svelte';
-  import { t } from '../../strings.ts';
-  import { access } from '../../shared/strings/access.ts';
+  import { access, t } from '#messages';
 
   interface Props {
     interview: string;
@@ -30,7 +29,7 @@
 
 <form class="stack tight" onsubmit={(event) => form.submit(event, {}, press)}>
   <p class="small soft" role="status">
-    {{ idle: s.audited, confirm: s.confirm(guest.display_name), done: s.replaced }[stage]}
+    {{ idle: s.audited, confirm: s.confirm({ name: guest.display_name }), done: s.replaced }[stage]}
   </p>
   <FormTrouble {form} />
   <div class="row">
@@ -40,7 +39,7 @@
       type="submit"
       aria-disabled={form.busy}
     >
-      {stage === 'confirm' ? s.replaceFor(guest.display_name) : s.replace}
+      {stage === 'confirm' ? s.replaceFor({ name: guest.display_name }) : s.replace}
     </button>
     {#if stage === 'confirm'}
       <button class="button" type="button" onclick={() => (stage = 'idle')}>{t.cancel}</button>

@@ -3,13 +3,12 @@
   import type { Position } from '../../api/hiring.ts';
   import { type Candidate, candidates } from '../../shared/api/candidates.ts';
   import type { PipelineRow } from '../../shared/api/pipeline.ts';
-  import { boardText } from '../../shared/strings/board.ts';
+  import { boardText, screeningText as reviewText } from '#messages';
   import ActionMenu, { type Action } from '../../ui/ActionMenu.svelte';
   import Lazy from '../../ui/Lazy.svelte';
   import { candidateUrl } from '../board/address.ts';
   import { applyMark } from '../board/marks.ts';
   import { inPosition } from '../board/rows.ts';
-  import { reviewText } from '../strings/review.ts';
 
   interface Props {
     position: Position;

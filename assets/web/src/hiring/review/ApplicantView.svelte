@@ -12,7 +12,7 @@
   import CommentForm from '../candidates/CommentForm.svelte';
   import { dialLink } from '../../shared/rounds/format.ts';
   import OpinionRequest from '../candidates/OpinionRequest.svelte';
-  import { reviewText as s } from '../strings/review.ts';
+  import { screeningText as s } from '#messages';
   import ApplicantMenu from './ApplicantMenu.svelte';
   import type { Applicant } from './queue.svelte.ts';
   import ReviewCv from './ReviewCv.svelte';
@@ -35,7 +35,7 @@
       <div>
         <h2 id="applicant-name"><bdi>{row.display_name}</bdi></h2>
         <p class="soft">
-          {s.applied(date(row.added_at))}
+          {s.applied({ day: date(row.added_at) })}
           {#if row.phone}· <a href={dialLink(row.phone)}><bdi>{row.phone}</bdi></a>{/if}
         </p>
       </div>

@@ -4,7 +4,7 @@
   import { commands } from '../../commands.svelte.ts';
   import Notice from '../../parts/Notice.svelte';
   import Button from '../../ui/Button.svelte';
-  import { reviewText } from '../strings/review.ts';
+  import { screeningText as reviewText } from '#messages';
   import type { Decisions } from './decisions.svelte.ts';
   import type { Queue } from './queue.svelte.ts';
 

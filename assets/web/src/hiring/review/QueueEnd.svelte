@@ -9,7 +9,7 @@
   import Loaded from '../../ui/Loaded.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';
   import { go } from '../../router.svelte.ts';
-  import { reviewText } from '../strings/review.ts';
+  import { screeningText as reviewText } from '#messages';
   import { NO_FILTER, type Queue } from './queue.svelte.ts';
 
   let { position, queue, onsent }: { position: Position; queue: Queue; onsent: () => void } =
@@ -72,7 +72,7 @@
         <div class="stack tight">
           {#each steps as { count, label, run }, n (n)}
             <Button big variant={n === 0 ? 'primary' : 'plain'} onclick={run}>
-              {label(count)}
+              {label({ n: count })}
             </Button>
           {:else}
             <Button big variant="primary" href="/positions/{position.id}">{reviewText.back}</Button>

@@ -5,9 +5,8 @@
   import { type Candidate, candidates } from '../../shared/api/candidates.ts';
   import CvDocument from '../../shared/cv/CvDocument.svelte';
   import { hasPdfViewer } from '../../shared/cv/pdfViewer.ts';
-  import { cvText } from '../../shared/strings/cv.ts';
+  import { candidateText, cvText } from '#messages';
   import Button from '../../ui/Button.svelte';
-  import { candidateText } from '../strings/candidates.ts';
 
   let { candidate, search }: { candidate: Candidate; search: string } = $props();
   const s = candidateText.cv;
@@ -46,7 +45,7 @@
 
 <!-- It scrolls, so the keyboard must reach it. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<section id="review-cv" class:pdf aria-label={cvText.of(name)} tabindex="0" bind:this={region}>
+<section id="review-cv" class:pdf aria-label={cvText.of({ name })} tabindex="0" bind:this={region}>
   {#if cv}
     {@const url = candidates.cvUrl(candidate)}
     <div class="file no-print">

@@ -10,7 +10,7 @@
   import SearchField from '../../ui/SearchField.svelte';
   import AnswerFilters from '../board/AnswerFilters.svelte';
   import { formatFilters, parseFilters } from '../board/answerFilters.ts';
-  import { reviewText as s } from '../strings/review.ts';
+  import { screeningText as s } from '#messages';
   import type { Queue } from './queue.svelte.ts';
 
   interface Props {
@@ -58,7 +58,7 @@
     <div class="toggle">
       <Button
         variant="quiet"
-        aria-label={s.filter(active)}
+        aria-label={s.filter({ active })}
         aria-expanded={unfolded}
         onclick={() => (unfolded = !unfolded)}
       >
@@ -79,7 +79,7 @@
   <div class="place no-print">
     <p class="hidden-text" aria-live="polite">{queue.current?.value?.row.display_name}</p>
     {#if queue.isReady && queue.current && queue.index >= 0}
-      <span class="soft number">{s.place(queue.index + 1, queue.people.length)}</span>
+      <span class="soft number">{s.place({ n: queue.index + 1, total: queue.people.length })}</span>
     {/if}
     <Button
       variant="quiet"

@@ -1,7 +1,7 @@
 <!-- The review's shortcuts. -->
 <script lang="ts">
   import { register } from '../../commands.svelte.ts';
-  import { reviewText as s } from '../strings/review.ts';
+  import { screeningText as s } from '#messages';
   import type { Decisions } from './decisions.svelte.ts';
   import type { Queue } from './queue.svelte.ts';
 

@@ -8,8 +8,7 @@ import { session } from '../../session.svelte.ts';
 import { pipeline, type PipelineRow, type Status } from '../../shared/api/pipeline.ts';
 import { param } from '../board/address.ts';
 import { allows } from '../board/rules.ts';
-import { pipelineText } from '../strings/pipeline.ts';
-import { reviewText } from '../strings/review.ts';
+import { pipelineText, screeningText as reviewText } from '#messages';
 import type { Queue } from './queue.svelte.ts';
 
 type Choice = 'shortlist' | 'reject';
@@ -48,7 +47,7 @@ export class Decisions {
   // What Undo would take back.
   get last(): string {
     const step = this.steps.at(-1);
-    return step ? s.done[step.choice](step.name) : '';
+    return step ? s.done[step.choice]({ name: step.name }) : '';
   }
 
   get row(): PipelineRow | undefined {
@@ -87,14 +86,14 @@ export class Decisions {
     if (saved === 'failed') return;
     this.remember(this.steps.slice(0, -1));
     this.queue.show(step.id);
-    if (saved && saved !== 'changed') announce(s.undone(step.name));
+    if (saved && saved !== 'changed') announce(s.undone({ name: step.name }));
   }
 
   async reopen(): Promise<void> {
     const { row } = this;
     if (!row || this.busy || typeof (await this.save(seen(row), 'new')) === 'string') return;
     this.remember(this.steps.filter((step) => step.id !== row.person_id));
-    announce(s.undone(row.display_name));
+    announce(s.undone({ name: row.display_name }));
   }
 
   // Once applicants have been invited or told, there is nothing left to undo.
@@ -118,7 +117,9 @@ export class Decisions {
       const row = await pipeline.row(queue.position, id);
       if (seen(row).version !== version) {
         const isTold = status === 'new' && row.stage === 'rejected' && !row.not_told;
-        this.problem = isTold ? s.told(name) : s.changed(name, pipelineText.stages[row.stage]);
+        this.problem = isTold
+          ? s.told({ name })
+          : s.changed({ name, stage: pipelineText.stages[row.stage] });
         queue.update(row);
         void queue.dropDecided();
         return 'changed';
@@ -127,7 +128,7 @@ export class Decisions {
       queue.update(saved);
       return saved;
     } catch (error) {
-      this.problem = s.failed(name, saying(error));
+      this.problem = s.failed({ name, reason: saying(error) });
       return error instanceof ApiError && error.status === 404 ? 'changed' : 'failed';
     } finally {
       this.busy = false;

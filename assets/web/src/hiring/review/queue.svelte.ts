@@ -8,7 +8,7 @@ import { pipeline, type PipelineRow, type Query } from '../../shared/api/pipelin
 import { Resource } from '../../ui/resource.svelte.ts';
 import { idsIn, param, replaceParams } from '../board/address.ts';
 import { formatFilters, parseFilters } from '../board/answerFilters.ts';
-import { candidateText } from '../strings/candidates.ts';
+import { candidateText } from '#messages';
 
 export type Filter = Record<'q' | 'answers', string>;
 export const NO_FILTER: Filter = { q: '', answers: '' };

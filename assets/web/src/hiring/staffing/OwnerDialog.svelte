@@ -5,8 +5,7 @@
   import { Form } from '../../parts/form.svelte.ts';
   import Modal from '../../parts/Modal.svelte';
   import { decides } from '../../lib/roles.ts';
-  import { staffingText } from '../../shared/strings/staffing.ts';
-  import { t } from '../../strings.ts';
+  import { staffingText, t } from '#messages';
   import FormDialog from '../../ui/FormDialog.svelte';
   import Loaded from '../../ui/Loaded.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';
@@ -32,7 +31,7 @@
 </script>
 
 {#snippet current()}
-  {#if name}<p>{ownership?.owner ? s.about(name) : s.standIn(name)}</p>{/if}
+  {#if name}<p>{ownership?.owner ? s.about({ name }) : s.standIn({ name })}</p>{/if}
 {/snippet}
 
 {#if ownership?.may_change === false}

@@ -5,7 +5,7 @@
   import { type Ownership, staffing } from '../../shared/api/staffing.ts';
   import Lazy from '../../ui/Lazy.svelte';
   import { go } from '../../router.svelte.ts';
-  import { staffingText } from '../../shared/strings/staffing.ts';
+  import { staffingText } from '#messages';
   import Badge from '../../ui/Badge.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';
   import { toast } from '../../ui/toast.svelte.ts';
@@ -23,12 +23,12 @@
     ownership.value = now;
     if (now.has_access) await ondone();
     else go('/positions');
-    toast.show(s.changed(now.owner?.display_name ?? ''));
+    toast.show(s.changed({ name: now.owner?.display_name ?? '' }));
   }
 </script>
 
 <button type="button" class="small soft" aria-haspopup="dialog" onclick={() => (isOpen = true)}>
-  {#if name}{s.named(name)}{:else}<Badge tone="warn">{s.none}</Badge>{/if}
+  {#if name}{s.named({ name })}{:else}<Badge tone="warn">{s.none}</Badge>{/if}
   <ChevronDown />
 </button>
 {#if isOpen}

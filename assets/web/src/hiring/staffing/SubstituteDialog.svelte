@@ -4,8 +4,7 @@
   import type { TodayInterview } from '../../shared/api/today.ts';
   import { nearTime } from '../../shared/rounds/times.ts';
   import { Form } from '../../parts/form.svelte.ts';
-  import { staffingText } from '../../shared/strings/staffing.ts';
-  import { todayText } from '../../shared/strings/today.ts';
+  import { staffingText, todayText } from '#messages';
   import Button from '../../ui/Button.svelte';
   import FormDialog from '../../ui/FormDialog.svelte';
   import Loaded from '../../ui/Loaded.svelte';
@@ -38,11 +37,16 @@
   );
   let joins = $derived(shown.find(({ person }) => person.id === chosen)?.person);
   let { at, minutes, title, round } = $derived(interview);
-  let facts = $derived([at && nearTime(at), minutes && todayText.minutes(minutes), title, round]);
+  let facts = $derived([
+    at && nearTime(at),
+    minutes && todayText.minutes({ n: minutes }),
+    title,
+    round,
+  ]);
 
   async function run(): Promise<void> {
     if (!vacancy) return onclose();
-    const done = joins ? s.joined(joins.display_name, name) : s.removed;
+    const done = joins ? s.joined({ name: joins.display_name, candidate: name }) : s.removed;
     const body = { leaves: vacancy.person?.id ?? null, joins: joins?.id ?? null };
     const next = await staffing.substitute(interview.interview_id, body);
     if (next.vacancies.length > 0) panel.value = next;
@@ -62,7 +66,7 @@
 {/snippet}
 
 <FormDialog
-  title={s.title(vacancy?.person?.display_name)}
+  title={vacancy?.person ? s.title({ name: vacancy.person.display_name }) : s.titleUnnamed}
   action={chosen === NO_ONE ? s.remove : s.action}
   {form}
   checks={{ joins: vacancy && !joins && chosen !== NO_ONE ? s.choose : undefined }}
@@ -70,7 +74,7 @@
   {onclose}
 >
   <div>
-    <p><strong>{s.interview(name)}</strong></p>
+    <p><strong>{s.interview({ name })}</strong></p>
     <p class="small soft">{facts.filter(Boolean).join('\u00a0· ')}</p>
   </div>
   <Loaded resource={panel}>
@@ -103,7 +107,7 @@
           {#if attending.length > 0}
             <label class="choice">
               {@render radio(NO_ONE)}
-              {s.without(todayText.people(attending.map((one) => one.display_name)))}
+              {s.without({ names: attending.map((one) => one.display_name) })}
             </label>
           {/if}
         </div>

@@ -6,8 +6,7 @@
   import { address, Form } from '../../parts/form.svelte.ts';
   import FormTrouble from '../../parts/FormTrouble.svelte';
   import Modal from '../../parts/Modal.svelte';
-  import { todayText } from '../../shared/strings/today.ts';
-  import { t } from '../../strings.ts';
+  import { t, todayText } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Disclosure from '../../ui/Disclosure.svelte';
   import Loaded from '../../ui/Loaded.svelte';
@@ -52,7 +51,7 @@
   }
 </script>
 
-<Modal open title={s.title(alert.display_name)} {onclose}>
+<Modal open title={s.title({ name: alert.display_name })} {onclose}>
   <Loaded {resource}>
     {#snippet children(candidate)}
       <form id={uid} class="stack" novalidate onsubmit={(event) => submit(event, candidate)}>

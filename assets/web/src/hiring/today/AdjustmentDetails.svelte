@@ -2,8 +2,8 @@
 <script lang="ts">
   import type { Alert } from '../../shared/api/today.ts';
   import { nearTime } from '../../shared/rounds/times.ts';
-  import { todayText } from '../../shared/strings/today.ts';
-  import { askedFor } from '../../strings/visit.ts';
+  import { todayText } from '#messages';
+  import { askedFor } from '../../shared/rounds/adjustments.ts';
   import Button from '../../ui/Button.svelte';
 
   let { alert, onreschedule }: { alert: Alert; onreschedule?: (id: string) => void } = $props();
@@ -15,12 +15,12 @@
   {@const when = nearTime(one.starts_at)}
   <p class="small soft">
     {one.planned_minutes
-      ? s.extended(when, one.planned_minutes, one.minutes)
-      : s.length(when, one.minutes)}
+      ? s.extended({ when, planned: one.planned_minutes, minutes: one.minutes })
+      : s.length({ when, minutes: one.minutes })}
   </p>
   {#if one.double_booked.length > 0}
     <div class="row">
-      <p class="small overlap">{s.overlap(one.double_booked)}</p>
+      <p class="small overlap">{s.overlap({ people: one.double_booked })}</p>
       {#if onreschedule}
         <Button variant="quiet" onclick={() => onreschedule(one.interview_id)}>
           {todayText.reschedule}

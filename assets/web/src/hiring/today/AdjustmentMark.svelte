@@ -1,7 +1,7 @@
 <!-- Marks a candidate who requested an adjustment. It is amber until that is arranged. -->
 <script lang="ts">
   import Accessibility from '@lucide/svelte/icons/accessibility';
-  import { todayText } from '../../shared/strings/today.ts';
+  import { todayText } from '#messages';
 
   let { state }: { state: 'requested' | 'arranged' | null | undefined } = $props();
 </script>

@@ -3,7 +3,7 @@
   import { untrack } from 'svelte';
   import { type Alert, todayApi } from '../../shared/api/today.ts';
   import Notice from '../../parts/Notice.svelte';
-  import { todayText } from '../../shared/strings/today.ts';
+  import { todayText } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Loaded from '../../ui/Loaded.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';

@@ -13,8 +13,8 @@
   import Notice from '../../parts/Notice.svelte';
   import { decides } from '../../lib/roles.ts';
   import { session } from '../../session.svelte.ts';
-  import { emailName, undeliveredText } from '../../shared/strings/mail.ts';
-  import { todayText as s } from '../../shared/strings/today.ts';
+  import { todayText as s, undeliveredText } from '#messages';
+  import { emailName } from '../../shared/mail/emailName.ts';
   import type { Action } from '../../ui/ActionMenu.svelte';
   import AdjustmentDetails from './AdjustmentDetails.svelte';
   import type { TaskDialog } from './dialogs.ts';
@@ -28,6 +28,8 @@
     onchange: () => Promise<void>;
   }
   let { alert, primary, onopen, onchange }: Props = $props();
+  // The server stops counting here.
+  const OTHERS_MAX = 100;
   const ICONS = {
     adjustment: Accessibility,
     bounce: MailWarning,
@@ -41,6 +43,12 @@
     unstaffed: UserX,
   };
   let { kind, display_name: name } = $derived(alert);
+  let title = $derived.by(() => {
+    if (kind === 'calendar' || kind === 'hours') return s.alerts[kind];
+    const n = alert.others ?? 0;
+    const who = n > 0 ? s.andOthers({ name, n, hasMore: n >= OTHERS_MAX }) : name;
+    return s.alerts[kind]({ name: who, count: n + 1 });
+  });
   let candidateUrl = $derived(`/positions/${alert.position_id}?candidate=${alert.person_id}`);
   let problem = $state('');
   let busy = $state(false);
@@ -88,7 +96,7 @@
 <TaskRow
   {kind}
   icon={ICONS[kind]}
-  title={s.alerts[kind](alert.others ? s.andOthers(name, alert.others) : name)}
+  {title}
   href={alert.is_candidate ? candidateUrl : undefined}
   subject={name}
   {facts}

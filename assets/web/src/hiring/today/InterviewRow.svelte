@@ -10,9 +10,8 @@
   import PhoneNumber from '../../shared/rounds/PhoneNumber.svelte';
   import { nearTime } from '../../shared/rounds/times.ts';
   import { attendAgain } from '../../shared/staffing/attendance.ts';
-  import { formatText } from '../../shared/strings/formats.ts';
-  import { staffingText } from '../../shared/strings/staffing.ts';
-  import { todayText as s } from '../../shared/strings/today.ts';
+  import { list } from '../../formats.ts';
+  import { formatText, staffingText, todayText as s } from '#messages';
   import type { TaskDialog } from './dialogs.ts';
   import { pathOf } from './sections.ts';
   import TaskRow from './TaskRow.svelte';
@@ -35,19 +34,28 @@
   };
   let { kind, interview } = $derived(task);
   let interviewId = $derived(interview.interview_id);
-  let name = $derived(s.people(interview.candidates) || interview.title);
+  let name = $derived(list(interview.candidates) || interview.title);
   let urgent = $derived(kind === 'replace_interviewer');
   let isAhead = $derived(urgent || kind === 'interview');
   let when = $derived([
     interview.at ? nearTime(interview.at) : s.untimed,
-    interview.minutes ? s.minutes(interview.minutes) : '',
+    interview.minutes ? s.minutes({ n: interview.minutes }) : '',
     interview.format === 'video' ? '' : formatText.names[interview.format],
   ]);
   let reasons = $derived(
-    task.vacancies?.map((one) => s.vacancies[one.reason](one.person?.display_name ?? '')),
+    task.vacancies?.map(({ reason, person }) =>
+      reason === 'erased'
+        ? s.vacancies.erased
+        : s.vacancies[reason]({ name: person?.display_name ?? '' }),
+    ),
   );
+  let summary = $derived.by(() => {
+    if (kind === 'interview') return '';
+    if (kind === 'replace_interviewer') return list(reasons ?? task.people);
+    return kind === 'cards_missing' ? s.tasks[kind]({ people: task.people }) : s.tasks[kind];
+  });
   let facts = $derived([
-    s.tasks[kind](s.people(reasons ?? task.people)),
+    summary,
     ...(isAhead ? when : []),
     name === interview.title ? '' : interview.title,
     interview.round,

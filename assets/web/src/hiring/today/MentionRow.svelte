@@ -2,7 +2,7 @@
 <script lang="ts">
   import AtSign from '@lucide/svelte/icons/at-sign';
   import type { MentionTask } from '../../shared/api/today.ts';
-  import { todayText as s } from '../../shared/strings/today.ts';
+  import { todayText as s } from '#messages';
   import TaskRow from './TaskRow.svelte';
 
   let { mention, primary }: { mention: MentionTask; primary: boolean } = $props();
@@ -12,7 +12,7 @@
 <TaskRow
   kind="mention"
   icon={AtSign}
-  title={s.mention(mention.asked_by, mention.display_name)}
+  title={s.mention({ colleague: mention.asked_by, name: mention.display_name })}
   subject={mention.display_name}
   facts={[mention.title]}
   action={{ label: s.reply, href }}

@@ -6,8 +6,7 @@
   import { interviewTime } from '../../shared/rounds/times.ts';
   import { decides } from '../../lib/roles.ts';
   import { session } from '../../session.svelte.ts';
-  import { todayText as s } from '../../shared/strings/today.ts';
-  import { t } from '../../strings.ts';
+  import { t, todayText as s } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Loaded from '../../ui/Loaded.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';

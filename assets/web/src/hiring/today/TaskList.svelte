@@ -6,9 +6,10 @@
   import Users from '@lucide/svelte/icons/users';
   import { tick } from 'svelte';
   import type { InterviewTask, TodayInterview, WaitingGroup } from '../../shared/api/today.ts';
-  import { number } from '../../formats.ts';
+  import { list } from '../../formats.ts';
   import Lazy from '../../ui/Lazy.svelte';
-  import { todayText as s } from '../../shared/strings/today.ts';
+  import { lookUp } from '../../lib/names.ts';
+  import { todayText as s } from '#messages';
   import Button from '../../ui/Button.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
   import AlertRow from './AlertRow.svelte';
@@ -125,7 +126,7 @@
           <TaskRow
             kind="closing"
             icon={Users}
-            title={s.closing(number(closing.count))}
+            title={s.closing({ n: closing.count })}
             subject={closing.title}
             facts={[closing.title]}
             action={{
@@ -138,16 +139,16 @@
         {/each}
         {#each groups as group (group.position_id + group.stage)}
           {@const { stage, names, count } = group}
-          {@const size = group.more ? s.over(number(count)) : number(count)}
+          {@const others = names.length > 0 && count > names.length ? [s.others] : []}
           {@const view = stage === 'new' ? '/review' : `?stage=${stage}`}
           <TaskRow
             kind={stage}
             icon={stage === 'new' ? UserPlus : Users}
-            title={s.stages[stage]?.(size) ?? size}
+            title={(lookUp(s.stages, stage) ?? s.stages.other)({ n: count, hasMore: group.more })}
             subject={group.title}
-            facts={[group.title, s.people(names, count > names.length)]}
+            facts={[group.title, list([...names, ...others])]}
             action={{
-              label: s.stageActions[stage] ?? s.review,
+              label: lookUp(s.stageActions, stage) ?? s.review,
               href: `/positions/${group.position_id}${view}`,
             }}
             since={group.since}
@@ -159,7 +160,7 @@
           <TaskRow
             kind="not_told"
             icon={Mail}
-            title={s.notTold(number(task.count))}
+            title={s.notTold({ n: task.count })}
             href="/positions/{task.position_id}?not_told=true"
             subject={task.title}
             facts={[task.title]}
@@ -193,7 +194,7 @@
       {/if}
       {#if today.snoozedCount > 0}
         <Button variant="quiet" onclick={() => setSnoozed([])}>
-          {s.unsnooze(today.snoozedCount)}
+          {s.unsnooze({ n: today.snoozedCount })}
         </Button>
       {/if}
     </div>

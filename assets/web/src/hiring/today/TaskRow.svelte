@@ -4,7 +4,7 @@
   import X from '@lucide/svelte/icons/x';
   import type { Component, Snippet } from 'svelte';
   import { elapsed } from '../../shared/rounds/times.ts';
-  import { todayText as s } from '../../shared/strings/today.ts';
+  import { t, todayText as s } from '#messages';
   import Button from '../../ui/Button.svelte';
   import { today } from '../../shared/today/today.svelte.ts';
 
@@ -76,7 +76,7 @@
       <span class="secondary">
         <Button
           variant="quiet"
-          aria-label={s.named(secondary.label, title)}
+          aria-label={t.labelled({ label: secondary.label, value: title })}
           onclick={secondary.run}
         >
           {secondary.label}
@@ -86,7 +86,7 @@
     {#if action}
       <Button
         variant={primary ? 'primary' : 'plain'}
-        aria-label={s.named(action.label, subject ?? title)}
+        aria-label={t.labelled({ label: action.label, value: subject ?? title })}
         {...'href' in action ? { href: action.href } : { onclick: action.run, busy }}
       >
         {action.label}
@@ -98,7 +98,7 @@
         <Button
           variant="quiet"
           title={label}
-          aria-label={s.named(label, subject ?? title)}
+          aria-label={t.labelled({ label, value: subject ?? title })}
           onclick={onsnooze ?? ondismiss}
         >
           {#if onsnooze}<AlarmClock />{:else}<X />{/if}

@@ -1,7 +1,7 @@
 // Marks an urgent task as done, with a toast that can undo it.
 import { ApiError, saying } from '../../api/client.ts';
 import { type Alert, todayApi } from '../../shared/api/today.ts';
-import { todayText as s } from '../../shared/strings/today.ts';
+import { todayText as s } from '#messages';
 import { toast } from '../../ui/toast.svelte.ts';
 
 // Returns why it failed, or the empty string. `reload` runs after every attempt and after an undo.

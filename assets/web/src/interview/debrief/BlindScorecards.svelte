@@ -4,11 +4,11 @@
   import CopyField from '../../parts/CopyField.svelte';
   import { decides } from '../../lib/roles.ts';
   import { session } from '../../session.svelte.ts';
-  import { debrief, sentence } from '../../strings/debrief.ts';
-  import { roundsText } from '../strings/rounds.ts';
+  import { debrief, roundsText } from '#messages';
   import Button from '../../ui/Button.svelte';
   import LookEarly from '../../debrief/LookEarly.svelte';
   import { isMissing } from '../../debrief/rows.ts';
+  import { sentence } from '../../shared/answers/sentence.ts';
 
   interface Props {
     interview: string;
@@ -29,7 +29,7 @@
     <div><Button variant="primary" href="/scorecards/{interview}">{s.write}</Button></div>
   {:else if missing.length > 0}
     <h2 id="waiting">{s.others}</h2>
-    <p class="soft">{s.still(missing)}</p>
+    <p class="soft">{s.still({ names: missing, count: missing.length })}</p>
     {#if manages}<CopyField label={s.remind} value="/scorecards/{interview}" />{/if}
   {:else}
     <h2 id="waiting">{s.closed}</h2>

@@ -10,15 +10,14 @@
   import Lazy from '../../ui/Lazy.svelte';
   import Notice from '../../parts/Notice.svelte';
   import { session } from '../../session.svelte.ts';
-  import { debrief as text, sentence } from '../../strings/debrief.ts';
-  import { roundsText } from '../strings/rounds.ts';
-  import { t } from '../../strings.ts';
+  import { debrief as text, roundsText, t } from '#messages';
   import { refreshToday } from '../../shared/today/today.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import Disclosure from '../../ui/Disclosure.svelte';
   import Select from '../../ui/Select.svelte';
   import TextField from '../../ui/TextField.svelte';
   import type { Debrief } from './load.ts';
+  import { sentence } from '../../shared/answers/sentence.ts';
 
   const EMPTY_DRAFT = { outcome: '' as Outcome | '', reason: '', anyway: '' };
   const isBegun = (fields: object): boolean => Object.values(fields).some(Boolean);
@@ -86,8 +85,8 @@
   <div class="decided stack tight keep" data-outcome={outcome}>
     <p><span class="badge {TONES[outcome]}">{roundsText.outcomes[outcome]}</span></p>
     <p dir="auto">{reason}</p>
-    {#if anyway}<p class="small">{s.although(anyway)}</p>{/if}
-    <p class="small soft">{s.by(display_name, dateTime(at))}</p>
+    {#if anyway}<p class="small">{s.although({ reason: anyway })}</p>{/if}
+    <p class="small soft">{s.by({ name: display_name, when: dateTime(at) })}</p>
   </div>
 {/snippet}
 
@@ -97,7 +96,10 @@
     {@render decided(latest)}
   {:else if !decisions.is_decider}
     <p class="soft">{s.none} {position ? sentence(decisions.why) : ''}</p>
-    {#if gaps.length > 0}<p class="soft">{text.gaps.nobody(gaps)} {text.gaps.waits}</p>{/if}
+    {#if gaps.length > 0}<p class="soft">
+        {text.gaps.nobody({ names: gaps })}
+        {text.gaps.waits}
+      </p>{/if}
   {/if}
   {#if decisions.is_decider && (!latest || isChanging)}
     <form class="stack no-print" novalidate onsubmit={submit}>
@@ -120,7 +122,7 @@
       {#if isIncomplete}
         <TextField
           name="anyway"
-          label={gaps.length > 0 ? s.anyway(gaps) : roundsText.incomplete}
+          label={gaps.length > 0 ? s.anyway({ names: gaps }) : roundsText.incomplete}
           rows={2}
           error={form.errors['anyway']}
           bind:value={draft.anyway}

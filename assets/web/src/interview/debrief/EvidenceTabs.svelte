@@ -2,9 +2,7 @@
 <script lang="ts">
   import { hiring } from '../../api/hiring.ts';
   import { queryParam, setQueryParam } from '../../router.svelte.ts';
-  import { answersText } from '../../shared/strings/answers.ts';
-  import { debrief as s } from '../../strings/debrief.ts';
-  import { roundsText } from '../strings/rounds.ts';
+  import { answersText, debrief as s, roundsText } from '#messages';
   import Disclosure from '../../ui/Disclosure.svelte';
   import TabPanel from '../../ui/TabPanel.svelte';
   import AnswerMarks from '../../debrief/AnswerMarks.svelte';

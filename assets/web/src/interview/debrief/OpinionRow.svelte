@@ -2,7 +2,7 @@
 <script lang="ts">
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import RecommendationBadge from '../../shared/rounds/RecommendationBadge.svelte';
-  import { roundsText as s } from '../strings/rounds.ts';
+  import { roundsText as s } from '#messages';
   import Avatar from '../../ui/Avatar.svelte';
   import type { Opinion } from './rounds.ts';
 

@@ -3,9 +3,9 @@
   import Check from '@lucide/svelte/icons/check';
   import Minus from '@lucide/svelte/icons/minus';
   import { inInterviewerVoice } from '../../shared/kits/voice.ts';
-  import { listed } from '../../strings/debrief.ts';
-  import { recordText as s } from '../strings/record.ts';
+  import { recordText as s } from '#messages';
   import type { NotedQuestion } from './notes.ts';
+  import { list } from '../../formats.ts';
 
   let { questions }: { questions: readonly NotedQuestion[] } = $props();
 </script>
@@ -33,7 +33,8 @@
                 {inInterviewerVoice(point)}
                 {#if heardBy.length > 0}
                   <span class="soft">
-                    · <span class="hidden-text">{s.heardBy}</span>{listed(heardBy)}
+                    · <span class="hidden-text">{s.heardBy}</span>
+                    {list(heardBy)}
                   </span>
                 {:else}<span class="hidden-text">{s.notTicked}</span>{/if}
               </span>

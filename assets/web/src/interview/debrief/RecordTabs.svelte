@@ -5,8 +5,7 @@
   import Lazy from '../../ui/Lazy.svelte';
   import Transcript from '../../rating/Transcript.svelte';
   import { queryParam, router } from '../../router.svelte.ts';
-  import { debrief } from '../../strings/debrief.ts';
-  import { recordText as s } from '../strings/record.ts';
+  import { debrief, recordText as s } from '#messages';
   import Segmented from '../../ui/Segmented.svelte';
   import InterviewCode from './InterviewCode.svelte';
   import { byQuestion } from './notes.ts';

@@ -1,8 +1,7 @@
 <!-- What every interviewer recommends, round by round, with the totals. -->
 <script lang="ts">
   import { interviewTime } from '../../shared/rounds/times.ts';
-  import { debrief as text } from '../../strings/debrief.ts';
-  import { roundsText as s } from '../strings/rounds.ts';
+  import { debrief as text, roundsText as s } from '#messages';
   import type { Debrief } from './load.ts';
   import OpinionRow from './OpinionRow.svelte';
 

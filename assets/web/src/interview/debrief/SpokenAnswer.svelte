@@ -3,8 +3,7 @@
   import { answersUrl } from '../../shared/answers/api.ts';
   import type { Contest } from '../../api/hiring.ts';
   import { elapsed } from '../../shared/answers/figures.ts';
-  import { answersText } from '../../shared/strings/answers.ts';
-  import { quoteText } from '../../shared/strings/quotes.ts';
+  import { answersText, quoteText } from '#messages';
   import Badge from '../../ui/Badge.svelte';
   import Contested from '../../debrief/Contested.svelte';
   import type { Spoken } from '../../debrief/rows.ts';
@@ -27,7 +26,7 @@
   {#if own.length > 0}<Contested contests={own} />{/if}
   <p class="start" dir="auto">{answer.text}</p>
   <p class="row small">
-    <a href={answer.link}>{quoteText.inTranscript(elapsed(answer.offset_ms))}</a>
+    <a href={answer.link}>{quoteText.inTranscript({ time: elapsed(answer.offset_ms) })}</a>
     {#if position}
       <a class="no-print" href={answersUrl(position, answer.question_id)}>{answersText.compare}</a>
     {/if}

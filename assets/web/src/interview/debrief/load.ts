@@ -12,10 +12,10 @@ import type {
 import { hiring } from '../../api/hiring.ts';
 import { api } from '../../api/routes.ts';
 import { hasNextRound } from '../../shared/rounds/nextRound.ts';
-import { listed } from '../../strings/debrief.ts';
 import { allowed } from '../../debrief/allowed.ts';
 import { roundsOf, type RoundSummary } from './rounds.ts';
 import { isMissing } from '../../debrief/rows.ts';
+import { list } from '../../formats.ts';
 
 // What can be read once the scorecards are open.
 export interface Evidence {
@@ -85,7 +85,7 @@ export async function readDebrief(id: string, reader: string | undefined): Promi
   const older = profile?.more_interviews ? 'older' : null;
   return {
     id,
-    name: listed(people.map((one) => one.display_name)) || title,
+    name: list(people.map((one) => one.display_name)) || title,
     candidates: people.map((one) => one.person_id),
     position: manages ? (appointment?.position ?? null) : null,
     title,

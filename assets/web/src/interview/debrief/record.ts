@@ -7,7 +7,7 @@ import { type Entry, notebookApi } from '../notebook/api.ts';
 import { readHistory } from '../rating/history.ts';
 import type { Line, Message } from '../../room/fold.ts';
 import { readNotes } from '../../realtime/room/notes.ts';
-import { rating } from '../../strings/rating.ts';
+import { rating } from '#messages';
 import { allowed } from '../../debrief/allowed.ts';
 
 export interface InterviewRecord {

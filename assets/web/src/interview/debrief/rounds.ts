@@ -2,8 +2,7 @@
 import type { Candidate } from '../../shared/api/candidates.ts';
 import type { Cards, Outcome, Recommendation } from '../../api/hiring.ts';
 import { dateTime } from '../../formats.ts';
-import { debrief } from '../../strings/debrief.ts';
-import { roundsText as s } from '../strings/rounds.ts';
+import { debrief, roundsText as s } from '#messages';
 import { type CardItem, voicesOf } from '../../debrief/rows.ts';
 
 type ProfileInterview = Candidate['interviews'][number];
@@ -53,13 +52,15 @@ function opinionOf(card: CardItem): Opinion {
   const [voice] = voicesOf([card]);
   const amendments = card.amendments ?? [];
   const details = amendments.map(({ at, reason }) =>
-    debrief.summaries.amended(dateTime(at), reason),
+    debrief.summaries.amended({ when: dateTime(at), reason }),
   );
   // A draft is its author's alone, also on paper.
   const submitted = (card.state === 'submitted' ? card.summary : card.declined_because) ?? '';
   const amended = amendments.findLast((one) => one.summary)?.summary;
   const before = [voice?.first && debrief.recommendations.names[voice.first], amended && submitted];
-  details.push(...before.flatMap((text) => (text ? [debrief.recommendations.was(text)] : [])));
+  details.push(
+    ...before.flatMap((text) => (text ? [debrief.recommendations.was({ first: text })] : [])),
+  );
   return {
     person: card.person_id,
     name: card.display_name,
@@ -74,7 +75,7 @@ function summaryOf(interview: ProfileInterview): RoundSummary {
   const isHeld = interview.state === 'finished' || interview.state === 'live';
   const opinions = interview.scorecards.map(({ person_id, display_name, state, content }) => {
     const ratings = (content?.ratings ?? []).flatMap(({ competency, rating }) =>
-      rating === null ? [] : [s.rating(competency, rating)],
+      rating === null ? [] : [s.rating({ competency, rating })],
     );
     return {
       person: person_id,

@@ -4,7 +4,7 @@
   import { inKit } from '../../rating/plan.ts';
   import Asking from '../../room/Asking.svelte';
   import type { Room } from '../../room/room.svelte.ts';
-  import { guide as s } from '../strings/guide.ts';
+  import { guide as s } from '#messages';
   import Button from '../../ui/Button.svelte';
   import type { Interviewer } from './interviewer.svelte.ts';
   import { inAskedOrder } from './rules.ts';
@@ -46,7 +46,7 @@
       {#each asked as { question_id, text } (question_id)}
         <li>
           <p class="soft">{text}</p>
-          <Button aria-label={s.all.notesOn(text)} onclick={() => onopen(question_id)}>
+          <Button aria-label={s.all.notesOn({ text })} onclick={() => onopen(question_id)}>
             {s.all.notes}
           </Button>
         </li>

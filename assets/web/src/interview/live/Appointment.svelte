@@ -3,12 +3,12 @@
   import Calendar from '@lucide/svelte/icons/calendar';
   import MapPin from '@lucide/svelte/icons/map-pin';
   import Notice from '../../parts/Notice.svelte';
-  import { visit } from '../../strings/visit.ts';
-  import { t } from '../../strings.ts';
+  import { t, visit } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Lazy from '../../ui/Lazy.svelte';
   import { clocks, ownZone } from '../../visit/when.ts';
   import type { Meeting } from './meeting.svelte.ts';
+  import { capitalised } from '../../formats.ts';
 
   let { meeting }: { meeting: Meeting } = $props();
   const s = visit.lobby;
@@ -30,10 +30,10 @@
   <div class="fact">
     <Calendar />
     <div>
-      <p>{own.day}, <span class="number">{own.hours}</span></p>
+      <p>{capitalised(own.day)}, <span class="number">{own.hours}</span></p>
       <p class="small soft">
         {own.zone}
-        {#if other}· {other.day === own.day ? '' : other.day} {other.hours} {s.theirs}{/if}
+        {#if other}· {other.day === own.day ? '' : other.day} {s.theirs({ time: other.hours })}{/if}
       </p>
     </div>
   </div>
@@ -44,7 +44,9 @@
   </Lazy>
 {:else if meeting.place && !meeting.link}
   <p class="fact">
-    <MapPin /><span class="hidden-text">{s.place}:</span><strong><bdi>{meeting.place}</bdi></strong>
+    <MapPin /><span class="hidden-text">{t.labelled({ label: s.place, value: '' })}</span><strong>
+      <bdi>{meeting.place}</bdi>
+    </strong>
   </p>
 {/if}
 

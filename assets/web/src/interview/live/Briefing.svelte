@@ -5,11 +5,7 @@
   import PageHead from '../../parts/PageHead.svelte';
   import Leave from '../rating/Leave.svelte';
   import Banner from '../../room/Banner.svelte';
-  import { guide } from '../strings/guide.ts';
-  import { live } from '../strings/live.ts';
-  import { observing } from '../strings/observing.ts';
-  import { staffText } from '../strings/staff.ts';
-  import { askedFor, names } from '../../strings/visit.ts';
+  import { guide, live, observing, staffText } from '#messages';
   import type { Action } from '../../ui/ActionMenu.svelte';
   import Button from '../../ui/Button.svelte';
   import Appointment from './Appointment.svelte';
@@ -23,6 +19,8 @@
   import type { Meeting } from './meeting.svelte.ts';
   import Preview from './Preview.svelte';
   import { isAhead } from './rules.ts';
+  import { askedFor } from '../../shared/rounds/adjustments.ts';
+  import { list } from '../../formats.ts';
 
   interface Props {
     meeting: Meeting;
@@ -36,7 +34,7 @@
 
   let { room, venue } = $derived(meeting);
   let details = $derived(meeting.details.value);
-  let candidates = $derived(names(meeting.candidates.map((one) => one.display_name)));
+  let candidates = $derived(list(meeting.candidates.map((one) => one.display_name)));
   let wishes = $derived(details ? askedFor(details.adjustments) : []);
   let ahead = $derived(isAhead(room.view));
   let isPast = $derived(

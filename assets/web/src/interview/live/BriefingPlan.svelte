@@ -1,8 +1,7 @@
 <!-- The planned questions in the briefing, and whether they fit the appointment. -->
 <script lang="ts">
   import { inKit } from '../../rating/plan.ts';
-  import { guide } from '../strings/guide.ts';
-  import { staffText } from '../strings/staff.ts';
+  import { guide, staffText } from '#messages';
   import { withExtra } from '../../visit/when.ts';
   import type { Interviewer } from './interviewer.svelte.ts';
   import type { Meeting } from './meeting.svelte.ts';
@@ -25,7 +24,7 @@
     if (booked === null) return '';
     const planned = meeting.details.value?.planned_minutes;
     const allowed = planned ? booked : withExtra(booked, extra);
-    const longer = extra > 0 ? s.keepFree(allowed, planned ?? booked) : '';
+    const longer = extra > 0 ? s.keepFree({ minutes: allowed, planned: planned ?? booked }) : '';
     return `${longer} ${minutes > allowed ? s.tight : ''}`.trim();
   });
 </script>
@@ -34,7 +33,7 @@
   <div class="row apart">
     <h2 id="plan">{guide.briefing.questions}</h2>
     {#if questions.length > 0}
-      <p class="small soft">{s.plan(questions.length, minutes, extra > 0)}</p>
+      <p class="small soft">{s.plan({ questions: questions.length, minutes, extra: extra > 0 })}</p>
     {/if}
   </div>
   {#if advice}<p class="warning">{advice}</p>{/if}

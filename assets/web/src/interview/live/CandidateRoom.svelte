@@ -5,9 +5,7 @@
   import { announce } from '../../parts/announce.svelte.ts';
   import Modal from '../../parts/Modal.svelte';
   import type { Room } from '../../room/room.svelte.ts';
-  import { live as s } from '../strings/live.ts';
-  import { visit } from '../../strings/visit.ts';
-  import { t } from '../../strings.ts';
+  import { live as s, t, visit } from '#messages';
   import Heard from '../../visit/Heard.svelte';
   import Replying from '../../visit/Replying.svelte';
   import ConsentChoice from './ConsentChoice.svelte';
@@ -76,7 +74,7 @@
         <!-- A long question scrolls, so keyboards must be able to reach it. -->
         <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
         <div class="question" class:crowded={open} tabindex="0">
-          <p class="eyebrow">{s.stage.question(asked.length)}</p>
+          <p class="eyebrow">{s.stage.question({ n: asked.length })}</p>
           <h2>{question.text}</h2>
         </div>
       {/if}

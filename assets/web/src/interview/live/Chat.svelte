@@ -5,7 +5,7 @@
   import { clock } from '../../formats.ts';
   import Lazy from '../../ui/Lazy.svelte';
   import { Drafts } from '../../lib/storage.ts';
-  import { live } from '../strings/live.ts';
+  import { live } from '#messages';
   import Button from '../../ui/Button.svelte';
   import type { Meeting } from './meeting.svelte.ts';
 

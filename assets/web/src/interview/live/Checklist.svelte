@@ -2,7 +2,7 @@
      covered. The marks are guesses, so they are not announced and move nothing. -->
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
-  import { guide as s } from '../strings/guide.ts';
+  import { guide as s } from '#messages';
   import type { Interviewer } from './interviewer.svelte.ts';
 
   let { interviewer }: { interviewer: Interviewer } = $props();
@@ -10,7 +10,7 @@
   let covered = $derived(at.left.filter((one) => coverage.has(one.question_id)));
 </script>
 
-<p class="small soft">{s.coveredCount(covered.length, at.left.length)}</p>
+<p class="small soft">{s.coveredCount({ n: covered.length, of: at.left.length })}</p>
 <!-- A long guide scrolls, so keyboards must be able to reach it. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <ol aria-label={s.briefing.questions} tabindex="0">

@@ -2,8 +2,7 @@
 <script lang="ts">
   import { dateTime } from '../../formats.ts';
   import Modal from '../../parts/Modal.svelte';
-  import { guide } from '../strings/guide.ts';
-  import { t } from '../../strings.ts';
+  import { guide, t } from '#messages';
   import Button from '../../ui/Button.svelte';
   import type { Interviewer } from './interviewer.svelte.ts';
   import type { Meeting } from './meeting.svelte.ts';
@@ -13,9 +12,9 @@
   let { at, coverage } = $derived(interviewer);
   // Without a transcript, a question may still have been put aloud, so only the clicks are known.
   let remaining = $derived.by(() => {
-    if (!coverage.isSpoken) return at.left.length > 0 ? end.left(at.left.length) : '';
+    if (!coverage.isSpoken) return at.left.length > 0 ? end.left({ n: at.left.length }) : '';
     const count = at.left.filter((one) => coverage.notFound?.includes(one.question_id)).length;
-    return count > 0 ? end.notFound(count) : '';
+    return count > 0 ? end.notFound({ n: count }) : '';
   });
 
   function close(): void {
@@ -28,7 +27,7 @@
 </script>
 
 <Modal bind:open={() => interviewer.confirming === 'start', close} title={start.earlyTitle}>
-  <p>{start.early(dateTime(meeting.details.value?.starts_at))}</p>
+  <p>{start.early({ when: dateTime(meeting.details.value?.starts_at) })}</p>
   {#snippet acts()}
     <Button onclick={close}>{t.cancel}</Button>
     <Button variant="primary" onclick={() => interviewer.start()}>{start.now}</Button>

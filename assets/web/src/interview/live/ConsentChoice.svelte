@@ -2,8 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import Notice from '../../parts/Notice.svelte';
-  import { access } from '../../shared/strings/access.ts';
-  import { live } from '../strings/live.ts';
+  import { access, live } from '#messages';
   import type { Meeting } from './meeting.svelte.ts';
 
   let { meeting }: { meeting: Meeting } = $props();

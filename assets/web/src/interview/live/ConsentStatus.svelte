@@ -2,15 +2,14 @@
 <script lang="ts">
   import Lazy from '../../ui/Lazy.svelte';
   import Notice from '../../parts/Notice.svelte';
-  import { access } from '../../shared/strings/access.ts';
-  import { guide } from '../strings/guide.ts';
+  import { access, guide } from '#messages';
   import type { Meeting } from './meeting.svelte.ts';
 
   let { meeting }: { meeting: Meeting } = $props();
   const s = guide.consent;
   let { room, consent } = $derived(meeting);
 
-  function sentence(person: string): (name: string) => string {
+  function sentence(person: string): typeof s.given {
     const given = consent.of(person);
     if (!given) return given === null ? s.open : s.declined;
     const isPossible = meeting.agreed !== false && !meeting.speechProblemOf(person);
@@ -22,7 +21,7 @@
 {#if consent.value}
   <ul class="small soft">
     {#each meeting.candidates as { person_id, display_name } (person_id)}
-      <li>{sentence(person_id)(display_name)}</li>
+      <li>{sentence(person_id)({ name: display_name })}</li>
       {#if consent.of(person_id) !== false && meeting.speechProblemOf(person_id)}
         <li>
           <Lazy quiet load={() => import('./SpeechProblem.svelte')}>

@@ -10,8 +10,7 @@
   import PanelBottom from '@lucide/svelte/icons/panel-bottom';
   import PhoneOff from '@lucide/svelte/icons/phone-off';
   import RoundButton from '../../realtime/call/RoundButton.svelte';
-  import { strings as s } from '../../realtime/call/strings.ts';
-  import { live } from '../strings/live.ts';
+  import { callText as s, live } from '#messages';
   import ActionMenu, { type Action } from '../../ui/ActionMenu.svelte';
   import DevicesDialog from './DevicesDialog.svelte';
   import DeviceToggles from './DeviceToggles.svelte';
@@ -93,7 +92,7 @@
   {/if}
   {#if panel}
     <RoundButton
-      label={(meeting.isCandidate ? text.chat : text.panel)(meeting.unread)}
+      label={(meeting.isCandidate ? text.chat : text.panel)({ unread: meeting.unread })}
       pressed={panel.open}
       count={meeting.unread}
       onclick={panel.toggle}

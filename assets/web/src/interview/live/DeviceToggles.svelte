@@ -5,7 +5,7 @@
   import Video from '@lucide/svelte/icons/video';
   import VideoOff from '@lucide/svelte/icons/video-off';
   import RoundButton from '../../realtime/call/RoundButton.svelte';
-  import { strings as s } from '../../realtime/call/strings.ts';
+  import { callText as s } from '#messages';
   import { toggleCamera } from './media.svelte.ts';
   import type { Meeting } from './meeting.svelte.ts';
 

@@ -3,7 +3,7 @@
   import DevicePicker from '../../realtime/call/DevicePicker.svelte';
   import type { Devices } from '../../realtime/call/devices.svelte.ts';
   import MicrophoneLevel from '../../realtime/call/MicrophoneLevel.svelte';
-  import { strings as s } from '../../realtime/call/strings.ts';
+  import { callText as s } from '#messages';
   import Modal from '../../parts/Modal.svelte';
 
   let { devices, open = $bindable() }: { devices: Devices; open: boolean } = $props();

@@ -7,8 +7,7 @@
   import CopyField from '../../parts/CopyField.svelte';
   import Modal from '../../parts/Modal.svelte';
   import Notice from '../../parts/Notice.svelte';
-  import { guide } from '../strings/guide.ts';
-  import { t } from '../../strings.ts';
+  import { guide, t } from '#messages';
 
   interface Props {
     interview: string;
@@ -34,8 +33,10 @@
   {#if problem}
     <Notice kind="bad" text={problem} />
   {:else if link}
-    <CopyField label={t.consent.linkLabel(candidate.display_name)} value={link} />
+    <CopyField label={t.consent.linkLabel({ name: candidate.display_name })} value={link} />
   {:else}
-    <p role="status">{link === null ? t.consent.noLink(candidate.display_name) : t.loading}</p>
+    <p role="status">
+      {link === null ? t.consent.noLink({ name: candidate.display_name }) : t.loading}
+    </p>
   {/if}
 </Modal>

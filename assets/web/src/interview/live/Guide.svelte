@@ -9,9 +9,7 @@
   import ShowCode from '../../realtime/pad/ShowCode.svelte';
   import Notice from '../../parts/Notice.svelte';
   import { inKit } from '../../rating/plan.ts';
-  import { guide as s } from '../strings/guide.ts';
-  import { askedFor, names } from '../../strings/visit.ts';
-  import { t } from '../../strings.ts';
+  import { guide as s, t } from '#messages';
   import Button from '../../ui/Button.svelte';
   import AllQuestions from './AllQuestions.svelte';
   import Checklist from './Checklist.svelte';
@@ -20,6 +18,7 @@
   import type { Meeting } from './meeting.svelte.ts';
   import Probes from './Probes.svelte';
   import { canUndoStart, isAhead } from './rules.ts';
+  import { askedFor } from '../../shared/rounds/adjustments.ts';
 
   let { meeting, interviewer }: { meeting: Meeting; interviewer: Interviewer } = $props();
   let root = $state<HTMLElement>();
@@ -116,9 +115,9 @@
       {:else if isFree}
         <Checklist {interviewer} />
       {:else if !at.question}
-        <p class="soft">{at.left[0] ? s.firstIs(at.left[0].text) : s.nothingPlanned}</p>
+        <p class="soft">{at.left[0] ? s.firstIs({ text: at.left[0].text }) : s.nothingPlanned}</p>
       {/if}
-      {#if wishes.length > 0}<Notice kind="warn" text={s.asksFor(names(wishes))} />{/if}
+      {#if wishes.length > 0}<Notice kind="warn" text={s.asksFor({ wishes })} />{/if}
     {/if}
     <QuestionNotes
       notebook={interviewer.notebook}

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Question } from '../../api/types.ts';
   import { inKit, pace } from '../../rating/plan.ts';
-  import { guide as s } from '../strings/guide.ts';
+  import { guide as s } from '#messages';
   import { withExtra } from '../../visit/when.ts';
   import type { Interviewer } from './interviewer.svelte.ts';
   import type { Meeting } from './meeting.svelte.ts';
@@ -25,7 +25,7 @@
     const counts = (one: Question): boolean => !kit?.kit || inKit(kit, one.question_id) !== null;
     const asked = inAskedOrder(view.questions).filter(counts);
     const n = asked.findIndex((one) => one.question_id === question.question_id) + 1;
-    return n > 0 ? s.position(n, asked.length + at.left.length) : '';
+    return n > 0 ? s.position({ n, of: asked.length + at.left.length }) : '';
   });
   let left = $derived.by(() => {
     const line = view.lines.find(({ seq }) => seq === question.asked_seq);
@@ -37,11 +37,15 @@
 
 <div class="meta">
   <p>{[position, interviewer.about(question)].filter(Boolean).join(' · ')}</p>
-  {#if left !== null}<p class="number pace" class:over={left <= -1}>{s.pace(left)}</p>{/if}
+  {#if left !== null}<p class="number pace" class:over={left <= -1}>
+      {left > -1
+        ? s.minutesLeft({ minutes: Math.max(0, Math.ceil(left)) })
+        : s.minutesOver({ minutes: Math.floor(-left) })}
+    </p>{/if}
 </div>
 <h2>{question.text}</h2>
 {#if isCurrent && at.question && at.question.question_id !== question.question_id}
-  <p class="follow-up">{s.followUp(at.question.text)}</p>
+  <p class="follow-up">{s.followUp({ text: at.question.text })}</p>
 {/if}
 
 <style>

@@ -2,9 +2,7 @@
 <script lang="ts">
   import ExternalLink from '@lucide/svelte/icons/external-link';
   import { onMount } from 'svelte';
-  import { live as s } from '../strings/live.ts';
-  import { visit } from '../../strings/visit.ts';
-  import { t } from '../../strings.ts';
+  import { live as s, t, visit } from '#messages';
   import ActionMenu, { type Action } from '../../ui/ActionMenu.svelte';
   import Button from '../../ui/Button.svelte';
   import type { Meeting } from './meeting.svelte.ts';

@@ -7,8 +7,7 @@
   import Notice from '../../parts/Notice.svelte';
   import PageHead from '../../parts/PageHead.svelte';
   import Banner from '../../room/Banner.svelte';
-  import { live } from '../strings/live.ts';
-  import { visit } from '../../strings/visit.ts';
+  import { live, visit } from '#messages';
   import Adjust from '../../visit/Adjust.svelte';
   import Describe from '../../visit/Describe.svelte';
   import LineTest from '../../visit/LineTest.svelte';
@@ -37,7 +36,9 @@
   let panel = $derived(
     meeting.members
       .filter(({ part }) => part !== 'candidate')
-      .map((one) => (one.part === 'observer' ? s.observer(one.display_name) : one.display_name)),
+      .map((one) =>
+        one.part === 'observer' ? s.observer({ name: one.display_name }) : one.display_name,
+      ),
   );
   // By phone or on site there is nothing to join, except for written answers, or for the code pad
   // once an on-site interview has begun.
@@ -56,7 +57,7 @@
     if (!ahead) return s.running;
     if (wait.state === 'late' && present.length === 0 && venue === 'call') return s.late;
     if (meeting.waiting) return s.waiting;
-    if (wait.state === 'soon') return visit.lobby.in(wait.minutes);
+    if (wait.state === 'soon') return visit.lobby.in({ minutes: wait.minutes });
     return wait.state === 'later' && joins ? s.early : '';
   });
 
@@ -82,7 +83,10 @@
     <div class="stack tight">
       <p class="people" aria-live="polite">
         <Avatar name={calling[0] ?? present[0] ?? panel[0] ?? ''} />
-        {#if calling.length > 0}{s.inCall(calling)}{:else}{s.with(panel)}{/if}
+        {#if calling.length > 0}{s.inCall({
+            people: calling,
+            count: calling.length,
+          })}{:else}{s.with({ people: panel })}{/if}
       </p>
       <Appointment {meeting} />
     </div>

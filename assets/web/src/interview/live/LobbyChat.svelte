@@ -1,7 +1,7 @@
 <!-- The chat before joining. It opens when a message arrives. -->
 <script lang="ts">
   import Disclosure from '../../ui/Disclosure.svelte';
-  import { live } from '../strings/live.ts';
+  import { live } from '#messages';
   import Chat from './Chat.svelte';
   import type { Meeting } from './meeting.svelte.ts';
 

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { http } from '../../lib/api/http.ts';
   import type { Schemas } from '../../lib/api/schemas.ts';
-  import { deliveryText as s } from '../strings/delivery.ts';
+  import { deliveryText as s } from '#messages';
   import { Resource } from '../../ui/resource.svelte.ts';
   import type { Meeting } from './meeting.svelte.ts';
   import { isAhead } from './rules.ts';
@@ -28,5 +28,6 @@
 </script>
 
 <p class="small soft" role="status">
-  {#if present.length > 0}{s.present(present)}{:else}{s.absent} {outcome && s.states[outcome]}{/if}
+  {#if present.length > 0}{s.present({ people: present, count: present.length })}{:else}{s.absent}
+    {outcome && s.states[outcome]}{/if}
 </p>

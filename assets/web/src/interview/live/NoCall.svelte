@@ -1,9 +1,7 @@
 <!-- The stage without video: where the interview takes place, and who has this page open. -->
 <script lang="ts">
   import ExternalLink from '@lucide/svelte/icons/external-link';
-  import { strings as callText } from '../../realtime/call/strings.ts';
-  import { live } from '../strings/live.ts';
-  import { visit } from '../../strings/visit.ts';
+  import { callText, live, t, visit } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Lazy from '../../ui/Lazy.svelte';
   import Avatar from '../../ui/Avatar.svelte';
@@ -16,9 +14,11 @@
   let text = $derived.by(() => {
     if (meeting.over) return s.ended;
     if (meeting.call.phase === 'connecting') return callText.joining;
-    if (calling.length > 0) return live.lobby.inCall(calling);
+    if (calling.length > 0) return live.lobby.inCall({ people: calling, count: calling.length });
     if (meeting.link) return s.elsewhere;
-    return meeting.place ? `${visit.lobby.place}: ${meeting.place}` : s.noCall;
+    return meeting.place
+      ? t.labelled({ label: visit.lobby.place, value: meeting.place })
+      : s.noCall;
   });
   let offersCall = $derived(
     meeting.mode === 'page' && !meeting.noCall && (calling.length > 0 || !meeting.place),

@@ -1,12 +1,10 @@
 <!-- What is wrong with the connection, the call, the devices or the transcription. -->
 <script lang="ts">
   import Speakers from '../../realtime/call/Speakers.svelte';
-  import { strings as s } from '../../realtime/call/strings.ts';
+  import { callText as s, spoken, t } from '#messages';
   import Lazy from '../../ui/Lazy.svelte';
   import Notice from '../../parts/Notice.svelte';
   import Banner from '../../room/Banner.svelte';
-  import { spoken } from '../../strings/spoken.ts';
-  import { t } from '../../strings.ts';
   import Button from '../../ui/Button.svelte';
   import { answering, wantsTranscription } from './media.svelte.ts';
   import type { Meeting } from './meeting.svelte.ts';
@@ -37,7 +35,7 @@
     // Once a microphone has worked, silence means that its owner is listening.
     const listens =
       isQuiet && room.view.lines.some((line) => line.spoken && line.by === meeting.me);
-    return (!listens && trouble) || (behind >= BEHIND_S ? spoken.behind(behind) : '');
+    return (!listens && trouble) || (behind >= BEHIND_S ? spoken.behind({ seconds: behind }) : '');
   });
 </script>
 

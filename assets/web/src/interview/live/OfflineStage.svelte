@@ -1,7 +1,7 @@
 <!-- An interviewer's stage by phone or on site: the number or address, and the CV. -->
 <script lang="ts">
   import Lazy from '../../ui/Lazy.svelte';
-  import { guide } from '../strings/guide.ts';
+  import { guide } from '#messages';
   import Appointment from './Appointment.svelte';
   import type { Meeting } from './meeting.svelte.ts';
 

@@ -3,8 +3,7 @@
   import { onMount } from 'svelte';
   import { candidates } from '../../shared/api/candidates.ts';
   import Disclosure from '../../ui/Disclosure.svelte';
-  import { cvText } from '../../shared/strings/cv.ts';
-  import { t } from '../../strings.ts';
+  import { cvText, t } from '#messages';
   import CvUpload from '../../shared/cv/CvUpload.svelte';
 
   let { interview }: { interview: string } = $props();
@@ -22,7 +21,7 @@
   }
 </script>
 
-<Disclosure heading title={s.title} hint={file ? s.shared(file) : t.optional}>
+<Disclosure heading title={s.title} hint={file ? s.shared({ file }) : t.optional}>
   <p class="soft">{s.about}</p>
   <CvUpload replaces={file !== undefined} {upload} />
 </Disclosure>

@@ -11,7 +11,7 @@
   import X from '@lucide/svelte/icons/x';
   import type { Snippet } from 'svelte';
   import { SvelteSet } from 'svelte/reactivity';
-  import { live } from '../strings/live.ts';
+  import { live } from '#messages';
   import Button from '../../ui/Button.svelte';
 
   interface Props {
@@ -55,7 +55,7 @@
           {label}
           {#if unread}
             <span class="count" aria-hidden="true">{unread}</span>
-            <span class="hidden-text">{s.unread(unread)}</span>
+            <span class="hidden-text">{s.unread({ n: unread })}</span>
           {/if}
         </button>
       {/each}

@@ -2,8 +2,9 @@
 <script lang="ts">
   import Phone from '@lucide/svelte/icons/phone';
   import PhoneNumber from '../../shared/rounds/PhoneNumber.svelte';
-  import { formatText as s } from '../../shared/strings/formats.ts';
+  import { formatText as s } from '#messages';
   import type { Meeting } from './meeting.svelte.ts';
+  import { callsYou } from '../../shared/rounds/callsYou.ts';
 
   let { meeting }: { meeting: Meeting } = $props();
   let phone = $derived(meeting.details.value?.phone ?? null);
@@ -14,7 +15,7 @@
   <Phone />
   <div>
     {#if meeting.isCandidate}
-      <p><strong>{s.callsYou(caller, phone)}</strong></p>
+      <p><strong>{callsYou(caller, phone)}</strong></p>
       {#if !phone}<p class="small soft">{s.sendNumber}</p>{/if}
     {:else}
       {#if phone}
@@ -22,7 +23,7 @@
       {:else if meeting.room.view.asks}
         <p><strong>{s.noNumber}</strong></p>
       {/if}
-      <p class="small soft">{caller ? s.callBy(caller) : s.call}</p>
+      <p class="small soft">{caller ? s.callBy({ caller }) : s.call}</p>
     {/if}
   </div>
 </div>

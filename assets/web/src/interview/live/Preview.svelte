@@ -3,10 +3,9 @@
   import Settings from '@lucide/svelte/icons/settings';
   import MicrophoneLevel from '../../realtime/call/MicrophoneLevel.svelte';
   import RoundButton from '../../realtime/call/RoundButton.svelte';
-  import { strings as s } from '../../realtime/call/strings.ts';
+  import { callText as s, live } from '#messages';
   import Video from '../../realtime/call/Video.svelte';
   import Notice from '../../parts/Notice.svelte';
-  import { live } from '../strings/live.ts';
   import Button from '../../ui/Button.svelte';
   import Avatar from '../../ui/Avatar.svelte';
   import DevicesDialog from './DevicesDialog.svelte';

@@ -2,14 +2,14 @@
 <script lang="ts">
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import Askable from '../../rating/Askable.svelte';
-  import { guide as s } from '../strings/guide.ts';
+  import { guide as s } from '#messages';
   import type { Interviewer } from './interviewer.svelte.ts';
 
   let { interviewer, probes }: { interviewer: Interviewer; probes: readonly string[] } = $props();
 </script>
 
 <details>
-  <summary><ChevronRight />{s.probes(probes.length)}</summary>
+  <summary><ChevronRight />{s.probes({ n: probes.length })}</summary>
   <ul class="stack tight">
     {#each probes as text (text)}
       <Askable {text} asked={interviewer.sent.includes(text)} onask={() => interviewer.ask(text)} />

@@ -3,8 +3,7 @@
   import { candidates, type InterviewCv } from '../../shared/api/candidates.ts';
   import { saying } from '../../api/client.ts';
   import Notice from '../../parts/Notice.svelte';
-  import { cvText as s } from '../../shared/strings/cv.ts';
-  import { t } from '../../strings.ts';
+  import { cvText as s, t } from '#messages';
   import CvText from '../../shared/cv/CvText.svelte';
 
   let { interview }: { interview: string } = $props();

@@ -5,12 +5,10 @@
   import House from '@lucide/svelte/icons/house';
   import { onMount, type Snippet } from 'svelte';
   import { session } from '../../session.svelte.ts';
-  import { live } from '../strings/live.ts';
-  import { spoken } from '../../strings/spoken.ts';
-  import { names, visit } from '../../strings/visit.ts';
-  import { t } from '../../strings.ts';
+  import { live, spoken, t, visit } from '#messages';
   import { withExtra } from '../../visit/when.ts';
   import type { Meeting } from './meeting.svelte.ts';
+  import { list } from '../../formats.ts';
 
   let { meeting, children }: { meeting: Meeting; children?: Snippet | undefined } = $props();
   const s = live.header;
@@ -18,7 +16,7 @@
 
   let { view, listening } = $derived(meeting.room);
   let details = $derived(meeting.details.value);
-  let candidates = $derived(names(meeting.candidates.map((one) => one.display_name)));
+  let candidates = $derived(list(meeting.candidates.map((one) => one.display_name)));
   let title = $derived((!meeting.isCandidate && candidates) || view.title);
   let about = $derived(title === view.title ? (details?.organisation ?? '') : view.title);
   let observers = $derived(meeting.others((one) => one.part === 'observer'));
@@ -29,20 +27,20 @@
       ? isOn && !listening.muted && meeting.isTranscribed(meeting.me)
       : meeting.candidates.some((one) => meeting.isTranscribed(one.person_id)),
   );
-  let tabSign = $derived(isOn ? spoken.tabs[listening.muted ? 'muted' : 'on'] : '');
+  let tabSign = $derived(isOn ? `${spoken.tabs[listening.muted ? 'muted' : 'on']} · ` : '');
   let elapsed = $derived.by(() => {
     if (!view.started_at) return s.notStarted;
     const passed = Math.max(0, Math.floor((meeting.now - Date.parse(view.started_at)) / 60_000));
     const extra = details?.planned_minutes ? 0 : (details?.adjustments.more_time ?? 0);
     const planned = details?.minutes && withExtra(details.minutes, extra);
-    return s.elapsed(passed, planned || null);
+    return planned ? s.elapsedOf({ passed, planned }) : s.elapsed({ passed });
   });
 
   // The button that led here is gone.
   onMount(() => heading?.focus());
 </script>
 
-<svelte:head><title>{tabSign}{t.title(title)}</title></svelte:head>
+<svelte:head><title>{tabSign}{t.title({ page: title })}</title></svelte:head>
 
 <header>
   {#if !session.me?.interview}
@@ -52,7 +50,7 @@
   {/if}
   <h1 tabindex="-1" bind:this={heading}><bdi>{title}</bdi> <span class="soft">{about}</span></h1>
   <p class="observers" class:hidden-text={observers.length === 0} role="status">
-    {#if observers.length > 0}<Eye /><span>{visit.observing(names(observers))}</span>{/if}
+    {#if observers.length > 0}<Eye /><span>{visit.observing({ people: observers })}</span>{/if}
   </p>
   {#if view.state === 'live' && (transcribing || listening.available)}
     <p class="badge" class:good={transcribing} data-transcribing={Boolean(transcribing)}>

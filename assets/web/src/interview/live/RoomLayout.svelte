@@ -3,7 +3,7 @@
   import { type Snippet, untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { announce } from '../../parts/announce.svelte.ts';
-  import { live } from '../strings/live.ts';
+  import { live } from '#messages';
   import type { Action } from '../../ui/ActionMenu.svelte';
   import Chat from './Chat.svelte';
   import Controls from './Controls.svelte';
@@ -66,7 +66,7 @@
     if (unread === 0 || untrack(() => showsPanel && tab === 'chat')) return;
     untrack(() => {
       const last = meeting.room.view.messages.at(-1);
-      if (last) announce(live.chat.from(meeting.nameOf(last.by), last.text));
+      if (last) announce(live.chat.from({ name: meeting.nameOf(last.by), text: last.text }));
     });
   });
   // A phone has no room for both.

@@ -5,12 +5,12 @@
   import type { Id } from '../../api/types.ts';
   import Notice from '../../parts/Notice.svelte';
   import { session } from '../../session.svelte.ts';
-  import { transcriptionText as s } from '../../realtime/strings/transcription.ts';
-  import { t } from '../../strings.ts';
+  import { t, transcriptionText as s } from '#messages';
   import Button from '../../ui/Button.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
   import type { Meeting } from './meeting.svelte.ts';
   import { explain } from './explainProblem.ts';
+  import { spokenLanguageName } from '../../realtime/speech/languageName.ts';
 
   // `plain` gives only the sentences.
   let { meeting, person, plain }: { meeting: Meeting; person: Id; plain?: boolean } = $props();
@@ -35,10 +35,10 @@
     busy = true;
     try {
       transcription.value = await transcriptionApi.setLanguage(room.id, code);
-      toast.show(s.switched(code));
+      toast.show(s.switched({ language: spokenLanguageName(code) }));
       leave();
     } catch (error) {
-      room.refusal = s.unsaved(saying(error));
+      room.refusal = s.unsaved({ why: saying(error) });
     }
     busy = false;
   }
@@ -57,7 +57,9 @@
   <Notice kind="warn" {text}>
     <div class="row">
       {#if room.view.asks}
-        {#if heard}<Button {busy} onclick={() => switchTo(heard)}>{s.switchTo(heard)}</Button>{/if}
+        {#if heard}<Button {busy} onclick={() => switchTo(heard)}>
+            {s.switchTo({ language: spokenLanguageName(heard) })}
+          </Button>{/if}
         {#if problem?.code === 'unsupported_language' || problem?.code === 'unclear'}
           <Button onclick={() => (meeting.choosingLanguage = true)}>{s.choose}</Button>
         {/if}

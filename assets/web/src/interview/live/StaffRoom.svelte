@@ -8,10 +8,7 @@
   import Leave from '../rating/Leave.svelte';
   import type { Room } from '../../room/room.svelte.ts';
   import { go } from '../../router.svelte.ts';
-  import { guide as s } from '../strings/guide.ts';
-  import { live } from '../strings/live.ts';
-  import { visit } from '../../strings/visit.ts';
-  import { t } from '../../strings.ts';
+  import { guide as s, live, t, visit } from '#messages';
   import type { Action } from '../../ui/ActionMenu.svelte';
   import Button from '../../ui/Button.svelte';
   import Briefing from './Briefing.svelte';
@@ -51,7 +48,7 @@
     add(s.language, () => (meeting.choosingLanguage = true));
     if (meeting.members.some((one) => one.owner && one.person_id === meeting.me)) {
       for (const one of meeting.candidates) {
-        add(t.consent.link(one.display_name), () => (linkOf = one));
+        add(t.consent.link({ name: one.display_name }), () => (linkOf = one));
       }
     }
     return all;

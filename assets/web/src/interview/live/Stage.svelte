@@ -4,10 +4,9 @@
   import Captions from '../../realtime/call/Captions.svelte';
   import { cameraSlot, type Participant, SCREEN_SLOT } from '../../realtime/call/protocol.ts';
   import SharedScreen from '../../realtime/call/SharedScreen.svelte';
-  import { strings as s } from '../../realtime/call/strings.ts';
+  import { callText as s, live } from '#messages';
   import Tile from '../../realtime/call/Tile.svelte';
   import Lazy from '../../ui/Lazy.svelte';
-  import { live } from '../strings/live.ts';
   import type { Meeting } from './meeting.svelte.ts';
   import NoCall from './NoCall.svelte';
   import type { PadStage } from './pad.svelte.ts';
@@ -39,7 +38,7 @@
     const part = meeting.isCandidate ? 'interviewer' : 'candidate';
     if (others.some((one) => one.part === part)) return '';
     const near = meeting.others((one) => one.part === part && !one.in_call);
-    if (near.length > 0) return live.stage.inLobby(near);
+    if (near.length > 0) return live.stage.inLobby({ people: near, count: near.length });
     return others.length === 0 ? s.alone : '';
   });
 

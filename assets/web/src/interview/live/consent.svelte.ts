@@ -3,7 +3,7 @@ import { saying } from '../../api/client.ts';
 import { api } from '../../api/routes.ts';
 import type { Consent, Id } from '../../api/types.ts';
 import { announce } from '../../parts/announce.svelte.ts';
-import { live } from '../strings/live.ts';
+import { live } from '#messages';
 
 export class ConsentState {
   value = $state.raw<Consent | null>(null);
@@ -51,7 +51,7 @@ export class ConsentState {
       }
       announce(this.pending ? live.consent.given : live.consent.declined);
     } catch (error) {
-      this.problem = live.consent.unsaved(saying(error));
+      this.problem = live.consent.unsaved({ why: saying(error) });
     }
     this.pending = null;
   }

@@ -1,7 +1,8 @@
 // Puts into words why speech is not being stored, and what this reader can do about it.
 import type { TranscriptionSetup } from '../../realtime/api/transcription.ts';
 import type { SpeechProblem } from '../../api/types.ts';
-import { transcriptionText } from '../../realtime/strings/transcription.ts';
+import { transcriptionText } from '#messages';
+import { spokenLanguageName } from '../../realtime/speech/languageName.ts';
 
 interface Situation {
   setup: Pick<TranscriptionSetup, 'spoken_language' | 'english_only'>;
@@ -13,21 +14,31 @@ interface Situation {
 export function explain(problem: SpeechProblem, situation: Situation): string {
   const { cause, next } = transcriptionText;
   const { setup, speaker, isInterviewer } = situation;
+  const who = { isReader: !speaker, speaker: speaker ?? '' };
+  const language = spokenLanguageName(setup.spoken_language);
   const advise = (why: string, interviewer: string, others = speaker ? '' : next.carryOn): string =>
     `${why} ${isInterviewer ? interviewer : others}`.trim();
   switch (problem.code) {
     case 'other_language': {
-      const why = cause.otherLanguage(speaker, problem.heard, setup.spoken_language);
+      const why = cause.otherLanguage({
+        ...who,
+        heardLanguage: spokenLanguageName(problem.heard),
+        language,
+      });
       return advise(why, '', next.askToSwitch);
     }
     case 'unsupported_language':
-      return advise(cause.unsupported(setup.spoken_language), next.installOther);
+      return advise(cause.unsupported({ language }), next.installOther);
     case 'unclear':
-      return advise(cause.unclear(speaker, setup.english_only), next.closer, next.closer);
+      return advise(
+        cause.unclear({ ...who, isEnglishOnly: setup.english_only }),
+        next.closer,
+        next.closer,
+      );
     case 'no_sound':
-      return advise(cause.noSound(speaker), next.microphone);
+      return advise(cause.noSound(who), next.microphone);
     case 'delayed':
-      return advise(cause.delayed(speaker), next.wait);
+      return advise(cause.delayed(who), next.wait);
     case 'failing':
       return advise(cause.failing, next.check);
     case 'full':

@@ -11,7 +11,7 @@ import { announce } from '../../parts/announce.svelte.ts';
 import { Sheet } from '../../rating/card.svelte.ts';
 import { inKit, partOf, standing, type Standing } from '../../rating/plan.ts';
 import type { Room } from '../../room/room.svelte.ts';
-import { guide as s } from '../strings/guide.ts';
+import { guide as s } from '#messages';
 import { Resource } from '../../ui/resource.svelte.ts';
 import { Coverage } from './coverage.svelte.ts';
 import type { Meeting } from './meeting.svelte.ts';

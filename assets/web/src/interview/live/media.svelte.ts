@@ -1,7 +1,7 @@
 // Effects that open and close a person's devices and transcription as their state changes.
 import { untrack } from 'svelte';
 import { register } from '../../commands.svelte.ts';
-import { strings as callText } from '../../realtime/call/strings.ts';
+import { callText } from '#messages';
 import { stayAwake } from '../../speech/microphone.ts';
 import type { Meeting } from './meeting.svelte.ts';
 import { inAskedOrder } from './rules.ts';

@@ -13,7 +13,7 @@ import { unsupported } from '../../realtime/call/problems.ts';
 import { together } from '../../parts/consent.ts';
 import type { Room } from '../../room/room.svelte.ts';
 import { session } from '../../session.svelte.ts';
-import { live as s } from '../strings/live.ts';
+import { live as s } from '#messages';
 import { Resource } from '../../ui/resource.svelte.ts';
 import { meetingLink } from '../visit/place.ts';
 import { ConsentState } from './consent.svelte.ts';

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { Note } from '../../api/types.ts';
-  import { notebook as s } from '../strings/notebook.ts';
+  import { notebook as s } from '#messages';
   import type { Notebook } from './notebook.svelte.ts';
   import Ticks from './Ticks.svelte';
 

@@ -1,8 +1,7 @@
 <!-- The reader's notes on some questions, each under its question and editable. -->
 <script lang="ts">
   import GrowingText from '../rating/GrowingText.svelte';
-  import { notebook as notebookText } from '../strings/notebook.ts';
-  import { scorecardText as s } from '../strings/scorecard.ts';
+  import { notebook as notebookText, scorecardText as s, t } from '#messages';
   import type { Notebook } from './notebook.svelte.ts';
 
   interface Props {
@@ -27,14 +26,14 @@
       </p>
       <GrowingText
         quiet
-        aria-label={id === null ? text : s.notesOn(text)}
+        aria-label={id === null ? text : s.notesOn({ question: text })}
         placeholder={s.addNote}
         value={own.text}
         onwrite={(written) => notebook.edit(id, { text: written })}
       />
       {#if notebook.state(id) === 'refused'}
         <p class="small refused" role="alert">
-          {notebookText.states.refused}: {notebook.refusal(id)}
+          {t.labelled({ label: notebookText.states.refused, value: notebook.refusal(id) ?? '' })}
         </p>
       {/if}
     </div>
@@ -46,7 +45,7 @@
       aria-expanded={expanded}
       onclick={() => (expanded = !expanded)}
     >
-      {expanded ? s.fewerQuestions : s.moreQuestions(topics.length - shown.length)}
+      {expanded ? s.fewerQuestions : s.moreQuestions({ n: topics.length - shown.length })}
     </button>
   {/if}
 </div>

@@ -3,7 +3,7 @@
   import ChevronDown from '@lucide/svelte/icons/chevron-down';
   import ChevronUp from '@lucide/svelte/icons/chevron-up';
   import { SvelteSet } from 'svelte/reactivity';
-  import { scorecardText as s } from '../strings/scorecard.ts';
+  import { scorecardText as s } from '#messages';
   import type { Notebook } from './notebook.svelte.ts';
   import type { Topic } from './topics.ts';
   import { inInterviewerVoice } from '../../shared/kits/voice.ts';
@@ -54,7 +54,7 @@
       onclick={() => (expanded = !expanded)}
     >
       {#if expanded}<ChevronUp />{s.fewerPoints}
-      {:else}<ChevronDown />{s.morePoints(points.length - brief.length)}{/if}
+      {:else}<ChevronDown />{s.morePoints({ n: points.length - brief.length })}{/if}
     </button>
   {/if}
 </div>

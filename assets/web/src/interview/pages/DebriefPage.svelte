@@ -14,9 +14,7 @@
   import Notice from '../../parts/Notice.svelte';
   import PageHead from '../../parts/PageHead.svelte';
   import { session } from '../../session.svelte.ts';
-  import { debrief as s } from '../../strings/debrief.ts';
-  import { roundsText } from '../strings/rounds.ts';
-  import { t } from '../../strings.ts';
+  import { debrief as s, roundsText, t } from '#messages';
   import ActionMenu, { type Action } from '../../ui/ActionMenu.svelte';
   import Loaded from '../../ui/Loaded.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';
@@ -59,12 +57,15 @@
 />
 
 <div class="stack">
-  <PageHead title={found ? s.titleOf(found.name) : s.title} {...context}>
+  <PageHead title={found ? s.titleOf({ name: found.name }) : s.title} {...context}>
     {#if actions.length > 0}<ActionMenu name={roundsText.actions} {actions} framed />{/if}
   </PageHead>
   {#if printedAt}
     <p class="small soft">
-      {found?.title} · {s.printed(session.me?.organisation ?? '', dateTime(printedAt))}
+      {found?.title} · {s.printed({
+        organisation: session.me?.organisation ?? '',
+        when: dateTime(printedAt),
+      })}
     </p>
   {/if}
   <Loaded {resource}>
@@ -75,7 +76,7 @@
         <Rounds {debrief} />
         <div class="side stack">
           {#if evidence && evidence.contests.length > 0}
-            <Notice kind="warn" text={roundsText.disputed(evidence.contests.length)} />
+            <Notice kind="warn" text={roundsText.disputed({ n: evidence.contests.length })} />
           {/if}
           {#if !evidence}
             <BlindScorecards interview={id} {cards} {onopened} />

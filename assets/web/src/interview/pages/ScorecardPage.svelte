@@ -8,7 +8,7 @@
   import type { Interview } from '../../api/types.ts';
   import { register } from '../../commands.svelte.ts';
   import { nameIn, readRecord } from '../debrief/record.ts';
-  import { dateTime } from '../../formats.ts';
+  import { dateTime, percent } from '../../formats.ts';
   import { Notebook } from '../notebook/notebook.svelte.ts';
   import { topicsOf } from '../notebook/topics.ts';
   import { announce } from '../../parts/announce.svelte.ts';
@@ -22,19 +22,14 @@
   import Scorecard from '../rating/Scorecard.svelte';
   import ScoringLayout from '../rating/ScoringLayout.svelte';
   import SubmitCard from '../rating/SubmitCard.svelte';
-  import { lengthMs, talkShare } from '../../shared/answers/figures.ts';
+  import { lengthMs, minutesOf, talkShare } from '../../shared/answers/figures.ts';
   import { shortName } from '../reader/labels.ts';
   import type ReaderView from '../reader/Reader.svelte';
   import { browserShelf } from '../../room/outbox.ts';
   import { markHeld, mayBeHeld } from '../../shared/schedule/held.ts';
   import MarkHeld from '../../shared/schedule/MarkHeld.svelte';
   import { session } from '../../session.svelte.ts';
-  import { heldText } from '../../shared/strings/held.ts';
-  import { rating } from '../../strings/rating.ts';
-  import { readerText } from '../strings/reader.ts';
-  import { scorecardText as s } from '../strings/scorecard.ts';
-  import { transcripts } from '../strings/transcripts.ts';
-  import { t } from '../../strings.ts';
+  import { heldText, rating, readerText, scorecardText as s, t, transcripts } from '#messages';
   import ImportTranscript from '../transcripts/ImportTranscript.svelte';
   import RemoveImport from '../transcripts/RemoveImport.svelte';
   import ActionMenu, { type Action } from '../../ui/ActionMenu.svelte';
@@ -81,9 +76,13 @@
     const length = lengthMs(lines);
     const shares = candidates.map(({ person_id, display_name }) => {
       const share = talkShare(lines, person_id);
-      return share && readerText.spoke(shortName(display_name), share);
+      return share && readerText.spoke({ name: shortName(display_name), percent: percent(share) });
     });
-    const parts = [name && interview?.title, length && readerText.minutes(length), ...shares];
+    const parts = [
+      name && interview?.title,
+      length && readerText.minutes({ minutes: minutesOf(length) }),
+      ...shares,
+    ];
     return parts.filter(Boolean).join(' · ');
   });
   // A spoken question need not have been selected in the guide.
@@ -97,7 +96,7 @@
   let isDue = $derived(interview !== null && mayBeHeld(interview.state, startsAt, Date.now()));
   let remark = $derived.by(() => {
     if (isDue) return s.submitMarksHeld;
-    return isUnstarted && startsAt ? s.submitEarly(dateTime(startsAt)) : '';
+    return isUnstarted && startsAt ? s.submitEarly({ when: dateTime(startsAt) }) : '';
   });
   let mayHaveImports = $derived(Boolean(imports.value?.items.length || imports.problem));
   const print = (): void => window.print();
@@ -186,7 +185,7 @@
     // The server does this by itself only once the appointment is over.
     if (isDue) {
       interview = await markHeld(id).catch((error: unknown) => {
-        toast.show(s.notMarkedHeld(saying(error)));
+        toast.show(s.notMarkedHeld({ cause: saying(error) }));
         return interview;
       });
     }
@@ -240,7 +239,7 @@
     <ImportTranscript bind:this={importer} {interview} onimported={showTranscript} />
   {/if}
   {#if record.problem && !problem}
-    <Notice kind="warn" text={readerText.noTranscript(record.problem)}>
+    <Notice kind="warn" text={readerText.noTranscript({ cause: record.problem })}>
       <Button onclick={() => void record.load()}>{t.retry}</Button>
     </Notice>
   {/if}

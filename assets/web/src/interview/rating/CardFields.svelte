@@ -5,8 +5,7 @@
   import type { Notebook } from '../notebook/notebook.svelte.ts';
   import TopicNotes from '../notebook/TopicNotes.svelte';
   import type { Topic } from '../notebook/topics.ts';
-  import { rating } from '../../strings/rating.ts';
-  import { scorecardText as s } from '../strings/scorecard.ts';
+  import { rating, scorecardText as s } from '#messages';
   import Disclosure from '../../ui/Disclosure.svelte';
   import CompetencyRow, { type Compact } from './CompetencyRow.svelte';
   import { ratingOf } from '../../rating/edits.ts';

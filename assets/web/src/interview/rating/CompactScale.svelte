@@ -1,8 +1,7 @@
 <!-- A competency's levels beside the transcript. Its name leads to its sections. -->
 <script lang="ts">
   import type { Competency, Rating } from '../../api/hiring.ts';
-  import { rating } from '../../strings/rating.ts';
-  import { scorecardText as s } from '../strings/scorecard.ts';
+  import { rating, scorecardText as s } from '#messages';
 
   interface Props {
     competency: Competency;
@@ -19,7 +18,7 @@
   const uid = $props.id();
   let { id, name, anchors, about } = $derived(competency);
   let meaning = $derived(
-    value.rating ? s.level(value.rating, anchors[value.rating - 1] ?? '') : about,
+    value.rating ? s.level({ n: value.rating, anchor: anchors[value.rating - 1] ?? '' }) : about,
   );
 </script>
 
@@ -40,7 +39,7 @@
         <input
           type="radio"
           name={uid}
-          aria-label={s.level(n + 1, text)}
+          aria-label={s.level({ n: n + 1, anchor: text })}
           data-field={n === 0 ? `ratings.${id}` : undefined}
           checked={value.rating === n + 1}
           onchange={() => onrate(n + 1)}

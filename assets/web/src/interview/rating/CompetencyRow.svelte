@@ -15,8 +15,7 @@
   import TopicNotes from '../notebook/TopicNotes.svelte';
   import { asEvidence, type Topic } from '../notebook/topics.ts';
   import TopicTicks from '../notebook/TopicTicks.svelte';
-  import { rating } from '../../strings/rating.ts';
-  import { scorecardText as s } from '../strings/scorecard.ts';
+  import { rating, scorecardText as s } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Disclosure from '../../ui/Disclosure.svelte';
   import CompactScale from './CompactScale.svelte';
@@ -55,7 +54,9 @@
   let error = $derived(errors[`ratings.${id}`]);
   let open = $derived(!compact || compact.open === id || Boolean(error ?? evidenceError));
   let quoteCount = $derived(compact?.quoteCount(id));
-  let digest = $derived([quoteCount && s.quotes(quoteCount), value.evidence].filter(Boolean));
+  let digest = $derived(
+    [quoteCount && s.quotes({ n: quoteCount }), value.evidence].filter(Boolean),
+  );
   let noted = $derived(notebook ? asEvidence(topics, (question) => notebook.own(question)) : '');
 
   function rate(level: number | null): void {
@@ -74,12 +75,12 @@
 
 {#snippet notes(own: Notebook)}
   <TopicNotes notebook={own} {topics} />
-  <TopicTicks notebook={own} {topics} label={s.pointsOf(name)} />
+  <TopicTicks notebook={own} {topics} label={s.pointsOf({ name })} />
 {/snippet}
 
 {#snippet offerNotes()}
   {#if noted && !value.evidence}
-    <Button variant="quiet" aria-label={s.useNotesNamed(name)} onclick={useNotes}>
+    <Button variant="quiet" aria-label={s.useNotesNamed({ name })} onclick={useNotes}>
       {s.useNotes}
     </Button>
   {/if}
@@ -103,7 +104,7 @@
         <div class="evidence">
           <GrowingText
             id="evidence-{uid}"
-            aria-label={rating.evidence(name)}
+            aria-label={rating.evidence({ name })}
             aria-invalid={evidenceError ? true : undefined}
             aria-describedby={evidenceError ? `error-${uid}` : undefined}
             data-field="ratings.{id}.evidence"

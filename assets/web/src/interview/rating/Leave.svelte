@@ -6,7 +6,7 @@
   import { decides } from '../../lib/roles.ts';
   import { go } from '../../router.svelte.ts';
   import { session } from '../../session.svelte.ts';
-  import { observing as s } from '../strings/observing.ts';
+  import { observing as s } from '#messages';
 
   let { id }: { id: string } = $props();
   let trouble = $state('');

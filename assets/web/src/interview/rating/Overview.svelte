@@ -8,16 +8,12 @@
   import type { Interview } from '../../api/types.ts';
   import { visitApi } from '../api/visit.ts';
   import Conversation from '../debrief/Conversation.svelte';
-  import { dateTime } from '../../formats.ts';
+  import { dateTime, list } from '../../formats.ts';
   import Notice from '../../parts/Notice.svelte';
   import PageHead from '../../parts/PageHead.svelte';
-  import { debrief } from '../../strings/debrief.ts';
-  import { observing as s } from '../strings/observing.ts';
-  import { t } from '../../strings.ts';
-  import { names, roomOf, visit } from '../../strings/visit.ts';
+  import { debrief, formatText, observing as s, staffText, t, visit } from '#messages';
   import { timeOf } from '../../shared/schedule/agenda.ts';
   import PhoneNumber from '../../shared/rounds/PhoneNumber.svelte';
-  import { formatText } from '../../shared/strings/formats.ts';
 
   interface Props {
     interview: Interview;
@@ -59,7 +55,7 @@
 </script>
 
 <PageHead
-  title={candidates.length > 0 ? roomOf(names(candidates), interview.title) : interview.title}
+  title={candidates.length > 0 ? `${list(candidates)} · ${interview.title}` : interview.title}
   about="{t.states[interview.state]}{time ? ` · ${dateTime(time)}` : ''}"
 />
 <section class="card stack" aria-labelledby="overview">
@@ -83,7 +79,11 @@
     </p>
   {/if}
   {#if guide?.place}
-    <p><span class="soft">{visit.lobby.place}:</span> <bdi>{guide.place}</bdi></p>
+    <p>
+      <span class="soft">{t.labelled({ label: visit.lobby.place, value: '' })}</span><bdi>
+        {guide.place}
+      </bdi>
+    </p>
   {/if}
   <h3 id="panel">{s.panel}</h3>
   <ul class="stack tight" aria-labelledby="panel">
@@ -91,10 +91,10 @@
       {@const card = cards?.items.find((one) => one.person_id === person_id)}
       <li class="row">
         <bdi>{display_name}</bdi>
-        <span class="small soft">{visit.lobby.parts[part]}</span>
+        <span class="small soft">{staffText.panel.parts[part]}</span>
         {#if card && interview.started_at}
           <span class="badge" class:good={card.state === 'submitted'}>
-            {s.card(debrief.waiting.states[card.state])}
+            {s.card({ state: debrief.waiting.states[card.state] })}
           </span>
         {/if}
       </li>

@@ -2,8 +2,7 @@
      pointed at. -->
 <script lang="ts">
   import type { Competency, Rating } from '../../api/hiring.ts';
-  import { rating } from '../../strings/rating.ts';
-  import { scorecardText as s } from '../strings/scorecard.ts';
+  import { rating, scorecardText as s } from '#messages';
 
   interface Props {
     competency: Competency;
@@ -40,7 +39,7 @@
         <input
           type="radio"
           name={uid}
-          aria-label={s.level(n + 1, text)}
+          aria-label={s.level({ n: n + 1, anchor: text })}
           data-field={n === 0 ? `ratings.${competency.id}` : undefined}
           checked={value.rating === n + 1}
           onchange={() => onrate(n + 1)}

@@ -1,7 +1,7 @@
 <!-- Whether a scorecard and the notes beside it are saved. -->
 <script lang="ts">
   import type { Notebook } from '../notebook/notebook.svelte.ts';
-  import { rating as s } from '../../strings/rating.ts';
+  import { rating as s, t } from '#messages';
   import type { Sheet } from '../../rating/card.svelte.ts';
   import type { Saving } from '../../rating/saver.ts';
 
@@ -18,7 +18,9 @@
 <p class="small" data-saving={saving}>
   <span class="failed" role="status">
     {#if saving && failed}
-      {s.saving[saving]}{#if sheet.refusal}: {sheet.refusal}{/if}
+      {sheet.refusal
+        ? t.labelled({ label: s.saving[saving], value: sheet.refusal })
+        : s.saving[saving]}
       {#if !sheet.kept || notebook?.stored === false}{s.keepOpen}{/if}
     {/if}
   </span>

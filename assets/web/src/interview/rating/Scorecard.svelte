@@ -6,9 +6,7 @@
   import Lazy from '../../ui/Lazy.svelte';
   import Notice from '../../parts/Notice.svelte';
   import type { ScorecardQuote } from '../../shared/quotes/api.ts';
-  import { rating } from '../../strings/rating.ts';
-  import { scorecardText as s } from '../strings/scorecard.ts';
-  import { t } from '../../strings.ts';
+  import { rating, scorecardText as s, t } from '#messages';
   import Button from '../../ui/Button.svelte';
   import type { Sheet } from '../../rating/card.svelte.ts';
   import CardFields from './CardFields.svelte';
@@ -94,7 +92,9 @@
   {:else if card?.state === 'declined'}
     <section class="stack tight">
       <h2>{rating.declined}</h2>
-      {#if card.declined_because}<p>{rating.declinedBecause(card.declined_because)}</p>{/if}
+      {#if card.declined_because}<p>
+          {rating.declinedBecause({ reason: card.declined_because })}
+        </p>{/if}
       {#if !running}<p><Button variant="primary" href="/">{rating.home}</Button></p>{/if}
     </section>
   {:else if card}
@@ -123,7 +123,7 @@
         <p class="small soft end">{rating.later}</p>
       {:else}
         <p class="small missing end" role="status">
-          {missing.length > 0 ? s.missing(missing.length) : ''}
+          {missing.length > 0 ? s.missing({ n: missing.length }) : ''}
         </p>
         {#if unrated.length > 0}<Button onclick={markRest}>{rating.markRest}</Button>{/if}
         {#if !onchoose}

@@ -4,7 +4,7 @@
   import type { Snippet } from 'svelte';
   import PageHead from '../../parts/PageHead.svelte';
   import { frame } from '../../ui/frame.svelte.ts';
-  import { rating } from '../../strings/rating.ts';
+  import { rating } from '#messages';
   import Button from '../../ui/Button.svelte';
 
   interface Props {
@@ -16,7 +16,7 @@
     children: Snippet;
   }
   let { name, about, fillsWindow, buttons, children }: Props = $props();
-  let title = $derived(name ? rating.titleOf(name) : rating.title);
+  let title = $derived(name ? rating.titleOf({ candidate: name }) : rating.title);
 
   $effect(() => {
     frame.hidden = fillsWindow;

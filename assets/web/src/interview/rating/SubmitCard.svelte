@@ -3,8 +3,7 @@
   import { saying } from '../../api/client.ts';
   import Modal from '../../parts/Modal.svelte';
   import Notice from '../../parts/Notice.svelte';
-  import { rating } from '../../strings/rating.ts';
-  import { scorecardText as s } from '../strings/scorecard.ts';
+  import { rating, scorecardText as s } from '#messages';
   import Button from '../../ui/Button.svelte';
 
   interface Props {

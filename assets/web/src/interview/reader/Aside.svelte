@@ -4,7 +4,7 @@
   import type { Id } from '../../api/types.ts';
   import Lazy from '../../ui/Lazy.svelte';
   import { session } from '../../session.svelte.ts';
-  import { readerText as s } from '../strings/reader.ts';
+  import { readerText as s } from '#messages';
   import Marked from './Marked.svelte';
   import type { Mark } from './marks.ts';
   import type { Block } from './sections.ts';
@@ -22,7 +22,7 @@
   let { block, source, title, marks, isPrinting, nameOf }: Props = $props();
   let { kind, by, text, questionId } = $derived(block);
   let code = $derived(source.extras.value?.code.find((one) => one.question_id === questionId));
-  let author = $derived(by === session.me?.id ? s.ownNote : s.noteBy(nameOf(by)));
+  let author = $derived(by === session.me?.id ? s.ownNote : s.noteBy({ name: nameOf(by) }));
 </script>
 
 <div>

@@ -4,7 +4,7 @@
   import { saying } from '../../api/client.ts';
   import Modal from '../../parts/Modal.svelte';
   import Notice from '../../parts/Notice.svelte';
-  import { readerText as s } from '../strings/reader.ts';
+  import { readerText as s } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Disclosure from '../../ui/Disclosure.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
@@ -66,7 +66,7 @@
 {/snippet}
 
 <Modal bind:open title={action === 'split' ? s.splitTitle : s.changeTitle} {onclose}>
-  {#if line}<p class="soft start">{s.startsWith(line.text)}</p>{/if}
+  {#if line}<p class="soft start">{s.startsWith({ words: line.text })}</p>{/if}
   {#if problem}<Notice kind="bad" text={problem} />{/if}
   <div>
     <ul aria-label={s.likeliest}>

@@ -7,7 +7,7 @@
   import type { Sheet } from '../../rating/card.svelte.ts';
   import { rangeOf, type Span } from '../rating/passage.ts';
   import { session } from '../../session.svelte.ts';
-  import { readerText as s } from '../strings/reader.ts';
+  import { readerText as s } from '#messages';
   import { toast } from '../../ui/toast.svelte.ts';
   import Aside from './Aside.svelte';
   import ChangeDialog from './ChangeDialog.svelte';
@@ -188,14 +188,15 @@
   {#if next}
     {@const onclick = () => place.open([next], { focus: true })}
     <button class="next soft no-print" type="button" {onclick}>
-      <span>{s.next(next.title)}</span><ArrowRight />
+      <span>{s.next({ title: next.title })}</span><ArrowRight />
     </button>
   {/if}
 </section>
 <p class="keys small soft no-print" id={uid}>
-  {#each [...s.keys, ...(sheet?.quotable ? [s.quoteKey] : [])] as [key, effect] (key)}
-    <span><kbd>{key}</kbd> {effect}</span>
-  {/each}
+  <span><kbd>↑ ↓</kbd> {s.keys.select}</span>
+  <span><kbd>← →</kbd> {s.keys.moveStart}</span>
+  <span><kbd>{s.keyNames.shiftArrows}</kbd> {s.keys.moveEnd}</span>
+  {#if sheet?.quotable}<span><kbd>{s.keyNames.enter}</kbd> {s.keys.quote}</span>{/if}
 </p>
 {#if changing}<ChangeDialog {...changing} {place} {source} onclose={closeDialog} />{/if}
 

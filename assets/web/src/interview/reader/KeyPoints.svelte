@@ -3,7 +3,7 @@
   import { untrack } from 'svelte';
   import type { Id } from '../../api/types.ts';
   import { inInterviewerVoice } from '../../shared/kits/voice.ts';
-  import { readerText as s } from '../strings/reader.ts';
+  import { readerText as s } from '#messages';
   import Loaded from '../../ui/Loaded.svelte';
   import ProgressBar from '../../ui/ProgressBar.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';

@@ -1,9 +1,10 @@
 <!-- The sections of an interview. The list is one tab stop, and the arrow keys move within it. -->
 <script lang="ts">
-  import { readerText as s } from '../strings/reader.ts';
+  import { readerText as s } from '#messages';
   import { shortTitle } from './labels.ts';
   import type { Place } from './place.svelte.ts';
   import { isFound, type Section } from './sections.ts';
+  import { minutesOf } from '../../shared/answers/figures.ts';
 
   interface Props {
     place: Place;
@@ -38,8 +39,10 @@
     if (!spoken) return name;
     if (spoken.kind === 'opening' || spoken.kind === 'closing') return '';
     const topic = spoken.kind === 'other' ? s.kinds.other : name;
-    const label = name && spoken.weak ? s.perhaps(name) : topic;
-    return [label, s.minutes(spoken.to_ms - spoken.from_ms)].filter(Boolean).join(' · ');
+    const label = name && spoken.weak ? s.perhaps({ what: name }) : topic;
+    return [label, s.minutes({ minutes: minutesOf(spoken.to_ms - spoken.from_ms) })]
+      .filter(Boolean)
+      .join(' · ');
   }
   function open(section: Section, event: MouseEvent): void {
     if (counts[section.key]) place.showMatch(place.matches.findIndex((m) => m.section === section));
@@ -70,7 +73,7 @@
       <span class="title" dir="auto" title={section.title}>{shortTitle(section.title)}</span>
       {#if isFound(section)}<span class="small soft number">{timeOf(section.at)}</span>{/if}
       <span class="about small soft">
-        {#if count}<mark>{s.matches(count)}</mark>{:else}{about(section)}{/if}
+        {#if count}<mark>{s.matches({ n: count })}</mark>{:else}{about(section)}{/if}
       </span>
     </button>
   </li>

@@ -1,7 +1,7 @@
 <!-- The reader's layout: panes that scroll side by side, or one at a time where it is narrow. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { readerText as s } from '../strings/reader.ts';
+  import { readerText as s } from '#messages';
   import Segmented from '../../ui/Segmented.svelte';
   import type { Pane } from './place.svelte.ts';
 

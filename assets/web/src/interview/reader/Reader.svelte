@@ -11,8 +11,7 @@
   import type { Span } from '../rating/passage.ts';
   import { inKit } from '../../rating/plan.ts';
   import { session } from '../../session.svelte.ts';
-  import { readerText as s } from '../strings/reader.ts';
-  import { t } from '../../strings.ts';
+  import { readerText as s, t } from '#messages';
   import Button from '../../ui/Button.svelte';
   import ProgressBar from '../../ui/ProgressBar.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
@@ -99,7 +98,7 @@
     const own = sections.filter((one) => one.competency === id && isFound(one));
     if (own.length > 0) return place.open(own, { focus });
     // The open section stays, because it may hold evidence for this competency too.
-    toast.show(s.notFoundFor(competencyName(id)));
+    toast.show(s.notFoundFor({ competency: competencyName(id) }));
     place.pane = 'conversation';
     place.target = { mark: 'selected', focus };
   }
@@ -141,7 +140,10 @@
   {#snippet contents()}<OutlineList {place} {timeOf} {competencyName} />{/snippet}
   {#snippet status()}
     {#if source.problem || extras.problem}
-      <Notice kind="warn" text={source.problem ? s.noOutline(source.problem) : extras.problem}>
+      <Notice
+        kind="warn"
+        text={source.problem ? s.noOutline({ cause: source.problem }) : extras.problem}
+      >
         <Button onclick={reload}>{t.retry}</Button>
       </Notice>
     {:else if outline?.pending}

@@ -4,7 +4,7 @@
   import ChevronUp from '@lucide/svelte/icons/chevron-up';
   import { onMount, untrack } from 'svelte';
   import { register } from '../../commands.svelte.ts';
-  import { readerText as s } from '../strings/reader.ts';
+  import { readerText as s } from '#messages';
   import Button from '../../ui/Button.svelte';
   import SearchField from '../../ui/SearchField.svelte';
   import type { Place } from './place.svelte.ts';
@@ -43,7 +43,7 @@
   <div class="found" class:searching={place.query}>
     <p class="small soft number" role="status">
       {#if match}
-        {s.match(place.matchIndex + 1, count)}
+        {s.match({ n: place.matchIndex + 1, all: count })}
         <span class="hidden-text">{match.section.title}</span>
       {:else if place.query}{s.noMatch}{/if}
     </p>

@@ -1,6 +1,6 @@
 <!-- A section's title, how it got that title, and the way to change it. -->
 <script lang="ts">
-  import { readerText as s } from '../strings/reader.ts';
+  import { readerText as s } from '#messages';
   import KeyPoints from './KeyPoints.svelte';
   import type { Place } from './place.svelte.ts';
   import { isFound, type Section } from './sections.ts';
@@ -22,7 +22,9 @@
   let hasPoints = $derived(offersPoints && question?.has_key_points);
   let origin = $derived.by(() => {
     if (!question) return spoken?.kind === 'other' ? s.kinds.other : s.smallTalk;
-    return spoken?.weak ? s.perhaps(question.text) : s.sources[spoken?.source ?? 'matched'];
+    return spoken?.weak
+      ? s.perhaps({ what: question.text })
+      : s.sources[spoken?.source ?? 'matched'];
   });
 </script>
 

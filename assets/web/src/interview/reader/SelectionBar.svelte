@@ -2,7 +2,7 @@
 <script lang="ts">
   import Quote from '@lucide/svelte/icons/quote';
   import type { Sheet } from '../../rating/card.svelte.ts';
-  import { readerText as s } from '../strings/reader.ts';
+  import { readerText as s } from '#messages';
   import ActionMenu from '../../ui/ActionMenu.svelte';
   import Button from '../../ui/Button.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
@@ -21,7 +21,7 @@
   let quoting = $derived(
     (sheet?.quotable ? [...sheet.competencies] : [])
       .sort((a, b) => Number(b.id === sheet?.aim) - Number(a.id === sheet?.aim))
-      .map(({ id, name }) => ({ label: s.quoteFor(name), run: () => onquote(id) })),
+      .map(({ id, name }) => ({ label: s.quoteFor({ competency: name }), run: () => onquote(id) })),
   );
   let [first, ...actions] = $derived([
     ...quoting,

@@ -3,7 +3,7 @@
   import type { Snippet } from 'svelte';
   import type { Contest } from '../../api/hiring.ts';
   import Contested from '../../debrief/Contested.svelte';
-  import { readerText as s } from '../strings/reader.ts';
+  import { readerText as s } from '#messages';
   import Marked from './Marked.svelte';
   import type { Mark } from './marks.ts';
   import type { Block } from './sections.ts';

@@ -2,7 +2,7 @@
 // Nothing is dropped: what the outline does not name is placed by its question or its time.
 import type { Id } from '../../api/types.ts';
 import type { Line, Message } from '../../room/fold.ts';
-import { readerText as s } from '../strings/reader.ts';
+import { readerText as s } from '#messages';
 import type { Outline, OutlineSection } from './api.ts';
 
 export interface Block {
@@ -93,7 +93,7 @@ function emptySection(title: string, at: number): Section {
 function spokenSection(spoken: OutlineSection, blocks: Block[]): Section {
   return {
     key: `section-${spoken.seqs[0]}`,
-    title: spoken.quoted ? s.inQuotes(spoken.title) : spoken.title,
+    title: spoken.quoted ? s.inQuotes({ words: spoken.title }) : spoken.title,
     questionId: spoken.question_id,
     competency: spoken.competency,
     at: Date.parse(spoken.at),

@@ -7,6 +7,7 @@ import { type Cursor, moved, sentencesOf, wholeWords } from './cursor.ts';
 import type { Place } from './place.svelte.ts';
 import { firstInView, scrollToMark } from './scrolling.ts';
 import type { Block } from './sections.ts';
+import { t } from '#messages';
 
 export function select(place: Place, cursors: readonly Cursor[]): void {
   place.selected = cursors.map((cursor) => passageOf(cursor.turn.lines, cursor));
@@ -49,7 +50,9 @@ export async function selectByKey(
   select(place, [next]);
   const words = next.turn.text.slice(next.from, next.to);
   const speaker = pane.querySelector(`[data-speaker="${next.turn.key}"]`)?.textContent;
-  announce(next.turn === cursor?.turn ? words : `${speaker}: ${words}`);
+  announce(
+    next.turn === cursor?.turn || !speaker ? words : t.labelled({ label: speaker, value: words }),
+  );
   await tick();
   scrollToMark(pane, 'selected');
 }

@@ -5,8 +5,8 @@
   import { clock, dateTime, whole } from '../../formats.ts';
   import { mixLabel } from '../../modes.ts';
   import { steps } from '../../parts/steps.ts';
-  import { plain, t } from '../../strings.ts';
-  import { reportText } from '../../shared/strings/report.ts';
+  import { reportText, t } from '#messages';
+  import { plain } from '../../lib/names.ts';
   import DetailsRow from '../../ui/DetailsRow.svelte';
   import Disclosure from '../../ui/Disclosure.svelte';
   import Section from '../../ui/Section.svelte';
@@ -43,7 +43,7 @@
   }
   function note(id: string): string {
     const { at, words } = report.timeline.find(({ answer_id }) => answer_id === id) ?? {};
-    return [words && t.room.words(words), at && clock(at)].filter(Boolean).join(' · ');
+    return [words && t.room.words({ n: words }), at && clock(at)].filter(Boolean).join(' · ');
   }
 </script>
 
@@ -80,7 +80,7 @@
         {#each spoken as { seq, label, words } (seq)}
           <li>
             <a href="{transcript}&at={seq}" dir="auto">{label}</a>
-            <span class="small soft">{t.room.words(words ?? 0)}</span>
+            <span class="small soft">{t.room.words({ n: words ?? 0 })}</span>
           </li>
         {/each}
       </ol>

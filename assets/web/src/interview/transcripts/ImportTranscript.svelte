@@ -14,8 +14,7 @@
   import Notice from '../../parts/Notice.svelte';
   import { markHeld } from '../../shared/schedule/held.ts';
   import InterviewLanguage from '../../realtime/speech/InterviewLanguage.svelte';
-  import { transcripts as s } from '../strings/transcripts.ts';
-  import { t } from '../../strings.ts';
+  import { staffText, t, transcripts as s } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Checkbox from '../../ui/Checkbox.svelte';
   import DropZone from '../../ui/DropZone.svelte';
@@ -26,6 +25,8 @@
   import { isRecording, RecordingImport } from './recording.svelte.ts';
   import RecordingLines from './RecordingLines.svelte';
   import { suggest } from './speakers.ts';
+  import { lookUp } from '../../lib/names.ts';
+  import { excerpt } from './excerpt.ts';
 
   interface Props {
     interview: Pick<Interview, 'id' | 'members' | 'state'>;
@@ -83,8 +84,13 @@
     const undecided = count((person) => person === '');
     const leftOut = count((person) => person === LEAVE_OUT);
     const imported = count((person) => nameOf.has(person));
-    const rest = [undecided > 0 && s.undecided(undecided), leftOut > 0 && s.leftOut(leftOut)];
-    return [s.toImport(imported, all), ...rest].filter(Boolean).join(' ');
+    const rest = [
+      undecided > 0 && s.undecided({ count: undecided }),
+      leftOut > 0 && s.leftOut({ count: leftOut }),
+    ];
+    const total =
+      imported === all ? s.toImport({ count: all }) : s.toImportSome({ count: imported, all });
+    return [total, ...rest].filter(Boolean).join(' ');
   });
 
   onMount(() => {
@@ -104,7 +110,10 @@
   }
   function explained(error: unknown, ofRecording: boolean): string | undefined {
     if (!(error instanceof ApiError)) return undefined;
-    return (ofRecording ? s.recordingRefused[error.code] : undefined) ?? s.refused[error.code];
+    return (
+      (ofRecording ? lookUp(s.recordingRefused, error.code) : undefined) ??
+      lookUp(s.refused, error.code)
+    );
   }
   async function choose(chosen: File | undefined): Promise<void> {
     [file, speakers, lines, fileError, reading] = [chosen, [], [], '', chosen !== undefined];
@@ -116,7 +125,11 @@
     try {
       if (hadRecording) await recording.discard();
     } catch (error) {
-      [file, reading, form.problem] = [undefined, false, { text: s.notDiscarded(saying(error)) }];
+      [file, reading, form.problem] = [
+        undefined,
+        false,
+        { text: s.notDiscarded({ cause: saying(error) }) },
+      ];
       return resume();
     }
     if (chosen)
@@ -159,7 +172,7 @@
       speakers = Array.from({ length: count }, (_, n) => {
         const own = lines.filter(({ speaker }) => speaker === n).map(({ text }) => text);
         const sample = own.reduce((a, b) => (b.length > a.length ? b : a), '');
-        return { label: s.speaker(n), lines: own.length, sample, person: '' };
+        return { label: s.speaker({ n: n + 1 }), lines: own.length, sample, person: '' };
       });
       restoreChoices(done);
       mustRepeat = done.state === 'failed';
@@ -184,7 +197,7 @@
     try {
       await recording.discard();
     } catch (error) {
-      const text = s.notDiscarded(saying(error));
+      const text = s.notDiscarded({ cause: saying(error) });
       if (open) form.problem = { text };
       else toast.fail(text);
       return;
@@ -243,7 +256,7 @@
       throw text ? new Error(text) : error;
     });
     if (count === undefined) return;
-    let text = s.done(count);
+    let text = s.done({ count });
     if (mayFinish && finish) {
       await markHeld(interview.id).catch(() => (text += ` ${s.notFinished}`));
     }
@@ -285,7 +298,9 @@
       <div class="line">
         <p role="status">
           {#if file}<strong><bdi>{file.name}</bdi></strong>{/if}
-          {#if speakers.length > 0}<span class="soft">{s.found(speakers.length)}</span>{/if}
+          {#if speakers.length > 0}<span class="soft">
+              {s.found({ count: speakers.length })}
+            </span>{/if}
         </p>
         {#if contents}<Button onclick={() => choose(undefined)}>{s.change}</Button>{/if}
       </div>
@@ -309,14 +324,16 @@
       {#if regrouping !== null && hasChoices}
         <Notice kind="warn" text={s.regroupWarning}>
           <div class="row">
-            <button class="button" type="button" onclick={regroup}>{s.regroup(regrouping)}</button>
+            <button class="button" type="button" onclick={regroup}>
+              {s.regroup({ count: regrouping })}
+            </button>
             <button class="button" type="button" onclick={closeWarning}>{s.keepVoices}</button>
           </div>
         </Notice>
       {/if}
     {/if}
     {#each speakers as speaker, n (speaker.label)}
-      {@const sample = s.sample(speaker.lines, speaker.sample)}
+      {@const sample = s.sample({ count: speaker.lines, text: excerpt(speaker.sample) })}
       <Field
         name="speaker{n}"
         label={speaker.label}
@@ -327,7 +344,7 @@
           <select {...wiring} class="input" bind:value={speaker.person}>
             <option value="" disabled>{s.choose}</option>
             {#each people as { person_id, display_name, part } (person_id)}
-              <option value={person_id}>{display_name} ({part})</option>
+              <option value={person_id}>{display_name} ({staffText.panel.parts[part]})</option>
             {/each}
             <option value={LEAVE_OUT}>{s.leaveOut}</option>
           </select>

@@ -1,8 +1,9 @@
 <!-- What an import leaves out: a file's skipped text by reason, and a recording's gaps. -->
 <script lang="ts">
   import type { Schemas } from '../../lib/api/schemas.ts';
-  import { transcripts as s } from '../strings/transcripts.ts';
+  import { transcripts as s } from '#messages';
   import Disclosure from '../../ui/Disclosure.svelte';
+  import { elapsed } from '../../shared/answers/figures.ts';
 
   interface Props {
     skipped: readonly Schemas['SkippedTranscriptText'][];
@@ -16,11 +17,13 @@
 </script>
 
 {#if skipped.length > 0}
-  <Disclosure title={s.skipped(wordsOf(skipped))}>
+  <Disclosure title={s.skipped({ count: wordsOf(skipped) })}>
     {#each reasons as reason (reason)}
       {@const parts = skipped.filter((part) => part.reason === reason)}
       <div>
-        <h3>{s.skipReasons[reason]} <span class="soft">· {s.words(wordsOf(parts))}</span></h3>
+        <h3>
+          {s.skipReasons[reason]} <span class="soft">· {s.words({ count: wordsOf(parts) })}</span>
+        </h3>
         <!-- It may scroll, so the keyboard must reach it. -->
         <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
         <div class="text small soft" role="group" aria-label={s.skipReasons[reason]} tabindex="0">
@@ -31,9 +34,11 @@
   </Disclosure>
 {/if}
 {#if gaps.length > 0}
-  <Disclosure title={s.gaps(gaps.length)}>
+  <Disclosure title={s.gaps({ count: gaps.length })}>
     <p class="small soft">{s.gapsAbout}</p>
-    <p class="small number">{gaps.map((gap) => s.span(gap.from_ms, gap.to_ms)).join(', ')}</p>
+    <p class="small number">
+      {gaps.map((gap) => `${elapsed(gap.from_ms)}–${elapsed(gap.to_ms)}`).join(', ')}
+    </p>
   </Disclosure>
 {/if}
 

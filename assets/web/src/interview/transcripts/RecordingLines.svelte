@@ -1,8 +1,9 @@
 <!-- The lines of a recording, page by page, each with its speaker to correct. -->
 <script lang="ts">
   import type { Schemas } from '../../lib/api/schemas.ts';
-  import { transcripts as s } from '../strings/transcripts.ts';
+  import { transcripts as s } from '#messages';
   import Disclosure from '../../ui/Disclosure.svelte';
+  import { elapsed } from '../../shared/answers/figures.ts';
 
   interface Props {
     lines: Schemas['RecordingLine'][];
@@ -24,13 +25,13 @@
 
 <Disclosure title={s.checkLines}>
   <p class="small soft" tabindex="-1" bind:this={list}>
-    {s.linesShown(first + 1, first + shown.length, lines.length)}
+    {s.linesShown({ from: first + 1, to: first + shown.length, count: lines.length })}
   </p>
   <ol>
     {#each shown as line, n (first + n)}
       <li>
         <label>
-          <span><span class="soft">{s.time(line.from_ms)}</span> {line.text}</span>
+          <span><span class="soft">{elapsed(line.from_ms)}</span> {line.text}</span>
           <select class="input" bind:value={line.speaker}>
             {#each names as name, speaker (speaker)}<option value={speaker}>{name}</option>{/each}
           </select>

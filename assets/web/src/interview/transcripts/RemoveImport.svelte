@@ -7,9 +7,10 @@
   import type { Interview } from '../../api/types.ts';
   import { nameIn } from '../debrief/record.ts';
   import { dateTime } from '../../formats.ts';
-  import { transcripts } from '../strings/transcripts.ts';
+  import { t, transcripts } from '#messages';
   import Confirm from '../../ui/Confirm.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
+  import { excerpt } from './excerpt.ts';
 
   type Import = Schemas['ImportedTranscript'];
   interface Props {
@@ -44,14 +45,23 @@
 
 {#snippet summary({ sample, lines, by, at }: Import)}
   <span class="summary">
-    <bdi>{s.sample(sample)}</bdi>
-    <span class="small soft">{s.detail(lines, nameIn(interview.members, by), dateTime(at))}</span>
+    <bdi>{t.quoted({ text: excerpt(sample) })}</bdi>
+    <span class="small soft">
+      {s.detail({ count: lines, who: nameIn(interview.members, by), when: dateTime(at) })}
+    </span>
   </span>
 {/snippet}
 
-<Confirm title={s.title(imports.length)} text={s.about} action={s.action} danger {run} {onclose}>
+<Confirm
+  title={s.title({ count: imports.length })}
+  text={s.about}
+  action={s.action}
+  danger
+  {run}
+  {onclose}
+>
   {#if imports.length > 1}
-    <div class="stack tight" role="radiogroup" aria-label={s.title(imports.length)}>
+    <div class="stack tight" role="radiogroup" aria-label={s.title({ count: imports.length })}>
       {#each imports as one (one.id)}
         <label class="choice">
           <input type="radio" name="import" value={one.id} bind:group={chosen} />

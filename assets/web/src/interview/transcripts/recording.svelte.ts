@@ -2,7 +2,7 @@
 import { ApiError, saying } from '../../api/client.ts';
 import { http } from '../../lib/api/http.ts';
 import type { Schemas } from '../../lib/api/schemas.ts';
-import { transcripts as s } from '../strings/transcripts.ts';
+import { transcripts as s } from '#messages';
 import { toast } from '../../ui/toast.svelte.ts';
 
 type Status = Schemas['RecordingResponse'];
@@ -63,7 +63,7 @@ export class RecordingImport {
     const status = await this.read(speakers).catch((error: unknown) => {
       // Someone who may not import has no recording.
       const isDenied = error instanceof ApiError && [403, 404].includes(error.status);
-      if (!isDenied && run === this.run) toast.fail(s.notChecked(saying(error)));
+      if (!isDenied && run === this.run) toast.fail(s.notChecked({ cause: saying(error) }));
       return undefined;
     });
     if (!status || run !== this.run) return undefined;

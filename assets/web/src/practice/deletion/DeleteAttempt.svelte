@@ -3,7 +3,7 @@
   import Confirm from '../../ui/Confirm.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
   import { deletionApi } from '../api/deletion.ts';
-  import { deletionText } from '../strings/deletion.ts';
+  import { deletionText } from '#messages';
   import HandInEffects from './HandInEffects.svelte';
 
   interface Props {
@@ -23,7 +23,7 @@
   }
 </script>
 
-<Confirm title={s.title} text={s.text(question)} action={s.action} danger {run} {onclose}>
+<Confirm title={s.title} text={s.text({ question })} action={s.action} danger {run} {onclose}>
   <HandInEffects {interviewId} of="attempt" />
   <p class="small soft">{s.effects}</p>
   <p class="small soft">{deletionText.final}</p>

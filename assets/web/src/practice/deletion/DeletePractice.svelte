@@ -4,7 +4,7 @@
   import Confirm from '../../ui/Confirm.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
   import { deletionApi } from '../api/deletion.ts';
-  import { deletionText } from '../strings/deletion.ts';
+  import { deletionText } from '#messages';
   import HandInEffects from './HandInEffects.svelte';
 
   interface Props {
@@ -24,7 +24,7 @@
   }
 </script>
 
-<Confirm title={s.title} text={s.text(title)} action={s.action} danger {run} {onclose}>
+<Confirm title={s.title} text={s.text({ title })} action={s.action} danger {run} {onclose}>
   <HandInEffects {interviewId} of="practice" />
   <p class="small soft">{deletionText.final}</p>
 </Confirm>

@@ -3,7 +3,7 @@
   import { session } from '../../session.svelte.ts';
   import { Resource } from '../../ui/resource.svelte.ts';
   import { reviewApi } from '../api/review.ts';
-  import { deletionText } from '../strings/deletion.ts';
+  import { deletionText } from '#messages';
 
   let { interviewId, of }: { interviewId: string; of: 'practice' | 'attempt' } = $props();
   const coaching = new Resource(() => reviewApi.coaching(interviewId));

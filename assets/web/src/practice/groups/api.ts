@@ -3,7 +3,7 @@ import { ApiError } from '../../api/client.ts';
 import { http, urlOf } from '../../lib/api/http.ts';
 import { allPages } from '../../lib/api/pages.ts';
 import type { Schemas } from '../../lib/api/schemas.ts';
-import { conflictText as s } from './strings/group.ts';
+import { conflictText as s } from '#messages';
 
 export type Group = Schemas['GroupResponse'];
 export type Member = Schemas['GroupMember'];

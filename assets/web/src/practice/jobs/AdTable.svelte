@@ -9,8 +9,7 @@
   import { toast } from '../../ui/toast.svelte.ts';
   import type { JobAd, JobAdList } from '../api/jobAds.ts';
   import { recentDay } from '../start/recentDay.ts';
-  import { jobs as s } from '../strings/jobAds.ts';
-  import { questionsText, sheetText } from '../strings/questions.ts';
+  import { jobs as s, questionsText, sheetText } from '#messages';
   import { addedNote, ownLine } from './namesakes.ts';
   import { removeAd } from './removal.ts';
   import RenameAd from './RenameAd.svelte';
@@ -23,7 +22,7 @@
     problem = '';
     try {
       const restore = await removeAd(ad);
-      toast.show(s.removed(ad.title), () => restore().finally(reload));
+      toast.show(s.removed({ title: ad.title }), () => restore().finally(reload));
     } catch (error) {
       problem = saying(error);
       return;
@@ -42,10 +41,12 @@
   <section class="stack tight" aria-labelledby="saved-ads">
     <div class="row apart">
       <h2 id="saved-ads">{s.saved}</h2>
-      <p class="small soft number">{s.savedCount(list.items.length, list.ads_max)}</p>
+      <p class="small soft number">
+        {s.savedCount({ count: list.items.length, most: list.ads_max })}
+      </p>
     </div>
     {#if problem}<Notice kind="bad" text={problem} />{/if}
-    <Table label={s.saved} columns={s.columns} rows={list.items}>
+    <Table label={s.saved} columns={Object.values(s.columns)} rows={list.items}>
       {#snippet cells(ad)}
         {@const added = addedNote(ad, list.items)}
         <th scope="row">
@@ -57,12 +58,12 @@
         </th>
         <td>
           {ad.interview_date
-            ? sheetText.interview(day(ad.interview_date))
+            ? sheetText.interview({ day: day(ad.interview_date) })
             : recentDay(ad.updated_at)}
         </td>
         <td>
           <ActionMenu
-            name={s.actionsOf(added ? `${ad.title} (${added})` : ad.title)}
+            name={s.actionsOf({ title: added ? `${ad.title} (${added})` : ad.title })}
             actions={[
               { label: questionsText.title, href: `/questions?job=${ad.id}` },
               { label: s.rename, run: () => (renaming = ad) },

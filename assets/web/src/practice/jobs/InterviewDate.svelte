@@ -7,7 +7,7 @@
   import FormDialog from '../../ui/FormDialog.svelte';
   import TextField from '../../ui/TextField.svelte';
   import { type JobAd, jobAds } from '../api/jobAds.ts';
-  import { dailyText as s, questionsText } from '../strings/questions.ts';
+  import { dailyText as s, questionsText } from '#messages';
   import { hasPassed } from './days.ts';
 
   interface Props {

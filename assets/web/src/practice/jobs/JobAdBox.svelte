@@ -8,7 +8,7 @@
   import type { Resource } from '../../ui/resource.svelte.ts';
   import { type JobAdList, jobAds } from '../api/jobAds.ts';
   import CvChip from '../start/CvChip.svelte';
-  import { jobs as s } from '../strings/jobAds.ts';
+  import { jobs as s } from '#messages';
 
   interface Props {
     ads: Resource<JobAdList>;
@@ -40,7 +40,7 @@
   <div class="row apart">
     <h2 id="{uid}-title">{s.prepare}</h2>
     {#if linksToSaved && saved.length > 0}
-      <a class="small" href="/jobs">{s.savedLink(saved.length)}</a>
+      <a class="small" href="/jobs">{s.savedLink({ count: saved.length })}</a>
     {/if}
   </div>
   <form id={uid} novalidate onsubmit={(event) => form.submit(event, { text: check() }, plan)}>

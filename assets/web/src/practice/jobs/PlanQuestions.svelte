@@ -11,8 +11,7 @@
   import { practiceOf, questionsApi } from '../api/questions.ts';
   import { Starter } from '../start/starter.svelte.ts';
   import { StyleChoice, STYLES } from '../start/style.svelte.ts';
-  import { jobs as s } from '../strings/jobAds.ts';
-  import { startText } from '../strings/start.ts';
+  import { jobs as s, startText } from '#messages';
   import { COMMON_KIT, Plan } from './plan.svelte.ts';
   import Reason from './Reason.svelte';
 
@@ -61,7 +60,7 @@
       </div>
       {#if starter.problem}<Notice kind="bad" text={starter.problem} />{/if}
       <section class="stack tight" aria-labelledby={uid}>
-        <h2 id={uid}>{s.questions(items.length)}</h2>
+        <h2 id={uid}>{s.questions({ count: items.length })}</h2>
         <ol>
           <!-- Rows are keyed by place, so that the focus stays on the button after a change. -->
           {#each items as item, at (at)}

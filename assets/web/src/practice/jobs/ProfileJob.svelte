@@ -4,7 +4,7 @@
   import { jobAds } from '../api/jobAds.ts';
   import { api } from '../../api/routes.ts';
   import Notice from '../../parts/Notice.svelte';
-  import { jobs as s } from '../strings/jobAds.ts';
+  import { jobs as s } from '#messages';
   import Button from '../../ui/Button.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';
   import { toast } from '../../ui/toast.svelte.ts';

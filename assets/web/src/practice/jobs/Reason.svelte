@@ -1,7 +1,7 @@
 <!-- The line of the ad or the CV that a question was chosen for. -->
 <script lang="ts">
   import type { JobQuestion } from '../api/jobAds.ts';
-  import { jobs } from '../strings/jobAds.ts';
+  import { jobs } from '#messages';
 
   interface Props {
     // A job's list keeps no line of the CV, so the quote can be missing.

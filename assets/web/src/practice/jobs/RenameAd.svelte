@@ -3,7 +3,7 @@
   import { type JobAd, jobAds } from '../api/jobAds.ts';
   import { Form, needed } from '../../parts/form.svelte.ts';
   import FormTrouble from '../../parts/FormTrouble.svelte';
-  import { jobs as s } from '../strings/jobAds.ts';
+  import { jobs as s } from '#messages';
   import Button from '../../ui/Button.svelte';
   import TextField from '../../ui/TextField.svelte';
 

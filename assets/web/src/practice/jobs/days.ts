@@ -1,9 +1,13 @@
 // Calendar days as "YYYY-MM-DD", which belong to no time zone.
-
-const LONG = new Intl.DateTimeFormat(undefined, { dateStyle: 'full', timeZone: 'UTC' });
+import { dailyText } from '#messages';
+import { dateFormat, relativeDay } from '../../formats.ts';
 
 export function longDay(day: string): string {
-  return LONG.format(new Date(day));
+  return dateFormat({ dateStyle: 'full', timeZone: 'UTC' }).format(new Date(day));
+}
+
+export function interviewIn(days: number): string {
+  return dailyText.interview({ isPast: days < 0, relativeDay: relativeDay(days) });
 }
 
 export function hasPassed(day: string): boolean {

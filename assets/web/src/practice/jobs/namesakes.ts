@@ -1,7 +1,7 @@
 // Tells apart the jobs that have one title.
 import { clock } from '../../formats.ts';
 import { recentDay } from '../start/recentDay.ts';
-import { jobs as s } from '../strings/jobAds.ts';
+import { jobs as s } from '#messages';
 
 interface Job {
   id: string;
@@ -17,7 +17,7 @@ function namesakes<Other extends Job>(job: Job, all: readonly Other[]): Other[] 
 export function addedNote(job: Job, all: readonly Job[]): string {
   if (namesakes(job, all).length === 0) return '';
   const time = new Date(parseInt(job.id.replace('-', '').slice(0, 12), 16)).toISOString();
-  return s.added(recentDay(time), clock(time));
+  return s.added({ day: recentDay(time), time: clock(time) });
 }
 
 // The first line of its ad that no ad of the same title has. That usually names the employer.

@@ -5,7 +5,7 @@ import { Resource } from '../../ui/resource.svelte.ts';
 import { toast } from '../../ui/toast.svelte.ts';
 import { jobAds, type JobList, type JobListItem } from '../api/jobAds.ts';
 import { questionsApi } from '../api/questions.ts';
-import { jobs as s } from '../strings/jobAds.ts';
+import { jobs as s } from '#messages';
 
 export const COMMON_KIT = 'common-questions';
 

@@ -18,8 +18,8 @@
   import { onChange } from '../questions/onChange.svelte.ts';
   import MarkedText from '../review/MarkedText.svelte';
   import { isWarning } from '../review/marks.ts';
-  import { sheetText as s, questionsText } from '../strings/questions.ts';
-  import { reviewText } from '../strings/review.ts';
+  import { questionsText, reviewText, sheetText as s, t } from '#messages';
+  import { optionsOf } from '../../ui/options.ts';
 
   let jobParam = $derived(queryParam('job') ?? '');
   let notesOnly = $derived(queryParam('notes') !== null);
@@ -49,7 +49,7 @@
 <div class="stack sheet">
   <PageHead
     title={job?.title ?? s.title}
-    about={job?.interview_date ? s.interview(longDay(job.interview_date)) : ''}
+    about={job?.interview_date ? s.interview({ day: longDay(job.interview_date) }) : ''}
     back={{ href: back, label: questionsText.title }}
   />
   <Loaded resource={sheet}>
@@ -63,7 +63,7 @@
         <div class="row apart no-print">
           <Segmented
             label={s.content}
-            options={s.contents}
+            options={optionsOf(s.contents)}
             bind:value={() => (notesOnly ? 'notes' : 'all'), choose}
           />
           <Button variant="primary" onclick={() => window.print()}><Printer />{s.print}</Button>
@@ -81,7 +81,10 @@
                 <AttemptText answer={best.answer} />
                 {#if next && next.kind !== 'stretch'}
                   <p class="soft">
-                    {isWarning(next.kind) ? reviewText.warning : questionsText.nextTime}: {next.text}
+                    {t.labelled({
+                      label: isWarning(next.kind) ? reviewText.warning : questionsText.nextTime,
+                      value: next.text,
+                    })}
                   </p>
                 {/if}
               {/if}

@@ -4,12 +4,10 @@
   import Minus from '@lucide/svelte/icons/minus';
   import { api } from '../../api/routes.ts';
   import type { Conflict, LedgerEntry } from '../../api/types.ts';
-  import { number } from '../../formats.ts';
   import Notice from '../../parts/Notice.svelte';
   import PageHead from '../../parts/PageHead.svelte';
   import Conflicts from '../../report/Conflicts.svelte';
-  import { incomplete } from '../../shared/strings/incomplete.ts';
-  import { profileText } from '../../shared/strings/profile.ts';
+  import { incomplete, profileText } from '#messages';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
   import Disclosure from '../../ui/Disclosure.svelte';
@@ -17,6 +15,7 @@
   import Loaded from '../../ui/Loaded.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';
   import Section from '../../ui/Section.svelte';
+  import { lookUp } from '../../lib/names.ts';
 
   const s = profileText.facts;
   const facts = new Resource(() => Promise.all([api.ledger(), api.profile()]));
@@ -31,6 +30,7 @@
     const { earlier_answer, answer } = conflict as LedgerEntry;
     return [reportOf(earlier_answer), reportOf(answer)];
   }
+  const toTenths = (years: number): number => Math.round(years * 10) / 10;
 </script>
 
 <div class="stack">
@@ -41,26 +41,32 @@
       {@const settled = ledger.items.filter((entry) => !isOpen(entry))}
       {@const certain = cv.stages.filter((stage) => stage.uncertain.length === 0)}
       {@const total = cv.needs_check ? null : cv.years}
-      <Section title={s.open(open.length, ledger.answers)} about={open[0] ? s.ledgerAbout : ''}>
+      <Section
+        title={s.open({ n: open.length, answers: ledger.answers })}
+        about={open[0] ? s.ledgerAbout : ''}
+      >
         {#if open.length > 0}
           <Conflicts conflicts={open} {links} />
         {:else}
-          <p class="soft">{s.none(ledger.answers)}</p>
+          <p class="soft">{s.none({ n: ledger.answers })}</p>
         {/if}
         {#if ledger.answers > 0}<p>{s.missesMost}</p>{/if}
         {#if ledger.older_answers}
-          <p class="soft">{incomplete.answers(ledger.answers)}</p>
+          <p class="soft">{incomplete.answers({ n: ledger.answers })}</p>
         {:else if !ledger.complete}
           <p class="soft">{s.incomplete}</p>
         {/if}
         {#if settled.length > 0}
-          <Disclosure title={s.settled(settled.length)}>
+          <Disclosure title={s.settled({ n: settled.length })}>
             <Conflicts conflicts={settled} {links} />
           </Disclosure>
         {/if}
       </Section>
 
-      <Section title={s.cv} about={total ? s.years(number(total), cv.goes_on) : ''}>
+      <Section
+        title={s.cv}
+        about={total ? s.years({ years: toTenths(total), employed: cv.goes_on }) : ''}
+      >
         {#if cv.needs_check}
           <Notice kind="warn" text={s.uncertain}>
             <Button href="/practise?about">{s.check}</Button>
@@ -81,7 +87,9 @@
         {#if cv.skills.length > 0}
           <ul class="row" aria-label={s.skills}>
             {#each cv.skills as { name, years } (name)}
-              <li><Badge>{name} {years === null ? '' : s.ofYears(number(years))}</Badge></li>
+              <li>
+                <Badge>{name} {years === null ? '' : s.ofYears({ years: toTenths(years) })}</Badge>
+              </li>
             {/each}
           </ul>
         {/if}
@@ -91,7 +99,7 @@
         <Section title={job.title ?? s.job} about={s.jobAbout}>
           <ul>
             {#each job.requirements as { from, text, weight, skills } (from)}
-              <ListItem title={text} detail={s.weights[weight] ?? weight}>
+              <ListItem title={text} detail={lookUp(s.weights, weight) ?? weight}>
                 {#each skills as skill (skill)}
                   {@const found = cv.skills.some(({ name }) => name === skill)}
                   <Badge tone={found ? 'good' : 'neutral'}>

@@ -14,8 +14,7 @@
   import { addedNote } from '../jobs/namesakes.ts';
   import PlanQuestions from '../jobs/PlanQuestions.svelte';
   import RenameAd from '../jobs/RenameAd.svelte';
-  import { jobs as s } from '../strings/jobAds.ts';
-  import { dailyText, sheetText } from '../strings/questions.ts';
+  import { dailyText, jobs as s, sheetText } from '#messages';
 
   let { id }: { id: string } = $props();
   const ads = new Resource(jobAds.list);
@@ -25,7 +24,7 @@
   let showsAd = $state(false);
   let about = $derived.by(() => {
     if (!ad) return '';
-    const date = ad.interview_date && sheetText.interview(longDay(ad.interview_date));
+    const date = ad.interview_date && sheetText.interview({ day: longDay(ad.interview_date) });
     return [addedNote(ad, ads.value?.items ?? []), date].filter(Boolean).join(' · ');
   });
 
@@ -40,7 +39,7 @@
     <PageHead title={ad?.title ?? s.title} {about} />
     {#if ad}
       <ActionMenu
-        name={s.actionsOf(ad.title)}
+        name={s.actionsOf({ title: ad.title })}
         actions={[
           {
             label: ad.interview_date ? dailyText.changeDate : dailyText.addDate,

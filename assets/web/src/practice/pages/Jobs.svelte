@@ -5,7 +5,7 @@
   import JobAdBox from '../jobs/JobAdBox.svelte';
   import ProfileJob from '../jobs/ProfileJob.svelte';
   import PageHead from '../../parts/PageHead.svelte';
-  import { jobs as s } from '../strings/jobAds.ts';
+  import { jobs as s } from '#messages';
   import Loaded from '../../ui/Loaded.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';
 

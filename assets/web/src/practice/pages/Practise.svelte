@@ -8,7 +8,7 @@
   import PageHead from '../../parts/PageHead.svelte';
   import { session } from '../../session.svelte.ts';
   import { inAgendaOrder } from '../../shared/schedule/agenda.ts';
-  import { t } from '../../strings.ts';
+  import { startText as s, t } from '#messages';
   import Loaded from '../../ui/Loaded.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';
   import { jobAds } from '../api/jobAds.ts';
@@ -23,7 +23,6 @@
   import PracticeTable from '../start/PracticeTable.svelte';
   import { Starter } from '../start/starter.svelte.ts';
   import { StyleChoice } from '../start/style.svelte.ts';
-  import { startText as s } from '../strings/start.ts';
 
   const RECENT = 3;
   const starter = new Starter();

@@ -12,7 +12,7 @@
   import PastPractices from '../progress/PastPractices.svelte';
   import ReadyQuestions from '../progress/ReadyQuestions.svelte';
   import Trend from '../progress/Trend.svelte';
-  import { progressText as s } from '../strings/progress.ts';
+  import { progressText as s } from '#messages';
 
   // The largest page that the server returns.
   const PRACTICES_IN_TREND = 30;

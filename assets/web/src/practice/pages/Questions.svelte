@@ -16,7 +16,7 @@
   import QuestionPanel from '../questions/QuestionPanel.svelte';
   import Regraded from '../questions/Regraded.svelte';
   import TodayCard from '../questions/TodayCard.svelte';
-  import { questionsText as s } from '../strings/questions.ts';
+  import { questionsText as s } from '#messages';
 
   const address = new Address();
   let job = $derived(address.get('job'));

@@ -7,8 +7,7 @@
   import { questionsUrl } from '../questions/address.svelte.ts';
   import Grade from '../questions/Grade.svelte';
   import { recentDay } from '../start/recentDay.ts';
-  import { progressText as s } from '../strings/progress.ts';
-  import { questionsText } from '../strings/questions.ts';
+  import { progressText as s, questionsText } from '#messages';
 
   let { preparation }: { preparation: Preparation } = $props();
   let { improved, improved_count } = $derived(preparation);
@@ -18,13 +17,13 @@
   <div class="row apart">
     <h2 id="improved">{s.improved}</h2>
     {#if improved_count > improved.length}
-      <p class="small soft">{s.latestOf(improved.length, improved_count)}</p>
+      <p class="small soft">{s.latestOf({ shown: improved.length, all: improved_count })}</p>
     {/if}
   </div>
   {#if improved.length === 0}
     <p class="soft">{s.noneImproved}</p>
   {:else}
-    <Table label={s.improved} columns={s.improvedColumns} rows={improved}>
+    <Table label={s.improved} columns={Object.values(s.improvedColumns)} rows={improved}>
       {#snippet cells({ id, text, from, to, at })}
         {@const isSameBand = from.band === to.band}
         <th scope="row">
@@ -33,7 +32,7 @@
         <td>
           <span class="change">
             {#if isSameBand}
-              <Badge>{questionsText.points(from.made, from.total)}</Badge>
+              <Badge>{questionsText.points({ made: from.made, total: from.total })}</Badge>
             {:else}
               <Grade band={from.band} points={from} />
             {/if}

@@ -3,11 +3,10 @@
   import { untrack } from 'svelte';
   import { saying } from '../../api/client.ts';
   import Notice from '../../parts/Notice.svelte';
-  import { t } from '../../strings.ts';
+  import { progressText as s, t } from '#messages';
   import Button from '../../ui/Button.svelte';
   import { type PracticeHistory, startApi } from '../api/start.ts';
   import PracticeTable from '../start/PracticeTable.svelte';
-  import { progressText as s } from '../strings/progress.ts';
 
   let { firstPage, ondeleted }: { firstPage: PracticeHistory; ondeleted: () => void } = $props();
   const STEP = 10;

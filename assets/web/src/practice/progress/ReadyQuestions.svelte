@@ -3,8 +3,8 @@
   import Button from '../../ui/Button.svelte';
   import type { Preparation } from '../api/questions.ts';
   import { questionsUrl } from '../questions/address.svelte.ts';
-  import { progressText as s } from '../strings/progress.ts';
-  import { dailyText } from '../strings/questions.ts';
+  import { dailyText, progressText as s, t } from '#messages';
+  import { interviewIn } from '../jobs/days.ts';
 
   let { preparation, checksContent }: { preparation: Preparation; checksContent: boolean } =
     $props();
@@ -27,11 +27,11 @@
 <section class="card stack tight" aria-labelledby="ready">
   <div class="row apart">
     <div>
-      <h2 id="ready">{dailyText.ready(ready, questions)}</h2>
+      <h2 id="ready">{dailyText.ready({ ready, total: questions })}</h2>
       {#if job}
         <p class="soft">
           <bdi>{job.title}</bdi>
-          {#if job.days_left != null}· {dailyText.interview(job.days_left)}{/if}
+          {#if job.days_left != null}· {interviewIn(job.days_left)}{/if}
         </p>
       {/if}
     </div>
@@ -43,26 +43,25 @@
   <div class="row apart small soft">
     <ul class="row">
       {#each parts as [name, count] (name)}<li>
-          <span class={name}></span>{count}
-          {s.parts[name]}
+          <span class={name}></span>{s.parts[name]({ count })}
         </li>{/each}
     </ul>
     <p>{checksContent ? s.readyAbout : s.readyAboutTicks}</p>
   </div>
   {#if job && totals.tried > tried}
     <p>
-      <a href={questionsUrl({ tab: 'answered' })}>{s.allAnswered}</a>: {dailyText.ready(
-        totals.ready,
-        totals.tried,
-      )}
+      <a href={questionsUrl({ tab: 'answered' })}>{s.allAnswered}</a>{t.labelled({
+        label: '',
+        value: dailyText.ready({ ready: totals.ready, total: totals.tried }),
+      })}
     </p>
   {/if}
   {#each others as other (other.id)}
     <p>
-      <a href={questionsUrl({ job: other.id })}><bdi>{other.title}</bdi></a>: {dailyText.ready(
-        other.ready,
-        other.questions,
-      )}
+      <a href={questionsUrl({ job: other.id })}><bdi>{other.title}</bdi></a>{t.labelled({
+        label: '',
+        value: dailyText.ready({ ready: other.ready, total: other.questions }),
+      })}
     </p>
   {/each}
 </section>

@@ -5,7 +5,7 @@
   import { session } from '../../session.svelte.ts';
   import type { PracticeHistory } from '../api/start.ts';
   import { recentDay } from '../start/recentDay.ts';
-  import { progressText as s } from '../strings/progress.ts';
+  import { progressText as s } from '#messages';
 
   let { history, checksContent }: { history: PracticeHistory; checksContent: boolean } = $props();
   const TICKS = [1, 0.5, 0];
@@ -35,9 +35,9 @@
     <div>
       <h2 class="eyebrow" id="trend">{s.trend}</h2>
       <p class="latest number">{percent(last.share)}</p>
-      <p class="soft title">{s.latest(last.title)}</p>
+      <p class="soft title">{s.latest({ title: last.title })}</p>
       <p class="small soft">{s.trendAbout}</p>
-      {#if last.claimed > 0}<p class="small soft">{s.claimed(last.claimed)}</p>{/if}
+      {#if last.claimed > 0}<p class="small soft">{s.claimed({ count: last.claimed })}</p>{/if}
     </div>
     {#if points.length > 1}
       <div class="chart small soft">
@@ -48,11 +48,15 @@
           values={points.map(({ share }) => share)}
           from={0}
           to={1}
-          label={s.chart(points.length, percent(first.share), percent(last.share))}
+          label={s.chart({
+            count: points.length,
+            first: percent(first.share),
+            last: percent(last.share),
+          })}
         />
         <div class="days">
           <span>{first.day}</span>
-          {#if history.next}<span>{s.latestOnly(history.items.length)}</span>{/if}
+          {#if history.next}<span>{s.latestOnly({ count: history.items.length })}</span>{/if}
           <span>{last.day}</span>
         </div>
       </div>

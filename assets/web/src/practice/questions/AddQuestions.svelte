@@ -8,8 +8,7 @@
   import { toast } from '../../ui/toast.svelte.ts';
   import { type PracticeQuestion, type Preparation, questionsApi } from '../api/questions.ts';
   import { checkQuestions, typedQuestions } from '../start/typedQuestions.ts';
-  import { questionsText as s } from '../strings/questions.ts';
-  import { startText } from '../strings/start.ts';
+  import { questionsText as s, startText } from '#messages';
 
   interface Props {
     job: Preparation['job'];
@@ -25,7 +24,7 @@
   async function add(): Promise<void> {
     const { items } = await questionsApi.add(texts, addsToJob ? job?.id : undefined);
     draft.text = '';
-    toast.show(s.added(items.length));
+    toast.show(s.added({ count: items.length }));
     onadded(items);
   }
 </script>
@@ -46,5 +45,5 @@
     error={form.errors.texts}
     bind:value={draft.text}
   />
-  {#if job}<Checkbox label={s.alsoToJob(job.title)} bind:checked={addsToJob} />{/if}
+  {#if job}<Checkbox label={s.alsoToJob({ job: job.title })} bind:checked={addsToJob} />{/if}
 </FormDialog>

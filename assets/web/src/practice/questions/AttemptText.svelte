@@ -3,7 +3,7 @@
   import type { ReviewedAnswer } from '../api/review.ts';
   import MarkedText from '../review/MarkedText.svelte';
   import { highlights } from '../review/marks.ts';
-  import { reviewText } from '../strings/review.ts';
+  import { reviewText, t } from '#messages';
 
   let { answer }: { answer: ReviewedAnswer } = $props();
   const marks = (inFollowUp: boolean) =>
@@ -15,7 +15,9 @@
 <div class="stack tight">
   <MarkedText text={answer.text} marks={marks(false)} />
   {#if answer.follow_up?.text}
-    <p class="soft">{reviewText.followUp}: {answer.follow_up.question}</p>
+    <p class="soft">
+      {t.labelled({ label: reviewText.followUp, value: answer.follow_up.question })}
+    </p>
     <MarkedText text={answer.follow_up.text} marks={marks(true)} />
   {/if}
 </div>

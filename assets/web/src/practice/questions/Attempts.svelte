@@ -10,8 +10,7 @@
   import { type QuestionAttempt, type QuestionDetail, questionsApi } from '../api/questions.ts';
   import DeleteAttempt from '../deletion/DeleteAttempt.svelte';
   import { recentWeekday } from '../start/recentDay.ts';
-  import { questionsText as s } from '../strings/questions.ts';
-  import { reviewText } from '../strings/review.ts';
+  import { questionsText as s, reviewText } from '#messages';
   import AttemptText from './AttemptText.svelte';
   import Grade from './Grade.svelte';
   import { onChange } from './onChange.svelte.ts';
@@ -62,7 +61,7 @@
                   .mark}{/if}
             </span>
             <ActionMenu
-              name={s.attemptActions(dateTime(at))}
+              name={s.attemptActions({ time: dateTime(at) })}
               actions={[
                 { label: s.kept.keep, run: () => onkeep(answer.answer_id) },
                 { label: s.feedback, href: `/reports/${interview_id}` },

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
   import type { CueNotes } from '../api/questions.ts';
-  import { questionsText as s } from '../strings/questions.ts';
+  import { questionsText as s } from '#messages';
   import { notesOf } from './notes.svelte.ts';
 
   let { question, stored }: { question: string; stored: CueNotes } = $props();

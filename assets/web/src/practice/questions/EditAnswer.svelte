@@ -4,7 +4,7 @@
   import { Form, needed } from '../../parts/form.svelte.ts';
   import FormDialog from '../../ui/FormDialog.svelte';
   import TextField from '../../ui/TextField.svelte';
-  import { questionsText as s } from '../strings/questions.ts';
+  import { questionsText as s } from '#messages';
 
   interface Props {
     initial: string;

@@ -5,7 +5,7 @@
   import FormDialog from '../../ui/FormDialog.svelte';
   import TextField from '../../ui/TextField.svelte';
   import { type PracticeQuestion, questionsApi } from '../api/questions.ts';
-  import { questionsText as s } from '../strings/questions.ts';
+  import { questionsText as s } from '#messages';
   import { notesOf } from './notes.svelte.ts';
 
   interface Props {

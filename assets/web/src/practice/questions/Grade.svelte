@@ -3,8 +3,7 @@
   import Badge from '../../ui/Badge.svelte';
   import type { Band } from '../api/review.ts';
   import { BAND_TONES } from '../review/bands.ts';
-  import { questionsText as s } from '../strings/questions.ts';
-  import { reviewText } from '../strings/review.ts';
+  import { questionsText as s, reviewText } from '#messages';
 
   interface Props {
     band: Band | null | undefined;
@@ -17,7 +16,9 @@
 {#if band}
   <Badge tone={BAND_TONES[band]}>{reviewText.bands[band]}</Badge>
 {:else if points && points.made > 0}
-  <Badge tone={ready ? 'good' : 'neutral'}>{s.points(points.made, points.total)}</Badge>
+  <Badge tone={ready ? 'good' : 'neutral'}>
+    {s.points({ made: points.made, total: points.total })}
+  </Badge>
 {:else}
   <Badge>{s.answered}</Badge>
 {/if}

@@ -4,8 +4,9 @@
   import Menu from '../../parts/Menu.svelte';
   import { NO_JOB, type Preparation } from '../api/questions.ts';
   import { addedNote } from '../jobs/namesakes.ts';
-  import { dailyText as s } from '../strings/questions.ts';
+  import { dailyText as s } from '#messages';
   import { questionsUrl } from './address.svelte.ts';
+  import { interviewIn } from '../jobs/days.ts';
 
   let { preparation, oneditdate }: { preparation: Preparation; oneditdate: () => void } = $props();
   let { job, jobs } = $derived(preparation);
@@ -36,10 +37,10 @@
         {#each jobs.filter(({ id }) => id !== job?.id) as other (other.id)}
           <a class="item" href={questionsUrl({ job: other.id })} onclick={close}>
             <span>
-              {s.switchTo(other.title)}
+              {s.switchTo({ job: other.title })}
               <span class="soft">{addedNote(other, jobs)}</span>
               {#if other.days_left != null}<small class="soft">
-                  {s.interview(other.days_left)}
+                  {interviewIn(other.days_left)}
                 </small>{/if}
             </span>
           </a>

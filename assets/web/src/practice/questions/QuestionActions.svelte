@@ -20,7 +20,7 @@
   } from '../api/questions.ts';
   import type { PracticeStyle } from '../api/start.ts';
   import { Starter } from '../start/starter.svelte.ts';
-  import { questionsText as s } from '../strings/questions.ts';
+  import { questionsText as s } from '#messages';
   import type { Address } from './address.svelte.ts';
   import EditQuestion from './EditQuestion.svelte';
   import { notesOf } from './notes.svelte.ts';
@@ -77,7 +77,9 @@
     const { id, in_job } = question;
     const set = (isIn: boolean) => questionsApi.setInJob(jobId, id, isIn).then(onchanged);
     await set(!in_job);
-    toast.show(in_job ? s.removedFromJob(title) : s.addedToJob(title), () => set(in_job));
+    toast.show(in_job ? s.removedFromJob({ job: title }) : s.addedToJob({ job: title }), () =>
+      set(in_job),
+    );
   }
 
   function edited(id: string): void {
@@ -113,7 +115,7 @@
   <Confirm
     danger
     title={s.delete}
-    text={s.deleteAbout(question.text, question.attempts)}
+    text={s.deleteAbout({ question: question.text, attempts: question.attempts })}
     action={s.delete}
     run={remove}
     onclose={() => (dialog = null)}

@@ -5,7 +5,7 @@
   import { onMount, tick, untrack } from 'svelte';
   import { saying } from '../../api/client.ts';
   import { register } from '../../commands.svelte.ts';
-  import { t } from '../../strings.ts';
+  import { questionsText as s, t } from '#messages';
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import Loaded from '../../ui/Loaded.svelte';
@@ -16,7 +16,6 @@
   import { toast } from '../../ui/toast.svelte.ts';
   import { NO_JOB, type PracticeQuestion, type Preparation } from '../api/questions.ts';
   import { startApi } from '../api/start.ts';
-  import { questionsText as s } from '../strings/questions.ts';
   import type { Address } from './address.svelte.ts';
   import { QuestionRows } from './list.svelte.ts';
   import { onChange } from './onChange.svelte.ts';
@@ -123,7 +122,9 @@
       {:else if used.q || used.kit || used.view === 'all'}
         <EmptyState icon={Search} title={s.noMatch} text={s.noMatchAbout}>
           {#if counts.all > 0}
-            <Button onclick={() => address.push({ tab: 'all' })}>{s.showAll(counts.all)}</Button>
+            <Button onclick={() => address.push({ tab: 'all' })}>
+              {s.showAll({ count: counts.all })}
+            </Button>
           {/if}
           <Button onclick={() => address.push({ q: '', role: '' })}>{s.clear}</Button>
         </EmptyState>
@@ -139,7 +140,9 @@
       <div class="row">
         {#if next}<Button busy={loadsMore} onclick={showMore}>{t.more}</Button>{/if}
         <p class="small soft" class:hidden-text={!next} role="status">
-          {s.shown(items.length, counts[used.view])}
+          {items.length < counts[used.view]
+            ? s.shown({ count: items.length, total: counts[used.view] })
+            : s.count({ count: counts[used.view] })}
         </p>
       </div>
     {/snippet}

@@ -6,7 +6,7 @@
   import Loaded from '../../ui/Loaded.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';
   import { NO_JOB, type Preparation, questionsApi, unlessMissing } from '../api/questions.ts';
-  import { questionsText as s } from '../strings/questions.ts';
+  import { questionsText as s } from '#messages';
   import type { Address } from './address.svelte.ts';
   import { onChange } from './onChange.svelte.ts';
   import QuestionActions from './QuestionActions.svelte';

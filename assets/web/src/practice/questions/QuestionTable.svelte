@@ -7,7 +7,7 @@
   import { type PracticeQuestion, practiceOf } from '../api/questions.ts';
   import { recentWeekday } from '../start/recentDay.ts';
   import { Starter } from '../start/starter.svelte.ts';
-  import { questionsText as s } from '../strings/questions.ts';
+  import { questionsText as s } from '#messages';
   import type { Address } from './address.svelte.ts';
   import Grade from './Grade.svelte';
   import { startFrom } from './origin.ts';
@@ -71,7 +71,7 @@
         <td class="answer">
           <Button
             variant="quiet"
-            aria-label={s.answerNamed(text)}
+            aria-label={s.answerNamed({ question: text })}
             title={s.answer}
             busy={starter.pending === id}
             onclick={() => answer(question)}

@@ -8,8 +8,7 @@
   import { type QuestionDetail, questionsApi } from '../api/questions.ts';
   import MarkedText from '../review/MarkedText.svelte';
   import { isWarning } from '../review/marks.ts';
-  import { questionsText as s } from '../strings/questions.ts';
-  import { reviewText } from '../strings/review.ts';
+  import { questionsText as s, reviewText } from '#messages';
   import Attempts from './Attempts.svelte';
   import AttemptText from './AttemptText.svelte';
   import CueNotesField from './CueNotesField.svelte';
@@ -107,7 +106,7 @@
         </h3>
         <p>{text}</p>
         {#if lastBand && lastBand !== band}
-          <p class="soft">{s.lastWasWeaker(reviewText.bands[lastBand])}</p>
+          <p class="soft">{s.lastWasWeaker({ grade: reviewText.bands[lastBand] })}</p>
         {/if}
       </div>
     {/if}

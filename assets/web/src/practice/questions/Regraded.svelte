@@ -5,7 +5,7 @@
   import { session } from '../../session.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import type { Preparation } from '../api/questions.ts';
-  import { questionsText as s } from '../strings/questions.ts';
+  import { questionsText as s } from '#messages';
 
   let { preparation }: { preparation: Preparation } = $props();
   // Without the usual prefix, so that signing out does not bring the notice back.

@@ -6,8 +6,7 @@
   import { toast } from '../../ui/toast.svelte.ts';
   import type { QuestionAttempt } from '../api/questions.ts';
   import { reviewApi } from '../api/review.ts';
-  import { questionsText as s } from '../strings/questions.ts';
-  import { reviewText } from '../strings/review.ts';
+  import { questionsText as s, reviewText } from '#messages';
   import ChooseKeyPoints from './ChooseKeyPoints.svelte';
 
   interface Props {

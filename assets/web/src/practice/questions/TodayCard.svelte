@@ -6,11 +6,12 @@
   import { type DailyQuestion, NO_JOB, type Preparation, practiceOf } from '../api/questions.ts';
   import InterviewDate from '../jobs/InterviewDate.svelte';
   import { Starter } from '../start/starter.svelte.ts';
-  import { dailyText as s } from '../strings/questions.ts';
+  import { dailyText as s } from '#messages';
   import { questionsUrl } from './address.svelte.ts';
   import JobMenu from './JobMenu.svelte';
   import { startFrom } from './origin.ts';
   import TodayList from './TodayList.svelte';
+  import { interviewIn } from '../jobs/days.ts';
 
   interface Props {
     preparation: Preparation;
@@ -35,7 +36,10 @@
   let status = $derived.by(() => {
     const { ready, questions } = job ?? totals;
     if (!job && questions === 0) return s.welcome;
-    return [...(days === null ? [] : [s.interview(days)]), s.ready(ready, questions)].join(' · ');
+    return [
+      ...(days === null ? [] : [interviewIn(days)]),
+      s.ready({ ready, total: questions }),
+    ].join(' · ');
   });
 
   function start(questions: DailyQuestion[]): void {
@@ -70,13 +74,13 @@
     </div>
     {#if left.length > 0}
       <Button variant={isSecondary ? 'plain' : 'primary'} {busy} onclick={() => start(left)}>
-        {left.length === today.length ? s.start : s.resume(left.length)}
+        {left.length === today.length ? s.start : s.resume({ left: left.length })}
       </Button>
     {:else if today.length > 0}
       <div class="row apart">
         <strong><CircleCheck />{s.done}</strong>
         {#if more.length > 0}
-          <Button {busy} onclick={() => start(more)}>{s.more(more.length)}</Button>
+          <Button {busy} onclick={() => start(more)}>{s.more({ count: more.length })}</Button>
         {/if}
       </div>
     {/if}
@@ -90,11 +94,11 @@
       <a href="/jobs">{s.anotherJob}</a>
     </p>
   {:else if left.length === 0 && extra_needed > 0}
-    <p class="soft">{s.behind(extra_needed)}</p>
+    <p class="soft">{s.behind({ count: extra_needed })}</p>
   {:else if days !== null && days <= 1 && job?.tried}
     <p><a href="/answer-sheet?job={jobParam}">{s.lastEvening}</a></p>
   {:else if left.length === 0 && weak > 0}
-    <p class="soft">{s.weakNext(weak)}</p>
+    <p class="soft">{s.weakNext({ count: weak })}</p>
   {/if}
 </section>
 {#if editsDate && job}

@@ -3,7 +3,7 @@
   import CircleCheck from '@lucide/svelte/icons/circle-check';
   import CircleDashed from '@lucide/svelte/icons/circle-dashed';
   import type { DailyQuestion } from '../api/questions.ts';
-  import { dailyText as s } from '../strings/questions.ts';
+  import { dailyText as s } from '#messages';
   import { questionsUrl } from './address.svelte.ts';
 
   let { questions, job }: { questions: DailyQuestion[]; job: string } = $props();

@@ -5,7 +5,7 @@ import { ownDrafts } from '../../lib/draft.svelte.ts';
 import { mergeText } from '../../lib/mergeText.ts';
 import { session } from '../../session.svelte.ts';
 import { type CueNotes, questionsApi } from '../api/questions.ts';
-import { questionsText } from '../strings/questions.ts';
+import { questionsText } from '#messages';
 
 const PAUSE_MS = 600;
 const RETRY_MS = 5000;
@@ -82,7 +82,7 @@ class NotesEditor {
     if (!this.isDirty || session.me?.id !== this.owner) return;
     const { text, question } = this;
     const extra = Array.from(text).length - LENGTH_MAX;
-    if (extra > 0) throw new Error(questionsText.notesTooLong(extra));
+    if (extra > 0) throw new Error(questionsText.notesTooLong({ extra }));
     try {
       this.base = await questionsApi.saveNotes(question, { text, revision: this.base.revision });
     } catch (error) {

@@ -1,7 +1,7 @@
 <!-- The code behind an answer: the person's own with its test result, and the worked solution. -->
 <script lang="ts">
   import Lazy from '../../ui/Lazy.svelte';
-  import { reviewText as s } from '../strings/review.ts';
+  import { reviewText as s } from '#messages';
   import Segmented from '../../ui/Segmented.svelte';
   import type { WrittenCode } from './practiceCode.ts';
   import TestsBadge from './TestsBadge.svelte';

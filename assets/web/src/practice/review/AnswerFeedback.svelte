@@ -6,7 +6,7 @@
   import Lazy from '../../ui/Lazy.svelte';
   import Careful from '../../report/Careful.svelte';
   import { session } from '../../session.svelte.ts';
-  import { reviewText as s } from '../strings/review.ts';
+  import { reviewText as s } from '#messages';
   import AnswerCode from './AnswerCode.svelte';
   import AnswerTabs from './AnswerTabs.svelte';
   import Button from '../../ui/Button.svelte';

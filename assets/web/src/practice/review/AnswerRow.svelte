@@ -6,8 +6,7 @@
   import type { Reading } from '../../api/types.ts';
   import Button from '../../ui/Button.svelte';
   import Lazy from '../../ui/Lazy.svelte';
-  import { deletionText } from '../strings/deletion.ts';
-  import { reviewText as s } from '../strings/review.ts';
+  import { deletionText, reviewText as s, t } from '#messages';
   import AnswerFeedback from './AnswerFeedback.svelte';
   import BandBadge from './BandBadge.svelte';
   import HarderPractice from './HarderPractice.svelte';
@@ -72,13 +71,23 @@
     <summary bind:this={summary}>
       <span class="question">
         {answer.question}
-        {#if hasComments}<span class="badge info">{s.comments(comments.length)}</span>{/if}
+        {#if hasComments}<span class="badge info">
+            {s.comments({ count: comments.length })}
+          </span>{/if}
         {#if code?.tests && !code.tests.isOutdated}<TestsBadge tests={code.tests} />{/if}
       </span>
       <span class="pips">
         {#if (band || claimed > 0) && answer.points.length > 0 && !answer.feedback.by_coach}
           <span class="hidden-text">
-            {s.points}: {s.count(answer.confirmed, answer.points.length, claimed, unsure)}
+            {t.labelled({
+              label: s.points,
+              value: s.count({
+                made: answer.confirmed,
+                points: answer.points.length,
+                claimed,
+                unsure,
+              }),
+            })}
           </span>
           {#each answer.points.keys() as index (index)}
             {@const isMade = index < answer.confirmed}

@@ -1,7 +1,7 @@
 <!-- The person's answer, and in further tabs their last attempt and the example. -->
 <script lang="ts">
   import type { ReviewedAnswer } from '../api/review.ts';
-  import { reviewText as s } from '../strings/review.ts';
+  import { reviewText as s, t } from '#messages';
   import TabPanel from '../../ui/TabPanel.svelte';
   import Listen from './Listen.svelte';
   import MarkedText from './MarkedText.svelte';
@@ -37,7 +37,10 @@
     <Listen question={answer.question_id} delivery={answer.feedback.delivery?.text ?? ''} />
     {#if answer.follow_up?.text}
       <div class="stack tight" data-follow-up>
-        <p class="soft"><strong>{s.followUp}:</strong> {answer.follow_up.question}</p>
+        <p class="soft">
+          <strong>{t.labelled({ label: s.followUp, value: '' })}</strong>
+          {answer.follow_up.question}
+        </p>
         <MarkedText text={answer.follow_up.text} marks={marks(true)} {active} />
         <Listen question={answer.follow_up.question_id} />
       </div>

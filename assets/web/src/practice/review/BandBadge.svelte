@@ -1,7 +1,7 @@
 <!-- The grade of an answer, in words. -->
 <script lang="ts">
   import type { Band } from '../api/review.ts';
-  import { reviewText as s } from '../strings/review.ts';
+  import { reviewText as s } from '#messages';
   import { BAND_TONES } from './bands.ts';
 
   let { band }: { band: Band } = $props();

@@ -8,7 +8,7 @@
   import TextField from '../../ui/TextField.svelte';
   import type { ReviewedAnswer } from '../api/review.ts';
   import { notesOf } from '../questions/notes.svelte.ts';
-  import { adviceText } from '../strings/advice.ts';
+  import { adviceText } from '#messages';
   import { replyIn, withReplies } from './cueLines.ts';
 
   interface Props {

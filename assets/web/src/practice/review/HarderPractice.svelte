@@ -3,7 +3,7 @@
   import { repeatApi } from '../api/repeat.ts';
   import Notice from '../../parts/Notice.svelte';
   import { Starter } from '../start/starter.svelte.ts';
-  import { reviewText as s } from '../strings/review.ts';
+  import { reviewText as s } from '#messages';
   import Button from '../../ui/Button.svelte';
 
   let { interview, answer }: { interview: string; answer: string } = $props();

@@ -1,12 +1,12 @@
 <!-- What the grades mean, and what the check cannot tell. -->
 <script lang="ts">
   import Disclosure from '../../ui/Disclosure.svelte';
-  import { reviewText as s } from '../strings/review.ts';
+  import { reviewText as s } from '#messages';
 </script>
 
 <Disclosure title={s.graded.title}>
   <ul class="stack tight">
-    {#each s.graded.lines as line (line)}<li>{line}</li>{/each}
+    {#each Object.values(s.graded.lines) as line (line)}<li>{line}</li>{/each}
   </ul>
 </Disclosure>
 

@@ -5,7 +5,7 @@
   import { ApiError, saying } from '../../api/client.ts';
   import { type ImprovedAnswer, reviewApi } from '../api/review.ts';
   import Notice from '../../parts/Notice.svelte';
-  import { reviewText as s } from '../strings/review.ts';
+  import { reviewText as s } from '#messages';
   import MarkedText from './MarkedText.svelte';
 
   let { interview, answer }: { interview: string; answer: string } = $props();
@@ -36,7 +36,7 @@
   {#if improved}
     <h3 class="eyebrow" tabindex="-1" bind:this={heading}>{s.improved}</h3>
     <MarkedText text={improved.text} />
-    <p class="small soft">{s.improvedBy(improved.model)}</p>
+    <p class="small soft">{s.improvedBy({ model: improved.model })}</p>
   {:else}
     <div class="row no-print">
       <button class="button" type="button" aria-disabled={busy} onclick={request}>

@@ -4,7 +4,7 @@
   import { reviewApi, type ReviewedConflict } from '../api/review.ts';
   import Notice from '../../parts/Notice.svelte';
   import Conflicts from '../../report/Conflicts.svelte';
-  import { reviewText as s } from '../strings/review.ts';
+  import { reviewText as s, t } from '#messages';
   import Button from '../../ui/Button.svelte';
   import type { ReviewLoader } from './loader.svelte.ts';
 
@@ -31,7 +31,11 @@
   <div class="stack tight" class:no-print={conflict.dismissed} data-inconsistency>
     {#if !conflict.dismissed}<Conflicts conflicts={[conflict]} />{/if}
     <div class="row no-print">
-      <Button aria-label={s.about(label, conflict.b.text)} {busy} onclick={() => toggle(conflict)}>
+      <Button
+        aria-label={t.labelled({ label, value: conflict.b.text })}
+        {busy}
+        onclick={() => toggle(conflict)}
+      >
         {label}
       </Button>
       <span class="small soft" role="status">{conflict.dismissed ? s.dismissed : ''}</span>

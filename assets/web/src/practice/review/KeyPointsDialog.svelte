@@ -5,7 +5,7 @@
   import type { Id } from '../../api/types.ts';
   import { Form } from '../../parts/form.svelte.ts';
   import { Draft } from '../../lib/draft.svelte.ts';
-  import { reviewText } from '../strings/review.ts';
+  import { reviewText } from '#messages';
   import FormDialog from '../../ui/FormDialog.svelte';
   import Loaded from '../../ui/Loaded.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';
@@ -37,9 +37,9 @@
 
   function check(): string | undefined {
     if (selected !== 'own') return undefined;
-    if (points.length === 0 || points.length > POINTS_MAX) return s.count(POINTS_MAX);
+    if (points.length === 0 || points.length > POINTS_MAX) return s.count({ max: POINTS_MAX });
     const long = points.findIndex((one) => new TextEncoder().encode(one).length > POINT_BYTES_MAX);
-    return long < 0 ? undefined : s.tooLong(long + 1);
+    return long < 0 ? undefined : s.tooLong({ number: long + 1 });
   }
 
   function choice(): KeyPointChoice {

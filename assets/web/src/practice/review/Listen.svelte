@@ -6,7 +6,7 @@
   import { clockTime } from '../room/clock.ts';
   import { play } from '../../realtime/speech/playback.ts';
   import { recordings } from '../../realtime/speech/recordings.ts';
-  import { reviewText as s } from '../strings/review.ts';
+  import { reviewText as s } from '#messages';
 
   let { question, delivery = '' }: { question: string; delivery?: string } = $props();
 

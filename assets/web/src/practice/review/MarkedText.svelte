@@ -1,7 +1,6 @@
 <!-- An answer with numbered key points, underlines for doubt and advice, and warnings in red. -->
 <script lang="ts">
-  import { adviceText } from '../strings/advice.ts';
-  import { reviewText as s } from '../strings/review.ts';
+  import { adviceText, reviewText as s } from '#messages';
   import { type Highlight, type Segment, segments } from './marks.ts';
 
   interface Props {

@@ -4,7 +4,7 @@
   import { demoHeaders } from '../../lib/demoKey.ts';
   import { session } from '../../session.svelte.ts';
   import type { ReviewedAnswer } from '../api/review.ts';
-  import { notCheckedText as s } from '../strings/notChecked.ts';
+  import { notCheckedText as s } from '#messages';
 
   type Reason = keyof typeof s.reasons;
 

@@ -8,7 +8,7 @@
     type ReviewedPoint,
   } from '../api/review.ts';
   import Notice from '../../parts/Notice.svelte';
-  import { reviewText as s } from '../strings/review.ts';
+  import { reviewText as s } from '#messages';
   import type { ReviewLoader } from './loader.svelte.ts';
   import { highlights, isWarning } from './marks.ts';
   import PointRow from './PointRow.svelte';

@@ -2,10 +2,11 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import type { PointDecision, ReviewedPoint } from '../api/review.ts';
-  import { reviewText as s } from '../strings/review.ts';
+  import { reviewText as s, t } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Icon from './Icon.svelte';
   import type { PointState } from './points.ts';
+  import { lookUp } from '../../lib/names.ts';
 
   interface Props {
     point: ReviewedPoint;
@@ -45,7 +46,9 @@
   let asks = $derived(decide !== null && words !== '');
   let decision = $derived(decide && DECISIONS[shown]);
   let isInReply = $derived(shown === 'confirmed' && point.in_follow_up);
-  let status = $derived(isInReply ? s.inReply : (isOwn && s.ownStates[shown]) || s.states[shown]);
+  let status = $derived(
+    isInReply ? s.inReply : (isOwn && lookUp(s.ownStates, shown)) || s.states[shown],
+  );
   // The icon, or the question below, already shows these.
   let isImplied = $derived(asks || shown === 'checking' || (shown === 'confirmed' && !isInReply));
 
@@ -81,7 +84,7 @@
       <button
         class="no-print"
         type="button"
-        aria-label={s.about(label, point.label)}
+        aria-label={t.labelled({ label, value: point.label })}
         aria-disabled={busy}
         onclick={() => decision && send(decision)}
       >
@@ -94,10 +97,18 @@
       <q id="{uid}-words">{words}</q>
       <span class="soft quoted" id="{uid}-ask">{s.askQuoted}</span>
       <span class="soft underlined">{s.askUnderlined}</span>
-      <Button aria-label={s.about(s.yes, point.label)} {busy} onclick={() => send('claim')}>
+      <Button
+        aria-label={t.labelled({ label: s.yes, value: point.label })}
+        {busy}
+        onclick={() => send('claim')}
+      >
         {s.yes}
       </Button>
-      <Button aria-label={s.about(s.no, point.label)} {busy} onclick={() => send('deny')}>
+      <Button
+        aria-label={t.labelled({ label: s.no, value: point.label })}
+        {busy}
+        onclick={() => send('deny')}
+      >
         {s.no}
       </Button>
     </div>

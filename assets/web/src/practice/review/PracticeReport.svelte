@@ -5,9 +5,7 @@
   import type { Reading, Report } from '../../api/types.ts';
   import { steps } from '../../parts/steps.ts';
   import Conflicts from '../../report/Conflicts.svelte';
-  import { t } from '../../strings.ts';
-  import { reportText } from '../../shared/strings/report.ts';
-  import { reviewText as s } from '../strings/review.ts';
+  import { reportText, reviewText as s, t } from '#messages';
   import AnswerCode from './AnswerCode.svelte';
   import AnswerRow from './AnswerRow.svelte';
   import { CodeLoader } from './codeLoader.svelte.ts';
@@ -87,7 +85,9 @@
               <button type="button" onclick={() => show(item.answer_id)}>
                 <Icon name={isWarning(item.kind) ? 'warning' : 'flag'} />
                 <span>
-                  {#if isWarning(item.kind)}<span class="hidden-text">{s.warning}:</span>{/if}
+                  {#if isWarning(item.kind)}<span class="hidden-text">
+                      {t.labelled({ label: s.warning, value: '' })}
+                    </span>{/if}
                   <strong>{item.text}</strong>
                   <span class="soft">{item.detail}</span>
                 </span>
@@ -148,7 +148,7 @@
       </section>
     {/each}
     {#if unanswered.length > 0}
-      <Disclosure title={s.unanswered(unanswered.length)}>
+      <Disclosure title={s.unanswered({ count: unanswered.length })}>
         <ul class="unanswered">
           {#each unanswered as { question_id, text } (question_id)}<li>{text}</li>{/each}
         </ul>

@@ -6,7 +6,7 @@
   import { api } from '../../api/routes.ts';
   import type { Id } from '../../api/types.ts';
   import { go } from '../../router.svelte.ts';
-  import { reviewText as s } from '../strings/review.ts';
+  import { reviewText as s } from '#messages';
 
   interface Props {
     review: PracticeReview;

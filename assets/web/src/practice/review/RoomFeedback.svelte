@@ -6,10 +6,7 @@
   import Notice from '../../parts/Notice.svelte';
   import type { Flow } from '../room/flow.svelte.ts';
   import { type Answered, mainAnswer } from '../../room/fold.ts';
-  import { t } from '../../strings.ts';
-  import { reportText } from '../../shared/strings/report.ts';
-  import { practiceText } from '../strings/practice.ts';
-  import { reviewText as s } from '../strings/review.ts';
+  import { practiceText, reportText, reviewText as s, t } from '#messages';
   import Button from '../../ui/Button.svelte';
   import AnswerFeedback from './AnswerFeedback.svelte';
   import { CodeLoader } from './codeLoader.svelte.ts';
@@ -83,7 +80,7 @@
 
 {#snippet heading()}
   <h2 id="feedback" tabindex="-1" bind:this={title}>
-    <span class="hidden-text">{s.feedback}:</span>
+    <span class="hidden-text">{t.labelled({ label: s.feedback, value: '' })}</span>
     {question?.text}
   </h2>
 {/snippet}
@@ -127,8 +124,8 @@
   {/if}
   {#if reworded}
     <p class="small" data-source="model">
-      {t.room.otherWords}: {reworded.text}
-      <span class="soft">{t.room.writtenBy(reworded.model ?? '')}</span>
+      {t.labelled({ label: t.room.otherWords, value: reworded.text })}
+      <span class="soft">{t.room.writtenBy({ model: reworded.model ?? '' })}</span>
     </p>
   {/if}
 {/snippet}

@@ -6,8 +6,7 @@
   import Button from '../../ui/Button.svelte';
   import Lazy from '../../ui/Lazy.svelte';
   import { type PracticeReview, reviewApi, type ReviewedAnswer } from '../api/review.ts';
-  import { adviceText as s } from '../strings/advice.ts';
-  import { reviewText } from '../strings/review.ts';
+  import { adviceText as s, reviewText, t } from '#messages';
   import type { ReviewLoader } from './loader.svelte.ts';
 
   interface Props {
@@ -58,10 +57,10 @@
   </div>
   {#each dismissed ?? [] as { id, title } (id)}
     <p class="small soft" data-dismissed>
-      {s.dismissed(title)}
+      {s.dismissed({ title })}
       <Button
         variant="quiet"
-        aria-label={reviewText.about(reviewText.undo, title)}
+        aria-label={t.labelled({ label: reviewText.undo, value: title })}
         {busy}
         onclick={() => change((interview) => reviewApi.restore(interview, answer.answer_id, id))}
       >

@@ -4,9 +4,9 @@
   import { saying } from '../../api/client.ts';
   import { type PracticeReview, reviewApi } from '../api/review.ts';
   import Notice from '../../parts/Notice.svelte';
-  import { reviewText as s } from '../strings/review.ts';
-  import { waitText } from '../strings/wait.ts';
+  import { reviewText as s, waitText } from '#messages';
   import type { ReviewLoader } from './loader.svelte.ts';
+  import { expectedWait } from './expectedWait.ts';
 
   let { review, own }: { review: PracticeReview; own: ReviewLoader | null } = $props();
 
@@ -38,24 +38,31 @@
     <p class="soft" role="status">{s.checkingShort}</p>
     <progress aria-label={s.checkingShort}></progress>
     {#if own && longestWait}
-      <p class="small" data-wait>{waitText.expected(longestWait)}</p>
+      <p class="small" data-wait>{expectedWait(longestWait)}</p>
       <p class="small soft">{waitText.canLeave}</p>
     {/if}
   {:else}
     {#if totals}
       <p data-totals>
         <span class="total number">{totals.confirmed}</span>
-        <span class="soft">{s.of(totals.points)}</span>
-        {#if totals.claimed > 0}<span class="small soft">· {s.claimed(totals.claimed)}</span>{/if}
+        <span class="soft">{s.of({ points: totals.points })}</span>
+        {#if totals.claimed > 0}<span class="small soft">
+            · {s.claimed({ count: totals.claimed })}
+          </span>{/if}
       </p>
-      {#if totals.unsure > 0}<p class="small soft">{s.unsure(totals.unsure)}</p>{/if}
+      {#if totals.unsure > 0}<p class="small soft">{s.unsure({ count: totals.unsure })}</p>{/if}
       {#if previous?.points === totals.points}
         {@const change = totals.confirmed - previous.confirmed}
         <p class="small soft" class:better={change > 0}>
-          {#if change > 0}<TrendingUp />{/if}{s.change(change)}
+          {#if change > 0}<TrendingUp />{/if}{s.change({
+            count: Math.abs(change),
+            isMore: change > 0,
+          })}
         </p>
       {:else if previous}
-        <p class="small soft">{s.lastTime(previous.confirmed, previous.points)}</p>
+        <p class="small soft">
+          {s.lastTime({ confirmed: previous.confirmed, points: previous.points })}
+        </p>
       {/if}
     {:else}
       <p><strong>{s.notChecked}</strong></p>

@@ -2,15 +2,15 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { ReviewedAnswer } from '../api/review.ts';
-  import { adviceText } from '../strings/advice.ts';
-  import { reviewText as s } from '../strings/review.ts';
-  import { waitText } from '../strings/wait.ts';
+  import { adviceText, reviewText as s, waitText } from '#messages';
   import BandBadge from './BandBadge.svelte';
   import Icon from './Icon.svelte';
   import type { ReviewLoader } from './loader.svelte.ts';
   import { isWarning } from './marks.ts';
   import NotChecked from './NotChecked.svelte';
   import StepActions from './StepActions.svelte';
+  import { lookUp } from '../../lib/names.ts';
+  import { expectedWait } from './expectedWait.ts';
 
   interface Props {
     answer: ReviewedAnswer;
@@ -50,13 +50,13 @@
         {#if summary}
           <span>{summary}</span>
         {:else if points.length > 0}
-          <span>{s.count(answer.confirmed, points.length, claimed, unsure)}</span>
+          <span>{s.count({ made: answer.confirmed, points: points.length, claimed, unsure })}</span>
         {/if}
         {#if self_assessed && (summary || claimed === 0)}
           <span class="badge">{adviceText.selfAssessed}</span>
         {/if}
       {:else if claimed > 0}
-        {s.selfAssessed(claimed, points.length)}
+        {s.selfAssessed({ claimed, points: points.length })}
       {:else}
         <NotChecked {answer} />
       {/if}
@@ -69,10 +69,10 @@
         <p class="small soft">{s.needsEssential}</p>
       {/if}
       {#if improved.length > 0}<p class="small" data-improved>
-          {adviceText.improved(improved)}
+          {adviceText.improved({ changes: improved.join(' · ') })}
         </p>{/if}
       {#if newPoints && !warns && (newPoints.length > 0 || improved.length === 0)}<p class="small">
-          {s.newPoints(newPoints)}
+          {newPoints.length > 0 ? s.newPoints({ points: newPoints.join(' · ') }) : s.noNewPoints}
         </p>{/if}
     {/if}
   </div>
@@ -81,7 +81,7 @@
     {@const hasVerdicts = done > 0 && done === points.length}
     <div class="part step waiting">
       {#if answer.wait}
-        <p data-wait>{waitText.expected(answer.wait)}</p>
+        <p data-wait>{expectedWait(answer.wait)}</p>
         {#if canGoOn}<p class="small soft" role="status">{waitText.canGoOn}</p>{/if}
         {#if hasVerdicts}<p class="small soft">{waitText.provisional}</p>{/if}
       {:else}
@@ -99,7 +99,7 @@
     {/if}
     <div class="part step" class:warns data-next={next.kind} data-about={next.about}>
       <h3 class="eyebrow">
-        {#if warns}<Icon name="warning" />{s.warning}{:else}{s.stepTitles[next.kind] ??
+        {#if warns}<Icon name="warning" />{s.warning}{:else}{lookUp(s.stepTitles, next.kind) ??
             adviceText.next}{/if}
       </h3>
       <p class="lead advice">{next.text}</p>

@@ -2,7 +2,7 @@
      follow in grey. -->
 <script lang="ts">
   import { tick } from 'svelte';
-  import { practiceText as s } from '../strings/practice.ts';
+  import { practiceText as s } from '#messages';
   import type { Answering } from './answering.svelte.ts';
 
   let { answering, fromMemory }: { answering: Answering; fromMemory: boolean } = $props();

@@ -3,8 +3,7 @@
   import { onMount, untrack } from 'svelte';
   import RoomReason from '../jobs/RoomReason.svelte';
   import { session } from '../../session.svelte.ts';
-  import { t } from '../../strings.ts';
-  import { practiceText as s } from '../strings/practice.ts';
+  import { practiceText as s, t } from '#messages';
   import AnswerBox from './AnswerBox.svelte';
   import type { Answering } from './answering.svelte.ts';
   import CoachComments from './CoachComments.svelte';
@@ -71,8 +70,8 @@
     {/if}
     {#if flow.rephrased && flow.rephrased.question_id === question?.question_id}
       <p class="small" data-source="model">
-        {t.room.otherWords}: {flow.rephrased.text}
-        <span class="soft">{t.room.writtenBy(flow.rephrased.model ?? '')}</span>
+        {t.labelled({ label: t.room.otherWords, value: flow.rephrased.text })}
+        <span class="soft">{t.room.writtenBy({ model: flow.rephrased.model ?? '' })}</span>
       </p>
     {/if}
   </div>
@@ -85,7 +84,9 @@
     <LiveFeedback {room} text={answering.text} ondismiss={() => box?.focus()} />
   {/if}
   {#if isFirst && session.me?.careful_reader}
-    <p class="small soft" data-announced>{t.model.announced(session.me.careful_reader)}</p>
+    <p class="small soft" data-announced>
+      {t.model.announced({ model: session.me.careful_reader })}
+    </p>
   {/if}
   {#if (isFirst && !flow.returnTo) || speech.installing}<SpeechNote
       {speech}

@@ -5,7 +5,7 @@
   import Lazy from '../../ui/Lazy.svelte';
   import Notice from '../../parts/Notice.svelte';
   import { session } from '../../session.svelte.ts';
-  import { practiceText as s } from '../strings/practice.ts';
+  import { practiceText as s } from '#messages';
   import Button from '../../ui/Button.svelte';
   import type { Answering } from './answering.svelte.ts';
   import type { Flow } from './flow.svelte.ts';

@@ -6,8 +6,7 @@
   import { onMount } from 'svelte';
   import { commands, register } from '../../commands.svelte.ts';
   import { words } from '../../report/spans.ts';
-  import { practiceText as s } from '../strings/practice.ts';
-  import { speech } from '../../strings/speech.ts';
+  import { practiceText as s, speech } from '#messages';
   import type { Answering } from './answering.svelte.ts';
   import { clockTime, timeWarning } from './clock.ts';
   import DockStatus from './DockStatus.svelte';
@@ -85,12 +84,12 @@
       <p class="measure soft number">
         {#if flow.isMock}
           <strong class:late={warning} role="timer">{clockTime(answering.seconds)}</strong>
-          {s.limit(clockTime(answering.limit))}
+          {s.limit({ time: clockTime(answering.limit) })}
         {:else if isOn || (answering.seconds > 0 && !answering.prefersTyping)}
           <strong role="timer">{clockTime(answering.seconds)}</strong>
           {#if !isShort}<span class="optional">· {s.aim}</span>{/if}
         {:else if count > 0}
-          {s.words(count)}
+          {s.words({ count })}
           {#if room.draftKept}<span class="optional">· {s.saved}</span>{/if}
         {:else if listening.available === false && !isShort}
           {s.aimTyped}

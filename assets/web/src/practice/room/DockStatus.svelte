@@ -1,8 +1,6 @@
 <!-- The dock's one line about what needs attention now. It takes no room otherwise. -->
 <script lang="ts">
-  import { t } from '../../strings.ts';
-  import { practiceText as s } from '../strings/practice.ts';
-  import { speech } from '../../strings/speech.ts';
+  import { practiceText as s, speech, t } from '#messages';
   import { aloud } from './aloud.svelte.ts';
   import type { Answering } from './answering.svelte.ts';
   import type { Flow } from './flow.svelte.ts';
@@ -34,7 +32,7 @@
     if (caution || room.sending) return '';
     if (listening.phase === 'asking') return speech.asking;
     if (listening.phase === 'finishing') return dictation.waits ? speech.waits : speech.finishing;
-    if (listening.behind >= BEHIND_S) return speech.behind(listening.behind);
+    if (listening.behind >= BEHIND_S) return speech.behind({ seconds: listening.behind });
     return dictation.offers && !conversation.isWaiting ? speech.finished : '';
   });
 

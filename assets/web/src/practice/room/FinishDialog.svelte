@@ -1,7 +1,7 @@
 <!-- Confirms finishing a practice that has questions left, which cannot be undone. -->
 <script lang="ts">
   import Modal from '../../parts/Modal.svelte';
-  import { practiceText as s } from '../strings/practice.ts';
+  import { practiceText as s } from '#messages';
   import type { Answering } from './answering.svelte.ts';
 
   let { answering }: { answering: Answering } = $props();
@@ -27,7 +27,7 @@
 
 <Modal bind:open title={s.finishTitle}>
   {#if hasDraft}<p>{s.includesDraft}</p>{/if}
-  {#if unanswered.length > 0}<p>{s.unanswered(unanswered.length)}</p>{/if}
+  {#if unanswered.length > 0}<p>{s.unanswered({ count: unanswered.length })}</p>{/if}
   {#snippet acts()}
     <button class="button" type="button" onclick={() => (open = false)}>{s.keepGoing}</button>
     <button class="button primary" type="button" onclick={finish}>{s.finish}</button>

@@ -3,7 +3,7 @@
   import Meter from '../../parts/Meter.svelte';
   import { shownMeters } from '../../report/scales.ts';
   import type { Room } from '../../room/room.svelte.ts';
-  import { practiceText as s } from '../strings/practice.ts';
+  import { practiceText as s } from '#messages';
   import { isMeasurable } from './measurable.ts';
 
   let { room, text, ondismiss }: { room: Room; text: string; ondismiss: () => void } = $props();

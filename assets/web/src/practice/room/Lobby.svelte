@@ -9,8 +9,7 @@
   import { mainQuestions } from '../../room/fold.ts';
   import { session } from '../../session.svelte.ts';
   import { aloud } from './aloud.svelte.ts';
-  import { t } from '../../strings.ts';
-  import { practiceText as s } from '../strings/practice.ts';
+  import { practiceText as s, t } from '#messages';
   import type { Answering } from './answering.svelte.ts';
   import CoachComments from './CoachComments.svelte';
   import type { Flow } from './flow.svelte.ts';
@@ -32,8 +31,8 @@
   let isPaused = $derived(room.view.state === 'live');
   let text = $derived.by(() => {
     if (isPaused) return { title: s.paused, about: '', action: s.resume };
-    if (isMock) return { title: s.mock, about: s.mockAbout(count), action: s.startMock };
-    return { title: s.ready, about: s.readyAbout(count), action: s.start };
+    if (isMock) return { title: s.mock, about: s.mockAbout({ count }), action: s.startMock };
+    return { title: s.ready, about: s.readyAbout({ count }), action: s.start };
   });
 
   let isSilent = $derived(isMock && answering.voiceOn && aloud.problem === 'failed');
@@ -59,8 +58,8 @@
       {:else}
         <li><Keyboard />{s.mockTyped}</li>
       {/if}
-      <li><MessageCircle />{s.mockRequests(answering.speaks)}</li>
-      <li><Timer />{s.mockTime(answering.limit / 60)}</li>
+      <li><MessageCircle />{s.mockRequests({ speaks: answering.speaks })}</li>
+      <li><Timer />{s.mockTime({ minutes: answering.limit / 60 })}</li>
     {/if}
     {#if !isPaused}<li><Languages />{s.english}</li>{/if}
   </ul>
@@ -70,7 +69,7 @@
   {#if isMock && !isPaused}
     <SpeechNote {speech} listening={answering.listening} />
     {#if session.me?.careful_reader}
-      <p class="small soft">{t.model.announced(session.me.careful_reader)}</p>
+      <p class="small soft">{t.model.announced({ model: session.me.careful_reader })}</p>
     {/if}
   {/if}
   {#snippet actions()}

@@ -2,7 +2,7 @@
 <script lang="ts">
   import Mic from '@lucide/svelte/icons/mic';
   import Select from '../../ui/Select.svelte';
-  import { practiceText as s } from '../strings/practice.ts';
+  import { practiceText as s } from '#messages';
   import type { Microphones } from './microphones.svelte.ts';
 
   interface Props {
@@ -15,7 +15,7 @@
   let options = $derived(
     microphones.list.map(({ deviceId, label }, index) => ({
       value: deviceId,
-      label: label || s.unnamedMicrophone(index + 1),
+      label: label || s.unnamedMicrophone({ number: index + 1 }),
     })),
   );
 </script>

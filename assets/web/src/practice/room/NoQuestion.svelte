@@ -1,7 +1,7 @@
 <!-- No question is open, in a practice that does not ask or finish by itself. -->
 <script lang="ts">
   import { isCoached } from '../../room/fold.ts';
-  import { practiceText as s } from '../strings/practice.ts';
+  import { practiceText as s } from '#messages';
   import type { Flow } from './flow.svelte.ts';
   import Prompt from './Prompt.svelte';
   import { hasUnasked } from '../../realtime/room/steps.ts';

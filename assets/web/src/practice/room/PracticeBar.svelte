@@ -5,7 +5,7 @@
   import VolumeX from '@lucide/svelte/icons/volume-x';
   import X from '@lucide/svelte/icons/x';
   import { aloud } from './aloud.svelte.ts';
-  import { practiceText as s } from '../strings/practice.ts';
+  import { practiceText as s } from '#messages';
   import type { Answering } from './answering.svelte.ts';
   import type { Flow, Step } from './flow.svelte.ts';
   import QuietButton from './QuietButton.svelte';
@@ -59,7 +59,11 @@
           <i class:on={index < position.number}></i>
         {/each}
       </span>
-      <span class="soft" data-progress>{s.position(position.number, position.total)}</span>
+      <span class="soft" data-progress>
+        {position.total === null
+          ? s.position({ number: position.number })
+          : s.positionOf({ number: position.number, total: position.total })}
+      </span>
     </div>
   {/if}
   <div class="end">

@@ -6,8 +6,7 @@
   import RoomFeedback from '../review/RoomFeedback.svelte';
   import Banner from '../../room/Banner.svelte';
   import type { Room } from '../../room/room.svelte.ts';
-  import { t } from '../../strings.ts';
-  import { practiceText as s } from '../strings/practice.ts';
+  import { practiceText as s, t } from '#messages';
   import { Answering } from './answering.svelte.ts';
   import AnswerScreen from './AnswerScreen.svelte';
   import CodingScreen from './CodingScreen.svelte';
@@ -52,7 +51,7 @@
   }
 </script>
 
-<svelte:head><title>{t.title(title)}</title></svelte:head>
+<svelte:head><title>{t.title({ page: title })}</title></svelte:head>
 <svelte:window onstorage={sync} onpagehide={() => answering.leave()} />
 
 {#snippet answerScreen()}

@@ -5,11 +5,10 @@
   import { http } from '../../lib/api/http.ts';
   import type { Schemas } from '../../lib/api/schemas.ts';
   import { joined } from '../../speech/measure.ts';
-  import { t } from '../../strings.ts';
+  import { practiceText, t } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Disclosure from '../../ui/Disclosure.svelte';
   import MarkedText from '../review/MarkedText.svelte';
-  import { practiceText } from '../strings/practice.ts';
   import type { Answering } from './answering.svelte.ts';
 
   interface Props {

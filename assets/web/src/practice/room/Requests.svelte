@@ -4,7 +4,7 @@
   import Repeat from '@lucide/svelte/icons/repeat';
   import RotateCcw from '@lucide/svelte/icons/rotate-ccw';
   import Button from '../../ui/Button.svelte';
-  import { practiceText as s } from '../strings/practice.ts';
+  import { practiceText as s } from '#messages';
   import type { Answering } from './answering.svelte.ts';
 
   let { answering }: { answering: Answering } = $props();

@@ -2,7 +2,7 @@
 <script lang="ts">
   import Modal from '../../parts/Modal.svelte';
   import { words } from '../../report/spans.ts';
-  import { practiceText as s } from '../strings/practice.ts';
+  import { practiceText as s } from '#messages';
   import type { Answering } from './answering.svelte.ts';
   import { WORDS_WORTH_KEEPING } from './conversation.svelte.ts';
   import QuietButton from './QuietButton.svelte';

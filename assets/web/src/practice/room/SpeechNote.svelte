@@ -3,7 +3,7 @@
   import { percent } from '../../formats.ts';
   import { session } from '../../session.svelte.ts';
   import type { Listening } from '../../speech/listening.svelte.ts';
-  import { practiceText as s } from '../strings/practice.ts';
+  import { practiceText as s } from '#messages';
   import type { SpeechStatus } from './speechStatus.svelte.ts';
 
   let { speech, listening }: { speech: SpeechStatus; listening: Listening } = $props();
@@ -14,7 +14,9 @@
     {#if listening.why}
       {listening.why}
     {:else if speech.installing}
-      {s.installing(speech.installing.share === null ? '' : percent(speech.installing.share))}
+      {speech.installing.share === null
+        ? s.installing
+        : s.installingShare({ percent: percent(speech.installing.share) })}
     {:else}
       {s.noSpeech} <a href="/operation#models">{s.setUpSpeech}</a>
     {/if}

@@ -4,7 +4,7 @@
   import { mainAnswer } from '../../room/fold.ts';
   import Button from '../../ui/Button.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
-  import { practiceText } from '../strings/practice.ts';
+  import { practiceText } from '#messages';
   import type { Flow } from './flow.svelte.ts';
   import type { Unsent, UnsentDrafts } from './unsent.svelte.ts';
 

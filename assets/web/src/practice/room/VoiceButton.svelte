@@ -2,7 +2,7 @@
 <script lang="ts">
   import AudioLines from '@lucide/svelte/icons/audio-lines';
   import Modal from '../../parts/Modal.svelte';
-  import { practiceText as s } from '../strings/practice.ts';
+  import { practiceText as s } from '#messages';
   import { aloud } from './aloud.svelte.ts';
   import type { Answering } from './answering.svelte.ts';
   import QuietButton from './QuietButton.svelte';

@@ -4,18 +4,18 @@
   import Notice from '../../parts/Notice.svelte';
   import Button from '../../ui/Button.svelte';
   import Select from '../../ui/Select.svelte';
-  import { practiceText } from '../strings/practice.ts';
+  import { practiceText } from '#messages';
   import { aloud } from './aloud.svelte.ts';
   import { languageOf, platformOf, type Voice, voiceId } from './voices.ts';
+  import { regionName } from '../../formats.ts';
 
   const s = practiceText.voice;
   const install = s.install[platformOf(navigator.userAgent)];
-  const regions = new Intl.DisplayNames(document.documentElement.lang, { type: 'region' });
 
   function label(voice: Voice): string {
     const region = /-([A-Z]{2})$/.exec(languageOf(voice))?.[1];
     return region && !/English/.test(voice.name)
-      ? `${voice.name} · ${regions.of(region)}`
+      ? `${voice.name} · ${regionName(region)}`
       : voice.name;
   }
 

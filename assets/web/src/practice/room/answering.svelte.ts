@@ -9,7 +9,7 @@ import { type Pcm, RATE } from '../../speech/kept.ts';
 import type { Listening } from '../../speech/listening.svelte.ts';
 import { joined } from '../../speech/measure.ts';
 import { recordings } from '../../realtime/speech/recordings.ts';
-import { practiceText as s } from '../strings/practice.ts';
+import { practiceText as s } from '#messages';
 import { LIMIT_S } from './clock.ts';
 import { Conversation } from './conversation.svelte.ts';
 import { type Delay, watchDelay } from './delay.svelte.ts';
@@ -78,7 +78,7 @@ export class Answering {
   // Names the earlier question that a follow-up returns to.
   leadIn = $derived.by(() => {
     const topic = earlierTopic(this.room.view, this.room.question);
-    return topic ? s.goingBack(topic) : '';
+    return topic ? s.goingBack({ question: topic }) : '';
   });
   spokenPrompt = $derived(joined(this.leadIn, this.prompt));
   private hasBegun = $derived(!isStalling(this.text));

@@ -1,7 +1,8 @@
 // Times of an answer.
+import { numberFormat } from '../../formats.ts';
 
-const SECONDS = new Intl.NumberFormat(undefined, { minimumIntegerDigits: 2 });
-const MINUTES = new Intl.NumberFormat();
+const SECONDS = numberFormat({ minimumIntegerDigits: 2 });
+const MINUTES = numberFormat();
 // The warning leaves enough time to bring a story to its result.
 const WARNING_S = 30;
 

@@ -2,7 +2,7 @@
 import { untrack } from 'svelte';
 import { words } from '../../report/spans.ts';
 import { joined } from '../../speech/measure.ts';
-import { practiceText as s } from '../strings/practice.ts';
+import { practiceText as s } from '#messages';
 import type { Answering } from './answering.svelte.ts';
 import type { Request } from './requestPhrases.ts';
 import { completes, isStalling, sift } from './requests.ts';

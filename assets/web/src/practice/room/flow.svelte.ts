@@ -12,7 +12,7 @@ import { ReviewLoader } from '../review/loader.svelte.ts';
 import { type Answered, isCoached, mainAnswer, open } from '../../room/fold.ts';
 import type { Room } from '../../room/room.svelte.ts';
 import { session } from '../../session.svelte.ts';
-import { practiceText as s } from '../strings/practice.ts';
+import { practiceText as s } from '#messages';
 import { Coding } from './coding.svelte.ts';
 import { answerToReturnTo, hasUnasked, isCatchingUp } from '../../realtime/room/steps.ts';
 import { activeTabKey, explainingKey, omittedKey, passedKey } from './storageKeys.ts';

@@ -8,7 +8,7 @@
   import type { SharePreview } from '../api/shares.ts';
   import { sharedTitle, subtitle } from '../review/heading.ts';
   import PracticeReport from '../review/PracticeReport.svelte';
-  import { shareText as s } from '../strings/share.ts';
+  import { shareText as s } from '#messages';
 
   interface Props {
     preview: SharePreview;
@@ -31,12 +31,16 @@
   let name = $derived(withName ? (review.owner_name ?? null) : null);
   let answers = $derived(review.answers.length);
   let included = $derived([
-    ...(name ? [s.name(name)] : []),
+    ...(name ? [s.name({ name })] : []),
     s.role,
-    answers > 0 ? s.answers(answers) : s.scores,
+    answers > 0 ? s.answers({ count: answers }) : s.scores,
     ...(withCv ? [s.cvQuotes] : []),
   ]);
-  let excluded = $derived([withCv ? s.restOfCv : s.cv, ...s.never, ...(name ? [] : [s.noName])]);
+  let excluded = $derived([
+    withCv ? s.restOfCv : s.cv,
+    ...Object.values(s.never),
+    ...(name ? [] : [s.noName]),
+  ]);
 </script>
 
 {#snippet list(title: string, Icon: typeof Eye, items: string[])}

@@ -12,11 +12,16 @@
   import { Resource } from '../../ui/resource.svelte.ts';
   import Select from '../../ui/Select.svelte';
   import { type NewShare, type Share, sharesApi } from '../api/shares.ts';
-  import { shareText as s } from '../strings/share.ts';
+  import { shareText as s } from '#messages';
   import ShareContents from './ShareContents.svelte';
   import ShareLinks from './ShareLinks.svelte';
 
   let { interviewId, onclose }: { interviewId: string; onclose: () => void } = $props();
+  const EXPIRIES = [
+    { value: 3_600, label: s.expiries.hour },
+    { value: 86_400, label: s.expiries.day },
+    { value: 604_800, label: s.expiries.week },
+  ];
 
   const preview = new Resource(() => sharesApi.preview(interviewId));
   const links = new Resource(() => sharesApi.list(interviewId));
@@ -65,12 +70,12 @@
         {#if created}
           <CopyField label={s.link} value={created.url} />
           <div class="row apart">
-            <p class="small soft">{s.linkAbout(dateTime(created.expires_at))}</p>
+            <p class="small soft">{s.linkAbout({ when: dateTime(created.expires_at) })}</p>
             <Button variant="quiet" onclick={() => show(null)}>{s.another}</Button>
           </div>
         {:else}
           <div class="row apart create">
-            <Select name="expires_in" label={s.expiry} options={s.expiries} bind:value={expiry} />
+            <Select name="expires_in" label={s.expiry} options={EXPIRIES} bind:value={expiry} />
             <Button variant="primary" {busy} onclick={() => change(create)}>{s.create}</Button>
           </div>
         {/if}

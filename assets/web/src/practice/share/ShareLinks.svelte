@@ -4,7 +4,7 @@
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
   import type { Share } from '../api/shares.ts';
-  import { shareText as s } from '../strings/share.ts';
+  import { shareText as s } from '#messages';
 
   interface Props {
     links: readonly Share[];
@@ -16,8 +16,8 @@
   const works = (link: Share) => !link.revoked_at && Date.parse(link.expires_at) > Date.now();
 
   function status(link: Share): string {
-    if (link.revoked_at) return s.revokedAt(dateTime(link.revoked_at));
-    return (works(link) ? s.until : s.expired)(dateTime(link.expires_at));
+    if (link.revoked_at) return s.revokedAt({ when: dateTime(link.revoked_at) });
+    return (works(link) ? s.until : s.expired)({ when: dateTime(link.expires_at) });
   }
   async function revoke(link: Share): Promise<void> {
     await onrevoke(link);
@@ -31,11 +31,15 @@
     {#each links as link (link.id)}
       {@const made = dateTime(link.created_at)}
       <li class="row">
-        <p class="small">{s.madeAt(made)}<br /><span class="soft">{status(link)}</span></p>
+        <p class="small">
+          {s.madeAt({ when: made })}<br /><span class="soft">{status(link)}</span>
+        </p>
         {#if works(link)}
           {#if link.include_cv}<Badge>{s.withCv}</Badge>{/if}
           {#if !link.include_name}<Badge>{s.withoutName}</Badge>{/if}
-          <Button aria-label={s.revokeNamed(made)} onclick={() => revoke(link)}>{s.revoke}</Button>
+          <Button aria-label={s.revokeNamed({ when: made })} onclick={() => revoke(link)}>
+            {s.revoke}
+          </Button>
         {/if}
       </li>
     {/each}

@@ -5,7 +5,7 @@
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
   import { onMount } from 'svelte';
   import { queryParam, setQueryParam } from '../../router.svelte.ts';
-  import { ownCvText as s } from '../strings/ownCv.ts';
+  import { ownCvText as s } from '#messages';
   import SidePanel from '../../ui/SidePanel.svelte';
   import { OwnCv } from './cv.svelte.ts';
   import CvEditor from './CvEditor.svelte';

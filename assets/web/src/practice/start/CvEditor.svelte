@@ -4,9 +4,7 @@
   import Career from '../../parts/Career.svelte';
   import Notice from '../../parts/Notice.svelte';
   import Disclosure from '../../ui/Disclosure.svelte';
-  import { t } from '../../strings.ts';
-  import { ownCvText as s } from '../strings/ownCv.ts';
-  import { profileText } from '../../shared/strings/profile.ts';
+  import { ownCvText as s, profileText, t } from '#messages';
   import Button from '../../ui/Button.svelte';
   import DropZone from '../../ui/DropZone.svelte';
   import ProgressBar from '../../ui/ProgressBar.svelte';
@@ -89,11 +87,11 @@
 {#if cv.loaded}
   <p class="soft">{s.about}</p>
   <DropZone label={s.upload} about={s.formats} accept={ACCEPTED} busy={!!reading} onfile={upload} />
-  {#if reading}<ProgressBar label={s.reading(reading)} />{/if}
+  {#if reading}<ProgressBar label={s.reading({ file: reading })} />{/if}
   {#if problem}<Notice kind="bad" text={problem} />{/if}
   {#if imported}
     {@const { name, previous } = imported}
-    <Notice kind="good" text={s.imported(name)}>
+    <Notice kind="good" text={s.imported({ file: name })}>
       {#if previous.trim()}<Button onclick={() => restore(previous)}>{s.restore}</Button>{/if}
     </Notice>
   {/if}

@@ -9,7 +9,7 @@
   import Segmented from '../../ui/Segmented.svelte';
   import Tile from '../../ui/Tile.svelte';
   import { type PracticeKit, startApi } from '../api/start.ts';
-  import { startText as s } from '../strings/start.ts';
+  import { startText as s } from '#messages';
   import { featuredKits, generalKits, searchKits } from './kits.ts';
   import { Starter } from './starter.svelte.ts';
   import { type StyleChoice, STYLES } from './style.svelte.ts';
@@ -81,7 +81,9 @@
     </div>
   {/if}
   <p class="soft" class:hidden-text={found?.length !== 0} role="status">
-    {#if found}{found.length > 0 ? s.kits(found.length) : s.noMatch(search.trim())}{/if}
+    {#if found}{found.length > 0
+        ? s.kits({ count: found.length })
+        : s.noMatch({ search: search.trim() })}{/if}
   </p>
   <div class="tiles" bind:this={grid}>
     {#each shown as kit (kit.id)}
@@ -89,7 +91,9 @@
       <Tile
         icon={iconOf(kit.id)}
         name={kit.title}
-        detail={isStarting ? s.starting : s.kitSize(kit.questions, kit.minutes)}
+        detail={isStarting
+          ? s.starting
+          : s.kitSize({ questions: kit.questions, minutes: kit.minutes })}
         title={kit.description}
         aria-busy={isStarting}
         onclick={(event) => start(event, kit)}
@@ -99,7 +103,7 @@
       <Tile
         icon={LayoutGrid}
         name={showsAll ? s.fewer : s.all}
-        detail={s.kits(showsAll ? featured.length : kits.length)}
+        detail={s.kits({ count: showsAll ? featured.length : kits.length })}
         onclick={toggleAll}
       />
     {/if}

@@ -2,9 +2,7 @@
 <script lang="ts">
   import type { InterviewSummary } from '../../api/types.ts';
   import { dateTime } from '../../formats.ts';
-  import { t } from '../../strings.ts';
-  import { startText as s } from '../strings/start.ts';
-  import { visit } from '../../strings/visit.ts';
+  import { startText as s, t, visit } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Table from '../../ui/Table.svelte';
   import { timeOf } from '../../shared/schedule/agenda.ts';
@@ -16,7 +14,7 @@
 {#if interviews.length > 0}
   <section class="stack tight" aria-label={title}>
     <h2>{title}</h2>
-    <Table label={title} columns={s.interviewColumns} rows={interviews}>
+    <Table label={title} columns={Object.values(s.interviewColumns)} rows={interviews}>
       {#snippet cells(interview)}
         {@const time = timeOf(interview)}
         {@const href = `/rooms/${interview.id}`}
@@ -26,9 +24,13 @@
           {#if interview.state === 'cancelled'}
             {t.states.cancelled}
           {:else if interview.state === 'finished'}
-            <Button {href} aria-label={list.wordsNamed(interview.title)}>{list.words}</Button>
+            <Button {href} aria-label={list.wordsNamed({ title: interview.title })}>
+              {list.words}
+            </Button>
           {:else}
-            <Button {href} aria-label={list.openNamed(interview.title)}>{list.open}</Button>
+            <Button {href} aria-label={list.openNamed({ title: interview.title })}>
+              {list.open}
+            </Button>
           {/if}
         </td>
       {/snippet}

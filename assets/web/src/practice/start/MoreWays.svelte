@@ -4,11 +4,8 @@
   import { hires } from '../../lib/roles.ts';
   import Modal from '../../parts/Modal.svelte';
   import { session } from '../../session.svelte.ts';
-  import { t } from '../../strings.ts';
+  import { dailyText, jobs, startText as s, t } from '#messages';
   import ActionMenu, { type Action } from '../../ui/ActionMenu.svelte';
-  import { jobs } from '../strings/jobAds.ts';
-  import { dailyText } from '../strings/questions.ts';
-  import { startText as s } from '../strings/start.ts';
   import HintLevel from './HintLevel.svelte';
   import OwnQuestions from './OwnQuestions.svelte';
   import type { Starter } from './starter.svelte.ts';

@@ -8,7 +8,7 @@
   import Segmented from '../../ui/Segmented.svelte';
   import TextField from '../../ui/TextField.svelte';
   import { questionsApi } from '../api/questions.ts';
-  import { startText as s } from '../strings/start.ts';
+  import { startText as s } from '#messages';
   import { type StyleChoice, STYLES } from './style.svelte.ts';
   import { checkQuestions, typedQuestions } from './typedQuestions.ts';
 

@@ -5,7 +5,7 @@
   import Table from '../../ui/Table.svelte';
   import type { PracticeSummary } from '../api/start.ts';
   import DeletePractice from '../deletion/DeletePractice.svelte';
-  import { startText as s } from '../strings/start.ts';
+  import { startText as s } from '#messages';
   import { recentDay } from './recentDay.ts';
 
   interface Props {
@@ -24,7 +24,7 @@
   }
 </script>
 
-<Table {label} columns={[...s.columns, s.actions]} rows={practices}>
+<Table {label} columns={[...Object.values(s.columns), s.actions]} rows={practices}>
   {#snippet cells({ id, title, style, state, totals, answered, created_at, finished_at })}
     <th scope="row">
       {#if state === 'finished'}
@@ -38,13 +38,17 @@
     <td>{s.styles[style ?? 'coached']}</td>
     <td>
       {state === 'finished' && totals && totals.points > 0
-        ? s.keyPoints(totals.confirmed, totals.points, totals.claimed)
-        : s.answered(answered)}
+        ? s.keyPoints({
+            confirmed: totals.confirmed,
+            points: totals.points,
+            claimed: totals.claimed,
+          })
+        : s.answered({ count: answered })}
     </td>
     <td>{recentDay(finished_at ?? created_at)}</td>
     <td class="actions">
       <ActionMenu
-        name={s.actionsOf(title)}
+        name={s.actionsOf({ title })}
         actions={[{ label: s.deletePractice, danger: true, run: () => (deleting = { id, title }) }]}
       />
     </td>

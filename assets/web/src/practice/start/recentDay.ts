@@ -1,10 +1,9 @@
 // A day as people name it: "Today", "Yesterday", "Mon 21 Dec", and with its year if that is past.
-import { date } from '../../formats.ts';
+import { capitalised, date, dateFormat, relativeDay } from '../../formats.ts';
 
 const DAY_MS = 86_400_000;
-const RELATIVE = new Intl.RelativeTimeFormat(undefined, { numeric: 'auto' });
-const WEEKDAY = new Intl.DateTimeFormat(undefined, { weekday: 'long' });
-const THIS_YEAR = new Intl.DateTimeFormat(undefined, {
+const WEEKDAY = dateFormat({ weekday: 'long' });
+const THIS_YEAR = dateFormat({
   weekday: 'short',
   day: 'numeric',
   month: 'short',
@@ -13,9 +12,7 @@ const THIS_YEAR = new Intl.DateTimeFormat(undefined, {
 export function recentDay(time: string, now = new Date()): string {
   const then = new Date(time);
   const days = Math.round((midnight(then) - midnight(now)) / DAY_MS);
-  if (days === 0 || days === -1) {
-    return RELATIVE.format(days, 'day').replace(/^./u, (first) => first.toLocaleUpperCase());
-  }
+  if (days === 0 || days === -1) return capitalised(relativeDay(days));
   return then.getFullYear() === now.getFullYear() ? THIS_YEAR.format(then) : date(time);
 }
 
@@ -23,7 +20,7 @@ export function recentDay(time: string, now = new Date()): string {
 export function recentWeekday(time: string, now = new Date()): string {
   const then = new Date(time);
   const daysAgo = Math.round((midnight(now) - midnight(then)) / DAY_MS);
-  return daysAgo > 1 && daysAgo < 7 ? WEEKDAY.format(then) : recentDay(time, now);
+  return daysAgo > 1 && daysAgo < 7 ? capitalised(WEEKDAY.format(then)) : recentDay(time, now);
 }
 
 function midnight(time: Date): number {

@@ -1,6 +1,6 @@
 // The style that the person last chose on this device.
 import type { PracticeStyle } from '../api/start.ts';
-import { startText as s } from '../strings/start.ts';
+import { startText as s } from '#messages';
 import { Draft } from '../../lib/draft.svelte.ts';
 
 export const STYLES = (['coached', 'mock'] as const).map((value) => ({

@@ -1,5 +1,5 @@
 // Questions that a person types or pastes, one per line.
-import { startText as s } from '../strings/start.ts';
+import { startText as s } from '#messages';
 
 // The most that the server takes in one request.
 const QUESTIONS_MAX = 50;
@@ -11,6 +11,6 @@ export function typedQuestions(text: string): string[] {
 }
 
 export function checkQuestions(questions: string[]): string | undefined {
-  if (questions.length > QUESTIONS_MAX) return s.ownTooMany(QUESTIONS_MAX);
+  if (questions.length > QUESTIONS_MAX) return s.ownTooMany({ max: QUESTIONS_MAX });
   return questions.length === 0 ? s.ownNeeded : undefined;
 }

@@ -3,7 +3,7 @@
   import { untrack } from 'svelte';
   import type { Room } from '../../room/room.svelte.ts';
   import { session } from '../../session.svelte.ts';
-  import { strings as s } from './strings.ts';
+  import { callText as s, t } from '#messages';
 
   let { room, nameOf }: { room: Room; nameOf: (person: string | null) => string } = $props();
   const SHOWN_MS = 8_000;
@@ -33,7 +33,9 @@
 <!-- Not a live region: the transcript already announces final lines. -->
 <div class:empty={captions.length === 0 && !hinting} data-captions>
   {#each captions as { by, text }, n (n)}
-    <p><strong><bdi>{nameOf(by ?? null)}</bdi>:</strong> {text}</p>
+    <p>
+      <strong><bdi>{nameOf(by ?? null)}</bdi>{t.labelled({ label: '', value: '' })}</strong>{text}
+    </p>
   {:else}
     <p class="small">{room.listening.available ? s.noCaptions : s.captionsUnavailable}</p>
   {/each}

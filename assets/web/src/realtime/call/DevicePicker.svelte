@@ -1,7 +1,7 @@
 <!-- The choice of microphone, camera and, where the browser allows it, speaker. -->
 <script lang="ts">
   import { type Device, type Devices, KINDS } from './devices.svelte.ts';
-  import { strings as s } from './strings.ts';
+  import { callText as s } from '#messages';
 
   let { devices }: { devices: Devices } = $props();
   const id = $props.id();
@@ -28,7 +28,9 @@
           onchange={(event) => devices.choose(device, event.currentTarget.value)}
         >
           {#each options as { deviceId, label }, n (n)}
-            <option value={deviceId}>{label || s.unnamed(s.devices[device], n + 1)}</option>
+            <option value={deviceId}>
+              {label || s.unnamed({ device: s.devices[device], n: n + 1 })}
+            </option>
           {/each}
         </select>
       </div>

@@ -1,6 +1,6 @@
 <!-- Shows that the microphone picks up sound. -->
 <script lang="ts">
-  import { strings as s } from './strings.ts';
+  import { callText as s } from '#messages';
 
   let { track, compact = false }: { track: MediaStreamTrack | null; compact?: boolean } = $props();
   const REPAINT_MS = 120;

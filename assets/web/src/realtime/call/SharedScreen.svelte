@@ -1,6 +1,6 @@
 <!-- Another participant's shared screen. -->
 <script lang="ts">
-  import { strings as s } from './strings.ts';
+  import { callText as s } from '#messages';
   import Video from './Video.svelte';
 
   let { name, stream }: { name: string; stream: MediaStream | null } = $props();
@@ -20,7 +20,7 @@
   {#if document.fullscreenEnabled}
     <button class="button" type="button" onclick={toggleFullScreen}>{s.fullScreen}</button>
   {/if}
-  <figcaption>{s.screenOf(name)}</figcaption>
+  <figcaption>{s.screenOf({ name })}</figcaption>
 </figure>
 
 <style>

@@ -2,7 +2,7 @@
      phone call or an unplugged headset. -->
 <script lang="ts">
   import Notice from '../../parts/Notice.svelte';
-  import { callNetwork as s } from '../strings/call-network.ts';
+  import { callNetwork as s } from '#messages';
   import { SEATS } from './protocol.ts';
 
   // A system that pauses the sound again at once must not cause a busy loop.

@@ -4,7 +4,7 @@
   import WifiLow from '@lucide/svelte/icons/wifi-low';
   import Avatar from '../../ui/Avatar.svelte';
   import type { Participant } from './protocol.ts';
-  import { strings as s } from './strings.ts';
+  import { callText as s } from '#messages';
   import Video from './Video.svelte';
 
   interface Props {

@@ -10,7 +10,7 @@ import { Devices } from './devices.svelte.ts';
 import { Link } from './link.ts';
 import { explainFailure, isTemporary } from './problems.ts';
 import type { LeaveReason, Roster, Sending } from './protocol.ts';
-import { strings as s } from './strings.ts';
+import { callText as s } from '#messages';
 
 export type Phase = 'lobby' | 'connecting' | 'connected' | 'reconnecting';
 
@@ -162,7 +162,10 @@ export class Call {
       of.participants
         .filter((one) => !notIn.participants.some((other) => other.person_id === one.person_id))
         .map((one) => one.display_name);
-    const news = [...only(roster, before).map(s.joined), ...only(before, roster).map(s.left)];
+    const news = [
+      ...only(roster, before).map((name) => s.joined({ name })),
+      ...only(before, roster).map((name) => s.left({ name })),
+    ];
     if (news.length > 0) announce(news.join(' '));
   }
 }

@@ -2,7 +2,8 @@
 // choice they follow the system's default, such as a headset that is connected during the call.
 import { deviceStore } from '../../lib/storage.ts';
 import { WANTED } from '../../speech/microphone.ts';
-import { callNetwork as s } from '../strings/call-network.ts';
+import { callNetwork as s } from '#messages';
+import { lookUp } from '../../lib/names.ts';
 
 export type Input = 'microphone' | 'camera';
 export type Device = Input | 'speaker';
@@ -74,7 +75,7 @@ export class Devices {
       if (turn !== this.turns[input]) return;
       const name = error instanceof Error ? error.name : '';
       if (this.wanted(input) === '' || name === 'NotAllowedError') {
-        this.problems[input] = s.deviceProblem(input, name);
+        this.problems[input] = lookUp(s.deviceProblem[input], name) ?? s.deviceProblem[input].other;
         return void this.refresh();
       }
       // The chosen device is unplugged or busy, so try the default one.

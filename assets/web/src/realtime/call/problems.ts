@@ -1,7 +1,8 @@
 // Explains why a call cannot be joined, and decides whether trying again can help.
 import { ApiError } from '../../api/client.ts';
-import { callNetwork as s } from '../strings/call-network.ts';
+import { callNetwork as s } from '#messages';
 import { Unreachable } from './unreachable.ts';
+import { lookUp } from '../../lib/names.ts';
 
 // Why this browser cannot make calls on this page; empty if it can.
 export function unsupported(): string {
@@ -17,5 +18,5 @@ export function isTemporary(error: unknown): boolean {
 export function explainFailure(error: unknown): string {
   if (error instanceof Unreachable) return error.explain(location.hostname);
   if (!(error instanceof ApiError) || error.status === 400) return s.oldBrowser;
-  return s.refused[error.code] ?? error.message;
+  return lookUp(s.refused, error.code) ?? error.message;
 }

@@ -1,5 +1,5 @@
 // A call whose server answered, but got no packet from this browser, and the likely cause.
-import { callNetwork as s } from '../strings/call-network.ts';
+import { callNetwork as s } from '#messages';
 
 const LOOPBACK = /^(127\.|\[::1\]|localhost(:|$))/;
 // RFC 1918, carrier-grade NAT and IPv6 unique local addresses.
@@ -24,6 +24,6 @@ export class Unreachable extends Error {
     // The page came from one of them, so this browser is inside that network.
     const isInside = addresses.some((address) => address.startsWith(`${host}:`));
     const explain = addresses.every(isPrivate) && !isInside ? s.privateOnly : s.unreachable;
-    return explain(addresses);
+    return explain({ addresses });
   }
 }

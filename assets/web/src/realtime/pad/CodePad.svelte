@@ -7,8 +7,7 @@
   import type { Room } from '../../room/room.svelte.ts';
   import { canRun, preload } from '../runner/run.ts';
   import { session } from '../../session.svelte.ts';
-  import { t } from '../../strings.ts';
-  import { padText } from '../strings/pad.ts';
+  import { padText, t } from '#messages';
   import type { Action } from '../../ui/ActionMenu.svelte';
   import Button from '../../ui/Button.svelte';
   import SidePanel from '../../ui/SidePanel.svelte';
@@ -25,6 +24,8 @@
   import { isUntouched } from './starter.ts';
   import Toolbar from './Toolbar.svelte';
   import UnsavedCode from './UnsavedCode.svelte';
+  import { lookUp } from '../../lib/names.ts';
+  import { outcomeLabel } from './outcomeLabel.ts';
 
   interface Props {
     room: Room;
@@ -175,8 +176,8 @@
       const last = room.view.runs.at(-1);
       if (frame.type !== 'event' || !room.fresh || last?.seq !== frame.seq) return;
       if (!last.by || last.by === session.me?.id) return;
-      const outcome = padText.outcome({ status: last.status, tests: last.tests ?? undefined });
-      announce(`${padText.runBy(nameOf(last.by))}: ${outcome}`);
+      const outcome = outcomeLabel({ status: last.status, tests: last.tests ?? undefined });
+      announce(t.labelled({ label: padText.runBy({ name: nameOf(last.by) }), value: outcome }));
     }),
   );
 </script>
@@ -208,21 +209,26 @@
   <div class="notices">
     <UnsavedCode {interviewId} {isOver} />
     {#if shared.problem}
-      <Notice kind="bad" text={shared.pad ? padText.notLoaded(shared.problem) : shared.problem}>
+      <Notice
+        kind="bad"
+        text={shared.pad ? padText.notLoaded({ reason: shared.problem }) : shared.problem}
+      >
         <Button onclick={() => shared.load()}>{t.retry}</Button>
       </Notice>
     {:else if shared.state === 'refused'}
-      <Notice kind="bad" text={padText.refusals[shared.refusal] ?? padText.refused} />
+      <Notice kind="bad" text={lookUp(padText.refusals, shared.refusal) ?? padText.refused} />
     {:else if isTooLarge}
       <Notice kind="bad" text={padText.tooLarge} />
     {:else if tasks.problem}
-      <Notice kind="warn" text={padText.noStarter(tasks.problem)}>
+      <Notice kind="warn" text={padText.noStarter({ reason: tasks.problem })}>
         <Button onclick={() => tasks.load()}>{t.retry}</Button>
       </Notice>
     {:else if starter && keptFor === language}
       <Notice text={padText.codeKept}>
         <span class="row">
-          <Button onclick={reset}>{padText.useStarter(languageName(language))}</Button>
+          <Button onclick={reset}>
+            {padText.useStarter({ language: languageName(language) })}
+          </Button>
           <Button variant="quiet" onclick={() => (keptFor = '')}>{padText.dismiss}</Button>
         </span>
       </Notice>

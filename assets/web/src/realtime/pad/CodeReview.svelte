@@ -1,7 +1,7 @@
 <!-- The final code of each question, with its runs and a replay. Without code it shows nothing. -->
 <script lang="ts">
   import type { Id } from '../../api/types.ts';
-  import { padText } from '../strings/pad.ts';
+  import { padText } from '#messages';
   import Loaded from '../../ui/Loaded.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';
   import { padApi } from './api.ts';

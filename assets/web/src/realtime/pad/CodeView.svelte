@@ -3,7 +3,7 @@
   import { Transaction } from '@codemirror/state';
   import { EditorView } from '@codemirror/view';
   import { untrack } from 'svelte';
-  import { padText } from '../strings/pad.ts';
+  import { padText } from '#messages';
   import { difference, toChangeSet, toText } from './changes.ts';
   import { Editor } from './editor.ts';
   import { withLineFeeds } from './protocol.ts';

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Id } from '../../api/types.ts';
   import { clock } from '../../formats.ts';
-  import { padText } from '../strings/pad.ts';
+  import { padText } from '#messages';
   import Button from '../../ui/Button.svelte';
   import CodeView from './CodeView.svelte';
   import type { Code, QuestionCode, Task } from './protocol.ts';
@@ -24,16 +24,19 @@
 
 {#if versions.length > 0}
   <details bind:open>
-    <summary>{text.count(versions.length)}</summary>
+    <summary>{text.count({ count: versions.length })}</summary>
     {#if open}
       <ol>
         {#each versions.toReversed() as one (one)}
-          {@const label = `${clock(one.at)} · ${text.reasons[one.reason](nameOf(one.by))}`}
+          {@const label = `${clock(one.at)} · ${text.reasons[one.reason]({ name: nameOf(one.by) })}`}
           <li class="stack tight">
             <div class="row apart">
               <span class="soft">{label}</span>
               {#if onrestore}
-                <Button aria-label={text.restoreThis(label)} onclick={() => onrestore(one)}>
+                <Button
+                  aria-label={text.restoreThis({ version: label })}
+                  onclick={() => onrestore(one)}
+                >
                   {text.restore}
                 </Button>
               {/if}
@@ -43,7 +46,7 @@
         {/each}
       </ol>
       {#if code.versions_omitted > 0}
-        <p class="small soft">{text.omitted(code.versions_omitted)}</p>
+        <p class="small soft">{text.omitted({ count: code.versions_omitted })}</p>
       {/if}
     {/if}
   </details>

@@ -1,7 +1,7 @@
 <!-- How a run ended. -->
 <script lang="ts">
-  import { padText } from '../strings/pad.ts';
   import type { NewRun } from './api.ts';
+  import { outcomeLabel } from './outcomeLabel.ts';
 
   let { run }: { run: Pick<NewRun, 'status' | 'tests'> } = $props();
   const tests = $derived(run.tests ?? undefined);
@@ -12,4 +12,4 @@
   });
 </script>
 
-<span class="badge {kind}">{padText.outcome({ status: run.status, tests })}</span>
+<span class="badge {kind}">{outcomeLabel({ status: run.status, tests })}</span>

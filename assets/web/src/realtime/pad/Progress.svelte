@@ -1,6 +1,6 @@
 <!-- What a run in this browser is doing, or why it has no result. -->
 <script lang="ts">
-  import { padText } from '../strings/pad.ts';
+  import { padText } from '#messages';
   import type { Execution } from './execution.svelte.ts';
   import { languageName } from './languages.ts';
 
@@ -10,10 +10,10 @@
 
 {#if execution.phase}
   <p class="soft" role="status">
-    {execution.phase === 'loading' ? padText.starting(name) : padText.running}
+    {execution.phase === 'loading' ? padText.starting({ language: name }) : padText.running}
   </p>
 {:else if execution.interruption === 'failed'}
-  <p class="failed" role="alert">{padText.failed(name)}</p>
+  <p class="failed" role="alert">{padText.failed({ language: name })}</p>
 {:else if execution.interruption}
   <p class="soft" role="status">{padText.stopped}</p>
 {/if}

@@ -2,7 +2,7 @@
 <script lang="ts">
   import ChevronDown from '@lucide/svelte/icons/chevron-down';
   import type { Id, Question } from '../../api/types.ts';
-  import { padText } from '../strings/pad.ts';
+  import { padText } from '#messages';
 
   interface Props {
     questions: readonly Pick<Question, 'question_id' | 'text'>[];
@@ -32,7 +32,9 @@
     {#if !value}<option value="" disabled>{padText.noQuestion}</option>{/if}
     {#each questions as { question_id, text } (question_id)}
       {@const isWayBack = question_id === current && current !== shown}
-      <option value={question_id}>{label(isWayBack ? padText.current(text) : text)}</option>
+      <option value={question_id}>
+        {label(isWayBack ? padText.current({ question: text }) : text)}
+      </option>
     {/each}
   </select>
   {#if !disabled}<ChevronDown />{/if}

@@ -6,8 +6,7 @@
   import InputField from '../runner/InputField.svelte';
   import { canRun } from '../runner/run.ts';
   import { session } from '../../session.svelte.ts';
-  import { t } from '../../strings.ts';
-  import { padText } from '../strings/pad.ts';
+  import { padText, t } from '#messages';
   import Button from '../../ui/Button.svelte';
   import CodeView from './CodeView.svelte';
   import { languageName } from './languages.ts';
@@ -78,7 +77,9 @@
         {#if tab === 'solution'}
           {#if !practice}{padText.solutionPrivate}{/if}
         {:else if run && !isBusy}
-          {#if !practice && run.by}{isOwn ? padText.runByYou : padText.runBy(nameOf(run.by))}{/if}
+          {#if !practice && run.by}{isOwn
+              ? padText.runByYou
+              : padText.runBy({ name: nameOf(run.by) })}{/if}
           {#if run.status !== 'ok' || run.tests}<Outcome {run} />{/if}
         {/if}
       </span>
@@ -93,7 +94,7 @@
           bare
           code={task?.[solutionLanguage]?.solution ?? ''}
           language={solutionLanguage}
-          label={padText.solutionIn(languageName(solutionLanguage))}
+          label={padText.solutionIn({ language: languageName(solutionLanguage) })}
         />
       </div>
     {:else}
@@ -103,7 +104,7 @@
           <Progress {execution} {language} />
         {:else if run}
           {#if runs.unshared && isOwn}
-            <Notice kind="warn" text={padText.unshared(runs.unshared)}>
+            <Notice kind="warn" text={padText.unshared({ reason: runs.unshared })}>
               <Button onclick={() => runs.share()}>{t.retry}</Button>
             </Notice>
           {/if}

@@ -1,6 +1,6 @@
 <!-- What a run printed, as plain text. -->
 <script lang="ts">
-  import { padText } from '../strings/pad.ts';
+  import { padText } from '#messages';
 
   let { run }: { run: { output: string; status: string; truncated?: boolean } } = $props();
 </script>

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Id } from '../../api/types.ts';
   import type { Room } from '../../room/room.svelte.ts';
-  import { t } from '../../strings.ts';
+  import { padText, t } from '#messages';
   import Button from '../../ui/Button.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
   import { padApi } from './api.ts';
@@ -17,7 +17,7 @@
   async function label(question: Id): Promise<string | null> {
     const { items } = await padApi.questions(meeting.room.id);
     if (!items.some((code) => code.question_id === question)) return null;
-    return (await import('../strings/pad.ts')).padText.showInPad;
+    return padText.showInPad;
   }
 
   async function show(question: Id): Promise<void> {

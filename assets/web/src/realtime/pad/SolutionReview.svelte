@@ -10,7 +10,7 @@
   import Notice from '../../parts/Notice.svelte';
   import type { CodeRun } from '../../room/fold.ts';
   import { canRun, type RunResult } from '../runner/run.ts';
-  import { padText } from '../strings/pad.ts';
+  import { padText } from '#messages';
   import Button from '../../ui/Button.svelte';
   import CodeView from './CodeView.svelte';
   import { Execution } from './execution.svelte.ts';
@@ -63,7 +63,9 @@
   const step = $derived(steps[position]);
   const code = $derived(step?.doc.toString() ?? solution.text);
   const language = $derived(step?.language ?? solution.language);
-  const stepLabel = $derived(step ? text.step(elapsed(steps, step), nameOf(step.by)) : '');
+  const stepLabel = $derived(
+    step ? text.step({ time: elapsed(steps, step), name: nameOf(step.by) }) : '',
+  );
   const lastRun = $derived(runs.at(-1));
   const runLabel = $derived(lastRun ? padText.runAgain : padText.run);
   // The replay keeps one height, so that its controls stay under the pointer.
@@ -147,7 +149,12 @@
       </div>
     {/if}
     <div style:--code-height={step ? `calc(${lines * 1.65} * var(--code-text) + 1.5rem)` : null}>
-      <CodeView {code} {language} label={text.finalCode(title)} follow={step !== undefined} />
+      <CodeView
+        {code}
+        {language}
+        label={text.finalCode({ question: title })}
+        follow={step !== undefined}
+      />
     </div>
   </div>
   <Progress {execution} {language} />
@@ -159,7 +166,7 @@
   {#if lastRun}
     <details>
       <summary>
-        {text.runs(runs.length)}
+        {text.runs({ count: runs.length })}
         <span class="soft last">{text.lastRun}</span>
         <Outcome run={lastRun} />
       </summary>
@@ -168,7 +175,9 @@
         {#each runs.toReversed() as one (one.seq)}
           <li class="stack tight">
             <div class="row">
-              <span class="soft">{text.step(clock(one.at), one.by ? nameOf(one.by) : '')}</span>
+              <span class="soft">
+                {text.step({ time: clock(one.at), name: one.by ? nameOf(one.by) : '' })}
+              </span>
               <span class="language"><Outcome run={one} /></span>
               <Button variant="quiet" onclick={() => replay(one.version)}>{text.showCode}</Button>
             </div>

@@ -4,7 +4,7 @@
   import Play from '@lucide/svelte/icons/play';
   import Square from '@lucide/svelte/icons/square';
   import { canRun } from '../runner/run.ts';
-  import { padText } from '../strings/pad.ts';
+  import { padText } from '#messages';
   import ActionMenu, { type Action } from '../../ui/ActionMenu.svelte';
   import Button from '../../ui/Button.svelte';
   import type { Execution } from './execution.svelte.ts';
@@ -81,7 +81,7 @@
       {#if execution.phase}<Square />{padText.stop}{:else}<Play />{padText.run}{/if}
     </Button>
   {:else if !readOnly && language !== 'text'}
-    <span class="small soft">{padText.cannotRun(languageName(language))}</span>
+    <span class="small soft">{padText.cannotRun({ language: languageName(language) })}</span>
   {/if}
 </div>
 

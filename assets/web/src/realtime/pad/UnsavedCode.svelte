@@ -4,8 +4,7 @@
   import type { Id } from '../../api/types.ts';
   import CopyText from '../../parts/CopyText.svelte';
   import Notice from '../../parts/Notice.svelte';
-  import { t } from '../../strings.ts';
-  import { padText } from '../strings/pad.ts';
+  import { padText, t } from '#messages';
   import Button from '../../ui/Button.svelte';
   import { UnsavedOutbox } from './unsaved.svelte.ts';
 
@@ -21,7 +20,7 @@
 <svelte:window onbeforeunload={(event) => outbox.waiting.length > 0 && event.preventDefault()} />
 
 {#if outbox.problem && outbox.waiting.length > 0}
-  <Notice kind="bad" text={text.failed(outbox.problem)}>
+  <Notice kind="bad" text={text.failed({ reason: outbox.problem })}>
     <Button onclick={() => outbox.send()}>{t.retry}</Button>
   </Notice>
   <details>

@@ -10,7 +10,7 @@ import {
 import { bracketMatching, indentOnInput, indentUnit } from '@codemirror/language';
 import { Compartment, EditorState, type Extension, type Text } from '@codemirror/state';
 import { EditorView, highlightSpecialChars, keymap, lineNumbers } from '@codemirror/view';
-import { padText } from '../strings/pad.ts';
+import { padText } from '#messages';
 import { LINE_SEPARATOR } from './changes.ts';
 import './colours.css';
 import { LANGUAGES } from './languages.ts';

@@ -2,7 +2,7 @@
 import { announce } from '../../parts/announce.svelte.ts';
 import type { Job } from '../runner/protocol.ts';
 import { run, type RunResult } from '../runner/run.ts';
-import { padText } from '../strings/pad.ts';
+import { outcomeLabel } from './outcomeLabel.ts';
 
 export class Execution {
   phase = $state<'loading' | 'running' | null>(null);
@@ -17,7 +17,7 @@ export class Execution {
     this.interruption = null;
     try {
       const result = await run(job, { signal, onPhase: (phase) => (this.phase = phase) });
-      announce(padText.outcome(result));
+      announce(outcomeLabel(result));
       return result;
     } catch {
       this.interruption = signal.aborted ? 'stopped' : 'failed';

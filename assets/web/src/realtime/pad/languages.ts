@@ -1,6 +1,6 @@
 // The languages that the pad offers. Each one's highlighting is loaded on demand.
 import type { Extension } from '@codemirror/state';
-import { padText } from '../strings/pad.ts';
+import { padText } from '#messages';
 
 interface Language {
   name: string;

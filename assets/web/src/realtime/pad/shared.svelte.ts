@@ -4,7 +4,7 @@ import { saying } from '../../api/client.ts';
 import { freshId } from '../../api/id.ts';
 import type { Id } from '../../api/types.ts';
 import type { Room } from '../../room/room.svelte.ts';
-import { padText } from '../strings/pad.ts';
+import { padText } from '#messages';
 import { toast } from '../../ui/toast.svelte.ts';
 import { padApi } from './api.ts';
 import { difference } from './changes.ts';

@@ -1,6 +1,6 @@
 <!-- The text that a program reads as its standard input. -->
 <script lang="ts">
-  import { inputText } from '../strings/runner.ts';
+  import { inputText } from '#messages';
   import TextField from '../../ui/TextField.svelte';
 
   let { value = $bindable() }: { value: string } = $props();

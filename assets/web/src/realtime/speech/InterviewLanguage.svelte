@@ -4,10 +4,11 @@
   import { saying } from '../../api/client.ts';
   import { transcriptionApi } from '../api/transcription.ts';
   import type { Id } from '../../api/types.ts';
-  import { transcriptionText as s } from '../strings/transcription.ts';
+  import { transcriptionText as s } from '#messages';
   import Loaded from '../../ui/Loaded.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';
   import LanguageSelect from './LanguageSelect.svelte';
+  import { spokenLanguageName } from './languageName.ts';
 
   let { interview, onsaved }: { interview: Id; onsaved?: () => void } = $props();
   const id = untrack(() => interview);
@@ -30,7 +31,7 @@
       about = s.saved;
       onsaved?.();
     } catch (failure) {
-      error = s.unsaved(saying(failure));
+      error = s.unsaved({ why: saying(failure) });
     }
     pending = null;
   }
@@ -39,7 +40,9 @@
 <Loaded resource={setup}>
   {#snippet children({ chosen, spoken_language })}
     <LanguageSelect
-      fallback={s.byDefault(chosen ? null : spoken_language)}
+      fallback={chosen
+        ? s.byDefault
+        : s.byDefaultNamed({ language: spokenLanguageName(spoken_language) })}
       {about}
       {error}
       bind:value={() => pending ?? chosen ?? '', (code) => void save(code)}

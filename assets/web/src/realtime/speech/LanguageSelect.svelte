@@ -1,9 +1,11 @@
 <!-- The choice of a spoken language. An empty value stands for the default. -->
 <script lang="ts">
   import { api } from '../../api/routes.ts';
-  import { languageName, transcriptionText as s } from '../strings/transcription.ts';
+  import { transcriptionText as s } from '#messages';
   import { Resource } from '../../ui/resource.svelte.ts';
   import Select from '../../ui/Select.svelte';
+  import { spokenLanguageName } from './languageName.ts';
+  import { capitalised } from '../../formats.ts';
 
   interface Props {
     value: string;
@@ -20,7 +22,7 @@
     uk ur uz vi yi yo zh`.split(/\s+/);
   const speech = new Resource(api.speech);
 
-  const option = (code: string) => ({ value: code, label: languageName(code) });
+  const option = (code: string) => ({ value: code, label: capitalised(spokenLanguageName(code)) });
   let options = $derived.by(() => {
     const codes = !value || ['auto', ...CODES].includes(value) ? CODES : [...CODES, value];
     const named = codes.map(option).sort((a, b) => a.label.localeCompare(b.label));

@@ -24,6 +24,11 @@ export function talkShare(lines: readonly Line[], candidate: Id): number | null 
   return own > 0 && own < all ? own / all : null;
 }
 
+// At least one, so that a short passage does not read as empty.
+export function minutesOf(ms: number): number {
+  return Math.max(1, Math.round(ms / 60_000));
+}
+
 export function elapsed(ms: number): string {
   const seconds = Math.max(0, Math.floor(ms / 1000));
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;

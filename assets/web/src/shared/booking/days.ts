@@ -1,6 +1,7 @@
 // Slots by day, and their labels, in the candidate's time zone.
 import type { Time } from '../../api/types.ts';
 import { momentOf, wallOf } from '../../positions/zone.ts';
+import { dateFormat } from '../../formats.ts';
 
 export interface SlotDay {
   date: string;
@@ -23,7 +24,7 @@ const FORMATS = {
 const SIX_DAYS_MS = 6 * 86_400_000;
 
 export function label(at: Time, timeZone: string, format: keyof typeof FORMATS): string {
-  return new Date(at).toLocaleString(undefined, { ...FORMATS[format], timeZone });
+  return dateFormat({ ...FORMATS[format], timeZone }).format(new Date(at));
 }
 
 // The slots must be in order.

@@ -1,7 +1,7 @@
 <!-- A CV as a document: a PDF in the browser's own viewer, its text set as a page, or a photo. -->
 <script lang="ts">
   import type { CandidateCv } from '../api/candidates.ts';
-  import { cvText as s } from '../strings/cv.ts';
+  import { cvText as s } from '#messages';
   import CvPhoto from './CvPhoto.svelte';
   import Highlighted from './Highlighted.svelte';
 
@@ -39,10 +39,10 @@
 {#if pdf}
   <!-- A new frame for each file, because a new address would add a step to Back. -->
   {#key cv.uploaded_at}
-    <iframe title={s.of(name)} src="{pdf}#navpanes=0&toolbar=0&view=FitH"></iframe>
+    <iframe title={s.of({ name })} src="{pdf}#navpanes=0&toolbar=0&view=FitH"></iframe>
   {/key}
 {:else if cv.text}
-  <article aria-label={s.of(name)}>
+  <article aria-label={s.of({ name })}>
     {#each lines as line, n (n)}<p class={styleOf(line.trim(), n)} dir="auto">
         <Highlighted text={line} {search} />
       </p>{/each}

@@ -1,7 +1,7 @@
 <!-- A CV without text: the picture if the browser can show it, or else a hint to download it. -->
 <script lang="ts">
   import type { CandidateCv } from '../api/candidates.ts';
-  import { cvText as s } from '../strings/cv.ts';
+  import { cvText as s } from '#messages';
 
   let { name, cv, url }: { name: string; cv: CandidateCv; url: string } = $props();
   // The time makes the browser load a replaced file.
@@ -12,7 +12,9 @@
 </script>
 
 {#if cv.media_type.startsWith('image/') && failed !== src}
-  <a href={src} target="_blank"><img {src} alt={s.of(name)} onerror={() => (failed = src)} /></a>
+  <a href={src} target="_blank">
+    <img {src} alt={s.of({ name })} onerror={() => (failed = src)} />
+  </a>
 {:else}
   <p class="soft">{s.noText}</p>
 {/if}

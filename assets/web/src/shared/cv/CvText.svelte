@@ -3,7 +3,7 @@
   import type { Snippet } from 'svelte';
   import type { CandidateCv } from '../api/candidates.ts';
   import { dateTime } from '../../formats.ts';
-  import { cvText as s } from '../strings/cv.ts';
+  import { cvText as s } from '#messages';
 
   interface Props {
     url: string;
@@ -18,7 +18,9 @@
 <div class="row apart">
   <p class="small file">
     <strong><bdi>{cv.file_name}</bdi></strong><br />
-    <span class="soft">{s.uploaded(cv.by_candidate, dateTime(cv.uploaded_at))}</span>
+    <span class="soft">
+      {s.uploaded({ byCandidate: cv.by_candidate, when: dateTime(cv.uploaded_at) })}
+    </span>
   </p>
   <div class="row">
     <a class="button" href={url} download>{s.download}</a>
@@ -28,7 +30,7 @@
 {#if cv.text}
   <!-- It scrolls, so the keyboard must reach it. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <div class="text small" role="region" aria-label={s.of(name)} tabindex="0" dir="auto">
+  <div class="text small" role="region" aria-label={s.of({ name })} tabindex="0" dir="auto">
     {cv.text}
   </div>
 {:else}

@@ -3,7 +3,7 @@
   import { ApiError, isHeld, saying } from '../../api/client.ts';
   import { CV_TYPES, withinLimit } from './cvFile.ts';
   import Notice from '../../parts/Notice.svelte';
-  import { cvText as s } from '../strings/cv.ts';
+  import { cvText as s } from '#messages';
   import DropZone from '../../ui/DropZone.svelte';
 
   interface Props {
@@ -18,12 +18,12 @@
   let problem = $state('');
 
   async function send(file: File): Promise<void> {
-    [busy, status, problem] = [true, s.uploading(file.name), ''];
+    [busy, status, problem] = [true, s.uploading({ file: file.name }), ''];
     try {
       const fitted = await withinLimit(file);
       if (fitted.size > BYTES_MAX) throw new Error(s.tooLarge);
       await upload(fitted);
-      status = s.done(file.name);
+      status = s.done({ file: file.name });
     } catch (error) {
       [status, problem] = ['', explain(error)];
     } finally {

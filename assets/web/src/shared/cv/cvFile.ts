@@ -1,6 +1,6 @@
 // Which files can be a CV, and why one was refused.
 import { ApiError } from '../../api/client.ts';
-import { cvFileText as s } from '../strings/apply.ts';
+import { cvFileText as s } from '#messages';
 import { asSmallerPhoto } from './pictures.ts';
 
 // A Pages file can be chosen, so that its owner learns what to do. Without HEIC, an iPhone sends JPEG.

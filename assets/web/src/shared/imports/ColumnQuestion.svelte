@@ -1,7 +1,8 @@
 <!-- Asks which of several columns to use, and shows the first values of each. -->
 <script lang="ts">
-  import { imports as s } from '../strings/imports.ts';
+  import { imports as s } from '#messages';
   import type { ColumnChoice, ColumnField } from './api.ts';
+  import { shortened } from './shortened.ts';
 
   interface Props {
     choice: ColumnChoice;
@@ -40,7 +41,12 @@
           checked={identity(columns) === identity(fields)}
           onchange={() => answer(columns)}
         />
-        <span>{heading} <span class="small soft">{s.examples(examples)}</span></span>
+        <span>
+          {heading}
+          <span class="small soft">
+            {examples.map((text) => shortened(text, 'example')).join(' · ')}
+          </span>
+        </span>
       </label>
     {/each}
   </div>

@@ -1,7 +1,7 @@
 <!-- The drop zone for a list of people. Choosing a file opens its preview. -->
 <script lang="ts">
   import Notice from '../../parts/Notice.svelte';
-  import { imports as s } from '../strings/imports.ts';
+  import { imports as s } from '#messages';
   import DropZone from '../../ui/DropZone.svelte';
   import type { ListImport } from './list.svelte.ts';
 

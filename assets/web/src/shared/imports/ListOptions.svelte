@@ -2,12 +2,13 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import Field from '../../parts/Field.svelte';
-  import { imports as s } from '../strings/imports.ts';
+  import { imports as s } from '#messages';
   import Checkbox from '../../ui/Checkbox.svelte';
   import Disclosure from '../../ui/Disclosure.svelte';
   import type { ColumnField, PeopleList } from './api.ts';
   import ColumnQuestion from './ColumnQuestion.svelte';
   import type { ListImport } from './list.svelte.ts';
+  import { shortened } from './shortened.ts';
 
   interface Props {
     list: ListImport;
@@ -83,7 +84,7 @@
 {/if}
 {#if preview.hidden_rows}
   <Checkbox
-    label={s.includeHidden(preview.hidden_rows.lines.length)}
+    label={s.includeHidden({ n: preview.hidden_rows.lines.length })}
     checked={!list.options.skip_hidden}
     onchange={(checked) => list.reread({ ...list.options, skip_hidden: !checked })}
   />
@@ -93,7 +94,7 @@
     <div class="columns">
       {#each preview.columns as { heading, example }, n (n)}
         {#if example !== null}
-          <Field name="column_{n}" label={heading} about={s.example(example)}>
+          <Field name="column_{n}" label={heading} about={shortened(example, 'example')}>
             {#snippet children(wiring)}
               <select
                 {...wiring}

@@ -4,11 +4,12 @@
   import { asSentence } from '../../lib/errors.ts';
   import Notice from '../../parts/Notice.svelte';
   import Wide from '../../parts/Wide.svelte';
-  import { imports as s } from '../strings/imports.ts';
+  import { imports as s, t } from '#messages';
   import Button from '../../ui/Button.svelte';
   import type { PeopleList } from './api.ts';
   import { isImportable, type ListImport } from './list.svelte.ts';
   import ListOptions from './ListOptions.svelte';
+  import { shortened } from './shortened.ts';
 
   interface Props {
     list: ListImport;
@@ -36,14 +37,27 @@
   let hasOther = $derived(profiles && ready.some((row) => row.other.length > 0));
 
   onMount(() => title?.focus());
+
+  function quotedTitle({ text }: { text: string }): string {
+    return t.quoted({ text: shortened(text, 'title') });
+  }
+
+  function otherValues(pairs: string[][]): string {
+    const values = pairs.map(([label = '', value = '']) => t.labelled({ label, value }));
+    return shortened(values.join(' · '), 'row');
+  }
 </script>
 
 <section class="stack preview" aria-busy={list.reading} inert={busy}>
   <div>
-    <h3 tabindex="-1" bind:this={title}>{s.preview(list.file?.name)}</h3>
-    <p role="status">{list.reading ? s.reading : s.summary(ready.length, rejected.length)}</p>
+    <h3 tabindex="-1" bind:this={title}>
+      {list.file ? s.previewOf({ file: list.file.name }) : s.preview}
+    </h3>
+    <p role="status">
+      {list.reading ? s.reading : s.summary({ ready: ready.length, rejected: rejected.length })}
+    </p>
     {#if preview.titles.length > 0}
-      <p class="small soft">{s.titles(preview.titles.map(({ text }) => text))}</p>
+      <p class="small soft">{s.titles({ titles: preview.titles.map(quotedTitle).join(', ') })}</p>
     {/if}
   </div>
   {#if list.error}
@@ -74,14 +88,16 @@
               </td>
               <td class="value email">{row.email}</td>
               {#each details as key (key)}<td class="value">{row[key] ?? ''}</td>{/each}
-              {#if hasOther}<td class="soft other">{s.otherValues(row.other)}</td>{/if}
+              {#if hasOther}<td class="soft other">{otherValues(row.other)}</td>{/if}
             {:else}
               <td class="other" colspan={2 + details.length + Number(hasOther)}>
                 <span class="problem">
                   <span aria-hidden="true">▲</span>
-                  {s.skipped(asSentence(row.problem))}
+                  {s.skipped({ reason: asSentence(row.problem) })}
                 </span>
-                <span class="soft">{s.excerpt(row.name && !row.email ? row.name : row.text)}</span>
+                <span class="soft">
+                  {shortened(row.name && !row.email ? row.name : row.text, 'row')}
+                </span>
               </td>
             {/if}
           </tr>
@@ -92,7 +108,7 @@
   {#if showsAll || rows.length < total}
     <div>
       <button class="button quiet flush" type="button" onclick={() => (showsAll = !showsAll)}>
-        {showsAll ? s.showFewer : s.showAll(total)}
+        {showsAll ? s.showFewer : s.showAll({ n: total })}
       </button>
     </div>
   {/if}

@@ -7,7 +7,7 @@
   import FormTrouble from '../../parts/FormTrouble.svelte';
   import Modal from '../../parts/Modal.svelte';
   import Notice from '../../parts/Notice.svelte';
-  import { t } from '../../strings.ts';
+  import { emailText as s, t } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Disclosure from '../../ui/Disclosure.svelte';
   import ProgressBar from '../../ui/ProgressBar.svelte';
@@ -17,7 +17,6 @@
   import RecipientList from './RecipientList.svelte';
   import RecipientPreview from './RecipientPreview.svelte';
   import { type Addressee, type MailContext, type OnProgress, PLACEHOLDERS } from './recipients.ts';
-  import { emailText as s } from './strings.ts';
 
   interface Action {
     label: (recipients: number) => string;
@@ -116,7 +115,12 @@
     {#if !sendsMail}<Notice text={s.noMail} />{/if}
     {#if people.length > 1}
       <div class="recipients">
-        <Disclosure title={s.to(chosen.length, people.length)} open={hasRemarks}>
+        <Disclosure
+          title={chosen.length === people.length
+            ? s.to({ count: people.length })
+            : s.toSome({ count: chosen.length, all: people.length })}
+          open={hasRemarks}
+        >
           <RecipientList {people} {omitted} />
         </Disclosure>
       </div>
@@ -150,7 +154,7 @@
       {#if form.problem}<FormTrouble {form} />{/if}
       {#if progress.all > 1 && (form.busy || (form.problem && progress.done > 0))}
         {@const { done, all, isSending } = progress}
-        <ProgressBar label={s.progress(done, all)} share={done / all} />
+        <ProgressBar label={s.progress({ done, all })} share={done / all} />
         {#if form.problem && isSending}<p class="small">{s.retry}</p>{/if}
       {/if}
       <div class="row">

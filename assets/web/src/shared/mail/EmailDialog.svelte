@@ -8,7 +8,7 @@
   import { mailApi } from '../api/mail.ts';
   import GroupEmail from './GroupEmail.svelte';
   import { Mailing } from './mailing.ts';
-  import { emailText as s } from './strings.ts';
+  import { emailText as s } from '#messages';
   import { byOutcome, type Group } from './templates.ts';
 
   interface Props {
@@ -41,7 +41,7 @@
     const kinds = (['queued', 'marked', 'skipped'] as const).filter((one) => mailing[one].size > 0);
     onclose();
     if (kinds.length === 0) return;
-    const text = kinds.map((kind) => s[kind](mailing[kind].size)).join(' ');
+    const text = kinds.map((kind) => s[kind]({ n: mailing[kind].size })).join(' ');
     toast.show(text, kinds[0] === 'marked' ? undo : undefined);
     ondone?.();
   }

@@ -9,8 +9,9 @@
   import { MessageDraft } from './draft.svelte.ts';
   import type { Mailing, Recipient } from './mailing.ts';
   import { type Addressee, emailTo, type MailContext, type OnProgress } from './recipients.ts';
-  import { emailText as s } from './strings.ts';
+  import { emailText as s } from '#messages';
   import { type Group, isInformed, OUTCOMES, TEMPLATE_OF } from './templates.ts';
+  import { someNames } from '../staffing/someNames.ts';
 
   interface Props {
     position: string;
@@ -48,7 +49,7 @@
   function history({ sent: [last], told }: Recipient): string {
     if (!last) return told ? s.told : '';
     const when = dateTime(last.at);
-    return last.mail === 'failed' ? s.failed(when) : s.earlier(when, last.subject);
+    return last.mail === 'failed' ? s.failed({ when }) : s.earlier({ when, subject: last.subject });
   }
   // Without a decision, only this very draft counts: a reload may have interrupted its sending.
   function hasHeard(one: Recipient): boolean {
@@ -68,18 +69,18 @@
 </script>
 
 <Composer
-  title={s.title(namesOf(people))}
+  title={s.title({ names: namesOf(people), count: namesOf(people).length })}
   {context}
   people={addressees}
   {unselected}
   {draft}
-  send={{ label: s.send, run: send }}
+  send={{ label: (n) => s.send({ n }), run: send }}
   mark={decided === 'decline' ? { label: () => s.mark, run: mark } : null}
   skip={step < steps ? { label: () => s.skip, run: onnext } : null}
   {onclose}
 >
   {#snippet intro()}
-    {#if steps > 1}<p class="soft">{s.step(step, steps)}</p>{/if}
+    {#if steps > 1}<p class="soft">{s.step({ n: step, all: steps })}</p>{/if}
   {/snippet}
   {#snippet template()}
     <Select
@@ -90,7 +91,7 @@
       bind:value={outcome}
     />
     {#if outcome !== 'blank' && mismatched.length > 0}
-      <Notice kind="warn" text={s.mismatch(namesOf(mismatched))} />
+      <Notice kind="warn" text={s.mismatch({ names: someNames(namesOf(mismatched)) })} />
     {/if}
   {/snippet}
 </Composer>

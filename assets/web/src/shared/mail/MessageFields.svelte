@@ -3,7 +3,8 @@
   import Button from '../../ui/Button.svelte';
   import TextField from '../../ui/TextField.svelte';
   import type { EmailText } from '../api/mail.ts';
-  import { emailText as s } from './strings.ts';
+  import { emailText as s } from '#messages';
+  import { lookUp } from '../../lib/names.ts';
 
   interface Props {
     message: EmailText;
@@ -47,7 +48,7 @@
   <div class="insert small" role="group" aria-label={s.insert}>
     <span class="soft" aria-hidden="true">{s.insert}</span>
     {#each placeholders as name (name)}
-      <Button onclick={() => insert(name)}>{s.placeholders[name] ?? name}</Button>
+      <Button onclick={() => insert(name)}>{lookUp(s.placeholders, name) ?? name}</Button>
     {/each}
   </div>
 </div>

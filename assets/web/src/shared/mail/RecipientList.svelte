@@ -5,7 +5,7 @@
   import Button from '../../ui/Button.svelte';
   import Checkbox from '../../ui/Checkbox.svelte';
   import type { Addressee } from './recipients.ts';
-  import { emailText as s } from './strings.ts';
+  import { emailText as s } from '#messages';
 
   interface Props {
     people: readonly Addressee[];
@@ -58,7 +58,9 @@
       </li>
     {/each}
     {#if people.length > shown}
-      <li><Button onclick={() => (shown += PAGE)}>{s.showMore(people.length - shown)}</Button></li>
+      <li>
+        <Button onclick={() => (shown += PAGE)}>{s.showMore({ n: people.length - shown })}</Button>
+      </li>
     {/if}
   </ul>
 </div>

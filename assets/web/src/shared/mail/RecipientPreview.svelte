@@ -6,7 +6,7 @@
   import Button from '../../ui/Button.svelte';
   import type { EmailText } from '../api/mail.ts';
   import { type Addressee, emailTo, type MailContext } from './recipients.ts';
-  import { emailText as s } from './strings.ts';
+  import { emailText as s } from '#messages';
   import { mailTo } from './templates.ts';
 
   interface Props {
@@ -30,14 +30,14 @@
   <figure aria-label={s.preview}>
     <figcaption>
       <p aria-live="polite">
-        {s.previewFor(person.display_name)}<br />
+        {s.previewFor({ name: person.display_name })}<br />
         <span class="small soft">{person.email ?? s.noAddress}</span>
       </p>
       {#if people.length > 1}
         <Button variant="quiet" aria-label={s.previous} onclick={() => move(-1)}>
           <ChevronLeft />
         </Button>
-        <span class="small soft number place">{s.place(place + 1, people.length)}</span>
+        <span class="small soft number place">{s.place({ n: place + 1, all: people.length })}</span>
         <Button variant="quiet" aria-label={s.next} onclick={() => move(1)}>
           <ChevronRight />
         </Button>
@@ -51,7 +51,7 @@
             label={s.textToCopy}
             value={email.text}
             rows={8}
-            copyLabel={s.copyTo(person.display_name)}
+            copyLabel={s.copyTo({ name: person.display_name })}
           >
             {#if person.email}<Button href={mailTo(person.email, email)}>{s.write}</Button>{/if}
           </CopyText>

@@ -4,7 +4,7 @@
   import type { ApiToken } from '../../api/types.ts';
   import { date, day } from '../../formats.ts';
   import { announce } from '../../parts/announce.svelte.ts';
-  import { accountText } from '../strings/account.ts';
+  import { accountText } from '#messages';
   import ActionMenu from '../../ui/ActionMenu.svelte';
   import Button from '../../ui/Button.svelte';
   import Confirm from '../../ui/Confirm.svelte';
@@ -20,8 +20,10 @@
   let revoking = $state.raw<ApiToken | null>(null);
 
   function detail({ read_only, expires_at, last_used_on }: ApiToken): string {
-    const used = last_used_on ? s.used(day(last_used_on)) : s.unused;
-    return [read_only ? s.onlyReads : s.writes, s.until(date(expires_at)), used].join(' · ');
+    const used = last_used_on ? s.used({ day: day(last_used_on) }) : s.unused;
+    return [read_only ? s.onlyReads : s.writes, s.until({ when: date(expires_at) }), used].join(
+      ' · ',
+    );
   }
   async function revoke(id: string): Promise<void> {
     await api.removeToken(id, owner);
@@ -37,7 +39,7 @@
         {#each items as token (token.id)}
           {@const actions = [{ label: s.remove, danger: true, run: () => (revoking = token) }]}
           <ListItem title={token.name} detail={detail(token)}>
-            <ActionMenu name={s.actions(token.name)} {actions} />
+            <ActionMenu name={s.actions({ name: token.name })} {actions} />
           </ListItem>
         {/each}
       </ul>
@@ -55,7 +57,7 @@
   {@const { id, name } = revoking}
   <Confirm
     danger
-    title={s.removeTitle(name)}
+    title={s.removeTitle({ name })}
     text={s.removeAbout}
     action={s.remove}
     run={() => revoke(id)}

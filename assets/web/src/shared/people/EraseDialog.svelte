@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { Form } from '../../parts/form.svelte.ts';
-  import { accountText } from '../strings/account.ts';
+  import { accountText } from '#messages';
   import FormDialog from '../../ui/FormDialog.svelte';
   import TextField from '../../ui/TextField.svelte';
 
@@ -20,7 +20,9 @@
   const s = accountText.data;
   const form = new Form();
   let typed = $state('');
-  let mismatch = $derived(typed.trim().toLowerCase() === email ? undefined : s.typeWrong(email));
+  let mismatch = $derived(
+    typed.trim().toLowerCase() === email ? undefined : s.typeWrong({ email }),
+  );
 </script>
 
 <FormDialog
@@ -41,7 +43,7 @@
   {/each}
   <TextField
     name="typed"
-    label={s.type(email)}
+    label={s.type({ email })}
     autocomplete="off"
     inputmode="email"
     error={form.errors['typed']}

@@ -4,7 +4,7 @@
   import CopyField from '../../parts/CopyField.svelte';
   import { Form, needed } from '../../parts/form.svelte.ts';
   import Modal from '../../parts/Modal.svelte';
-  import { accountText } from '../strings/account.ts';
+  import { accountText } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Checkbox from '../../ui/Checkbox.svelte';
   import FormDialog from '../../ui/FormDialog.svelte';
@@ -19,7 +19,7 @@
   let { owner, ondone, onclose }: Props = $props();
   const s = accountText.tokens;
   const DAY_SECONDS = 86_400;
-  const LIFETIMES = [30, 90, 365].map((value) => ({ value, label: s.days(value) }));
+  const LIFETIMES = [30, 90, 365].map((value) => ({ value, label: s.days({ n: value }) }));
   const form = new Form();
   let name = $state('');
   let days = $state(90);

@@ -2,7 +2,7 @@
 <script lang="ts">
   import X from '@lucide/svelte/icons/x';
   import { elapsed } from '../answers/figures.ts';
-  import { quoteText as s } from '../strings/quotes.ts';
+  import { quoteText as s, t } from '#messages';
   import Button from '../../ui/Button.svelte';
   import type { ScorecardQuote } from './api.ts';
 
@@ -29,15 +29,17 @@
       <p class="soft">{quote.status === 'erased' ? s.erased : s.removed}</p>
     {:else}
       <p>
-        {#if !quote.by_candidate}<span class="soft"><bdi>{quote.speaker}</bdi>:</span>{/if}
-        <bdi class:soft={quote.status === 'corrected'}>“{quote.text}”</bdi>
-        <a class="small" href={quote.link} aria-label={s.inTranscript(time)} onclick={open}>
+        {#if !quote.by_candidate}<span class="soft">
+            <bdi>{quote.speaker}</bdi>{t.labelled({ label: '', value: '' })}
+          </span>{/if}
+        <bdi class:soft={quote.status === 'corrected'}>{t.quoted({ text: quote.text })}</bdi>
+        <a class="small" href={quote.link} aria-label={s.inTranscript({ time })} onclick={open}>
           {time}
         </a>
       </p>
     {/if}
     {#if quote.corrected_text !== null}
-      <p><strong>{s.corrected}</strong> <bdi>“{quote.corrected_text}”</bdi></p>
+      <p><strong>{s.corrected}</strong> <bdi>{t.quoted({ text: quote.corrected_text })}</bdi></p>
     {/if}
     {#each quote.disputes as dispute, index (index)}
       <p><strong>{s.disputed}</strong> <bdi>{dispute}</bdi></p>
@@ -45,7 +47,11 @@
   </div>
   {#if onremove}
     <span class="remove no-print">
-      <Button variant="quiet" aria-label={s.remove(time)} onclick={() => onremove(quote)}>
+      <Button
+        variant="quiet"
+        aria-label={time ? s.removeAt({ time }) : s.remove}
+        onclick={() => onremove(quote)}
+      >
         <X />
       </Button>
     </span>

@@ -1,7 +1,7 @@
 <!-- What an interviewer recommends. -->
 <script lang="ts">
   import type { Recommendation } from '../../api/hiring.ts';
-  import { debrief } from '../../strings/debrief.ts';
+  import { debrief } from '#messages';
 
   let { recommendation }: { recommendation: Recommendation } = $props();
   const TONES = { strong_no: 'bad', no: 'warn', yes: 'info', strong_yes: 'good' };

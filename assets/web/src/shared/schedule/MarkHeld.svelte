@@ -3,8 +3,7 @@
   import { saying } from '../../api/client.ts';
   import Modal from '../../parts/Modal.svelte';
   import Notice from '../../parts/Notice.svelte';
-  import { heldText as s } from '../strings/held.ts';
-  import { t } from '../../strings.ts';
+  import { heldText as s, t } from '#messages';
   import Button from '../../ui/Button.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
   import { refreshToday } from '../today/today.svelte.ts';

@@ -2,16 +2,18 @@
 <script lang="ts">
   import type { Report } from '../../api/types.ts';
   import { percent, whole } from '../../formats.ts';
-  import { t } from '../../strings.ts';
-  import { reportText } from '../strings/report.ts';
+  import { reportText, t } from '#messages';
 
   let { report }: { report: Report } = $props();
 
   let facts = $derived([
-    [t.signals.words_per_minute, fact('words_per_minute', (v) => reportText.report.wpm(whole(v)))],
+    [
+      t.signals.words_per_minute,
+      fact('words_per_minute', (v) => reportText.report.wpm({ n: whole(v) })),
+    ],
     [t.signals.pause_share, fact('pause_share', percent)],
-    [t.signals.filler_rate, fact('filler_rate', (v) => `${whole(v)} ${t.per100}`)],
-    [t.signals.length_words, fact('length_words', (v) => t.room.words(Math.round(v)))],
+    [t.signals.filler_rate, fact('filler_rate', (v) => reportText.report.per100({ n: whole(v) }))],
+    [t.signals.length_words, fact('length_words', (v) => t.room.words({ n: Math.round(v) }))],
   ]);
 
   function fact(name: string, shown: (value: number) => string): string {

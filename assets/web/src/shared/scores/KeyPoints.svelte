@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Content, Point } from '../../api/types.ts';
   import { inInterviewerVoice } from '../kits/voice.ts';
-  import { content as s } from '../strings/content.ts';
+  import { content as s } from '#messages';
   import { slice } from '../../report/spans.ts';
 
   interface Props {
@@ -28,7 +28,7 @@
     {#each content.red_flags ?? [] as flag, n (n)}
       <li data-red-flag>
         <span class="badge warn">{s.contradicted}</span>
-        {s.redFlag(worded(flag.text))}
+        {s.redFlag({ flag: worded(flag.text).replace(/\.$/, '') })}
         <q class="small soft">{slice(text, flag.from, flag.to)}</q>
       </li>
     {/each}

@@ -1,6 +1,6 @@
 // Facts about a report that several of its views need.
 import type { Report } from '../../api/types.ts';
-import { reportText } from '../strings/report.ts';
+import { reportText } from '#messages';
 
 // Imported from the previous system, which kept figures and no answers.
 export function isImported(report: Report): boolean {
@@ -12,5 +12,7 @@ export function hasReview(report: Report): boolean {
 }
 
 export function calibrationLine({ calibration }: Report): string {
-  return calibration ? reportText.report.printed(calibration.version, calibration.sha256) : '';
+  return calibration
+    ? reportText.report.printed({ version: calibration.version, hash: calibration.sha256 })
+    : '';
 }

@@ -1,7 +1,7 @@
 <!-- Lets an interviewer decline on the page that their invitation links to. -->
 <script lang="ts">
   import { staffing } from '../api/staffing.ts';
-  import { staffingText } from '../strings/staffing.ts';
+  import { staffingText } from '#messages';
   import Button from '../../ui/Button.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';
   import { attendAgain } from './attendance.ts';

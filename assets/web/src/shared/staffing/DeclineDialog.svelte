@@ -1,7 +1,7 @@
 <!-- Declines an interview. It asks first, because the email to the organiser cannot be undone. -->
 <script lang="ts">
   import { staffing } from '../api/staffing.ts';
-  import { staffingText } from '../strings/staffing.ts';
+  import { staffingText } from '#messages';
   import Confirm from '../../ui/Confirm.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
 
@@ -22,4 +22,4 @@
   }
 </script>
 
-<Confirm title={s.title(name)} text={s.about} action={s.action} {run} {onclose} />
+<Confirm title={s.title({ name })} text={s.about} action={s.action} {run} {onclose} />

@@ -8,8 +8,8 @@
   import { nearTime } from '../rounds/times.ts';
   import { Form } from '../../parts/form.svelte.ts';
   import { decides } from '../../lib/roles.ts';
-  import { staffingText } from '../strings/staffing.ts';
-  import { todayText } from '../strings/today.ts';
+  import { list } from '../../formats.ts';
+  import { staffingText } from '#messages';
   import Checkbox from '../../ui/Checkbox.svelte';
   import FormDialog from '../../ui/FormDialog.svelte';
   import Loaded from '../../ui/Loaded.svelte';
@@ -53,7 +53,7 @@
     positions
       .map((one) => ({
         ...one,
-        facts: [...one.rounds, one.booking_links > 0 && s.links(one.booking_links)],
+        facts: [...one.rounds, one.booking_links > 0 && s.links({ n: one.booking_links })],
       }))
       .filter(({ facts }) => facts.some(Boolean)),
   );
@@ -62,14 +62,14 @@
   );
   let busy = $derived(work.value?.interviews.filter(({ status }) => status === 'busy').length ?? 0);
   let leftOver = $derived([
-    outside > 0 && s.outside(outside),
-    busy > 0 && s.busy(busy),
+    outside > 0 && s.outside({ n: outside }),
+    busy > 0 && s.busy({ n: busy }),
     disabling && (busy > 0 || !interviewer) && s.ownersReplace,
     interviewer && s.merges,
   ]);
 
   function itemOf({ candidates, title, at }: TodayInterview): WorkItem {
-    return { title: todayText.people(candidates) || title, facts: [at && nearTime(at), title] };
+    return { title: list(candidates) || title, facts: [at && nearTime(at), title] };
   }
   function optionsOf(
     people: { id: string; display_name: string }[],
@@ -88,7 +88,7 @@
 </script>
 
 <FormDialog
-  title={(disabling ? s.disableTitle : s.title)(person.display_name)}
+  title={(disabling ? s.disableTitle : s.title)({ name: person.display_name })}
   action={!disabling ? s.action : hasChoice ? s.andDisable : s.onlyDisable}
   wide
   {form}

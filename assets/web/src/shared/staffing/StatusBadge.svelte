@@ -1,7 +1,7 @@
 <!-- Whether a colleague is free for an interview. -->
 <script lang="ts">
   import type { SubstituteStatus } from '../api/staffing.ts';
-  import { staffingText } from '../strings/staffing.ts';
+  import { staffingText } from '#messages';
   import Badge from '../../ui/Badge.svelte';
 
   let { status }: { status: SubstituteStatus } = $props();

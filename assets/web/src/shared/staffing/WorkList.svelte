@@ -12,7 +12,7 @@
 
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { staffingText } from '../strings/staffing.ts';
+  import { staffingText } from '#messages';
   import Disclosure from '../../ui/Disclosure.svelte';
   import StatusBadge from './StatusBadge.svelte';
 
@@ -40,7 +40,7 @@
     <h3>{title}</h3>
     {@render list(items.slice(0, SHOWN))}
     {#if items.length > SHOWN}
-      <Disclosure title={staffingText.handover.others(items.length - SHOWN)}>
+      <Disclosure title={staffingText.handover.others({ n: items.length - SHOWN })}>
         {@render list(items.slice(SHOWN))}
       </Disclosure>
     {/if}

@@ -1,7 +1,7 @@
 // Undoes the decline of an interview.
 import { saying } from '../../api/client.ts';
 import { staffing } from '../api/staffing.ts';
-import { staffingText } from '../strings/staffing.ts';
+import { staffingText } from '#messages';
 import { toast } from '../../ui/toast.svelte.ts';
 
 export async function attendAgain(interview: string, ondone: () => Promise<void>): Promise<void> {

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onMount, type Snippet, tick, untrack } from 'svelte';
   import { steps } from '../../parts/steps.ts';
-  import { t } from '../../strings.ts';
+  import { t } from '#messages';
 
   interface Props {
     label: string;
@@ -67,7 +67,7 @@
   {@render children()}
 </div>
 {#if running && !following && fresh > 0}
-  <div><button class="button" type="button" onclick={toEnd}>{t.room.newLines(fresh)}</button></div>
+  <div><button class="button" type="button" onclick={toEnd}>{t.room.newLines({ n: fresh })}</button></div>
 {/if}
 
 <style>

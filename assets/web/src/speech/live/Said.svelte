@@ -4,8 +4,7 @@
   import type { Time } from '../../api/types.ts';
   import { clock } from '../../formats.ts';
   import type { Line } from '../../room/fold.ts';
-  import { spoken as s } from '../../strings/spoken.ts';
-  import { t } from '../../strings.ts';
+  import { spoken as s, t } from '#messages';
   import { corrections } from './conversation.ts';
 
   interface Props {
@@ -65,7 +64,7 @@
   </p>
   {#if correct && !wrong}
     <button class="button quiet" type="button" bind:this={opener} onclick={begin}
-      >{s.correct}<span class="hidden-text">{s.correctOf(when)}</span></button
+      aria-label={s.correctOf({ when })}>{s.correct}</button
     >
   {/if}
   {@render children?.()}

@@ -1,11 +1,10 @@
 <!-- Takes one typed question or a pasted list. Text that was not added yet survives a reload. -->
 <script lang="ts">
   import Plus from '@lucide/svelte/icons/plus';
-  import { kits } from '../../../strings/kits.ts';
+  import { editorText as s, kits } from '#messages';
   import type { Draft } from '../../../lib/draft.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import Select from '../../../ui/Select.svelte';
-  import { editorText as s } from '../../strings/kitEditor.ts';
   import { type Editing, focusField } from './editing.svelte.ts';
   import { readQuestions } from './questionList.ts';
   import { COMPETENCIES_MAX, competencyFrom, questionsOf } from './structure.ts';
@@ -71,7 +70,7 @@
           bind:value={() => target, (name) => (chosen = name)}
         />
       {/if}
-      <Button onclick={submit}>{s.add(found.length)}</Button>
+      <Button onclick={submit}>{s.add({ n: found.length })}</Button>
     {/if}
     {#if kit.competencies.length < COMPETENCIES_MAX}
       <Button variant="quiet" name="competencies" onclick={addCompetency}>

@@ -1,6 +1,6 @@
 <!-- A competency's name, definition and five rating levels. -->
 <script lang="ts">
-  import { kits as s } from '../../../strings/kits.ts';
+  import { kits as s } from '#messages';
   import TextField from '../../../ui/TextField.svelte';
   import { type CompetencyEdit, LEVELS } from '../../../kits/edit.ts';
 
@@ -25,7 +25,7 @@
   <TextField
     {name}
     error={error ?? (level === 0 ? field('anchors').error : undefined)}
-    label={s.level(level)}
+    label={s.level({ level: level + 1 })}
     placeholder={s.edit.levelExample}
     rows={2}
     bind:value={() => competency.anchors[level] ?? '', (text) => (competency.anchors[level] = text)}

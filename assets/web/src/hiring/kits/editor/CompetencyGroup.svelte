@@ -2,10 +2,9 @@
 <script lang="ts">
   import { type CompetencyEdit, shift } from '../../../kits/edit.ts';
   import { announce } from '../../../parts/announce.svelte.ts';
-  import { kits } from '../../../strings/kits.ts';
+  import { editorText as s, kits, openingText } from '#messages';
   import Badge from '../../../ui/Badge.svelte';
   import Button from '../../../ui/Button.svelte';
-  import { openingText, editorText as s } from '../../strings/kitEditor.ts';
   import CompetencyFields from './CompetencyFields.svelte';
   import { type Editing, focusField } from './editing.svelte.ts';
   import QuestionRow from './QuestionRow.svelte';
@@ -23,11 +22,11 @@
   let kit = $derived(editing.kit);
   let key = $derived(competency.key);
   let index = $derived(kit.competencies.indexOf(competency));
-  let name = $derived(competency.name.trim() || kits.competencyN(index + 1));
+  let name = $derived(competency.name.trim() || kits.competencyN({ n: index + 1 }));
   const hasLevels = (levels: readonly string[]): boolean =>
     levels.every((level, at) => level === competency.anchors[at]);
   let levels = $derived.by(() => {
-    if (hasLevels(s.standardLevels)) return s.levels.standard;
+    if (hasLevels(Object.values(s.standardLevels))) return s.levels.standard;
     const isBuiltIn = editing.suggestions.value?.some((one) => hasLevels(one.competency.anchors));
     return isBuiltIn ? s.levels.library : s.levels.own;
   });
@@ -38,12 +37,12 @@
   }
   function move(by: -1 | 1, control: string): void {
     if (shift(kit.competencies, index, by)) kit.questions = grouped(kit);
-    announce(kits.edit.moved(name, index + 1, kit.competencies.length));
+    announce(kits.edit.moved({ name, at: index + 1, of: kit.competencies.length }));
     void focusField(`${control}-${key}`);
   }
   function useStandardLevels(): void {
     competency.anchors = competency.anchors.map(
-      (own, at) => own.trim() || (s.standardLevels[at] ?? ''),
+      (own, at) => own.trim() || (Object.values(s.standardLevels)[at] ?? ''),
     );
     void focusField(`competencies[${index}].anchors[0]`);
   }

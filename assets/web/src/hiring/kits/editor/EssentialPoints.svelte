@@ -1,6 +1,6 @@
 <!-- Marks the key points without which an answer is not Good. -->
 <script lang="ts">
-  import { kits as s } from '../../../strings/kits.ts';
+  import { kits as s } from '#messages';
   import Checkbox from '../../../ui/Checkbox.svelte';
   import Disclosure from '../../../ui/Disclosure.svelte';
   import { markable, POINTS_MAX } from '../essential.ts';
@@ -15,14 +15,16 @@
 </script>
 
 {#if points.length > 0}
-  <Disclosure title={s.edit.essential(count)}>
+  <Disclosure title={s.edit.essential({ n: count })}>
     <div class="stack tight" role="group" aria-label={s.fields.essential}>
       <p class="small soft">{s.edit.essentialAbout}</p>
       {#each points as point (point)}
         {@const checked = marks.includes(point)}
         <Checkbox label={point} {checked} onchange={(on) => mark(point, on)} />
       {/each}
-      {#if points.length === POINTS_MAX}<p class="small soft">{s.edit.checked(POINTS_MAX)}</p>{/if}
+      {#if points.length === POINTS_MAX}<p class="small soft">
+          {s.edit.checked({ n: POINTS_MAX })}
+        </p>{/if}
     </div>
   </Disclosure>
 {/if}

@@ -1,6 +1,6 @@
 <!-- A kit's title, role and description, and whether it is offered for practice. -->
 <script lang="ts">
-  import { kits as s } from '../../../strings/kits.ts';
+  import { kits as s } from '#messages';
   import Checkbox from '../../../ui/Checkbox.svelte';
   import TextField from '../../../ui/TextField.svelte';
   import type { KitEdit } from '../../../kits/edit.ts';

@@ -20,14 +20,12 @@
   import PageHead from '../../../parts/PageHead.svelte';
   import { go } from '../../../router.svelte.ts';
   import { session } from '../../../session.svelte.ts';
-  import { t } from '../../../strings.ts';
-  import { kits as s } from '../../../strings/kits.ts';
+  import { editorText, kits as s, openingText, t } from '#messages';
   import ActionMenu from '../../../ui/ActionMenu.svelte';
   import Button from '../../../ui/Button.svelte';
   import Confirm from '../../../ui/Confirm.svelte';
   import Disclosure from '../../../ui/Disclosure.svelte';
   import { toast } from '../../../ui/toast.svelte.ts';
-  import { editorText, openingText } from '../../strings/kitEditor.ts';
   import { isStale, loadStored, publishKit, type Stored, type Tagged } from '../api.ts';
   import Conflict from '../Conflict.svelte';
   import { minutesOf } from '../minutes.ts';
@@ -79,7 +77,7 @@
   let isPublished = $derived(version > 0 && !saver.draft && !isUnsaved);
   let status = $derived.by(() => {
     if (version === 0) return plan ? editorText.drafted : editorText.draft;
-    return saver.draft ? s.edit.versionAndDraft(version) : s.edit.version(version);
+    return saver.draft ? s.edit.versionAndDraft({ n: version }) : s.edit.version({ n: version });
   });
   let actions = $derived([
     { label: editorText.rename, run: () => void showField('title') },
@@ -114,7 +112,7 @@
     showsErrors = first !== undefined;
     publishing = !first;
     if (!first) return;
-    announce(s.lacks.count(wrong.length));
+    announce(s.lacks.count({ n: wrong.length }));
     await showField(first.field);
   }
 
@@ -127,7 +125,7 @@
 
   function onpublished(published: Tagged<WholeKit>): void {
     restart(published, published.tag);
-    toast.show(s.publish.done(published.version));
+    toast.show(s.publish.done({ version: published.version }));
     problem = (published.warnings ?? []).map(({ detail }) => asSentence(detail)).join(' ');
   }
 
@@ -177,10 +175,10 @@
 
 <EditorLayout>
   {#snippet head()}
-    {@const size = editorText.size(kit.questions.length, minutesOf(kit.questions))}
+    {@const size = editorText.size({ n: kit.questions.length, minutes: minutesOf(kit.questions) })}
     <PageHead title={name} about="{size} · {status}" back={{ href: '/kits', label: s.all }}>
       <p class="small soft" role="status" data-save={saver.saving}>{s.saving[saver.saving]}</p>
-      <ActionMenu name={s.list.moreFor(name)} {actions} />
+      <ActionMenu name={s.list.moreFor({ title: name })} {actions} />
       {#if isPublished && !plan}
         {#if decides(session.me?.role)}
           <Button variant="primary" href="/positions?new={id}">{s.publish.next}</Button>
@@ -252,8 +250,8 @@
 {#if discarding}
   <Confirm
     danger
-    title={s.drop.title(name)}
-    text={version > 0 ? s.drop.back(version) : s.drop.whole}
+    title={s.drop.title({ name })}
+    text={version > 0 ? s.drop.back({ version }) : s.drop.whole}
     action={s.drop.act}
     run={discard}
     onclose={() => (discarding = false)}

@@ -2,12 +2,11 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import { short } from '../../../kits/edit.ts';
-  import { t } from '../../../strings.ts';
+  import { libraryText as s, t } from '#messages';
   import Button from '../../../ui/Button.svelte';
   import Loaded from '../../../ui/Loaded.svelte';
   import { Resource } from '../../../ui/resource.svelte.ts';
   import SearchField from '../../../ui/SearchField.svelte';
-  import { editorText, libraryText as s } from '../../strings/kitEditor.ts';
   import { type LibraryQuestion, searchLibrary } from '../library.ts';
   import { type Editing, focusField } from './editing.svelte.ts';
   import { hasQuestion } from './structure.ts';
@@ -52,12 +51,12 @@
     <div>
       <p>{question.text}</p>
       <p class="small soft">
-        {competency.name} · {(query && kit_title) || s.points(question.looks_for.length)}
+        {competency.name} · {(query && kit_title) || s.points({ n: question.looks_for.length })}
       </p>
     </div>
     <Button
       busy={isUsed}
-      aria-label={editorText.actionOn(label, question.text)}
+      aria-label={t.labelled({ label, value: question.text })}
       onclick={() => choose(entry, index)}
     >
       {label}
@@ -75,7 +74,7 @@
   />
   {#if replaced}
     <div class="replacing">
-      <p role="alert">{s.replacing(short(replaced.text))}</p>
+      <p role="alert">{s.replacing({ name: short(replaced.text) })}</p>
       <Button onclick={() => endReplacing()}>{t.cancel}</Button>
     </div>
   {/if}
@@ -83,7 +82,11 @@
     {#if results}
       <Loaded resource={results}>
         {#snippet children({ questions, total })}
-          <p class="caption" role="status">{s.found(questions.length, total)}</p>
+          <p class="caption" role="status">
+            {questions.length < total
+              ? s.best({ shown: questions.length, total })
+              : s.found({ total })}
+          </p>
           {#each questions as entry, index (index)}{@render row(entry, index)}{/each}
         {/snippet}
       </Loaded>
@@ -93,7 +96,9 @@
           {@const offered = suggestionsFor(editing.kit, all)}
           {#each offered.slice(0, count) as { entry, line }, index (entry.question.text)}
             {#if line !== offered[index - 1]?.line}
-              <h3 class="caption">{line ? s.uncovered(short(line, LINE_CHARS)) : s.suggested}</h3>
+              <h3 class="caption">
+                {line ? s.uncovered({ line: short(line, LINE_CHARS) }) : s.suggested}
+              </h3>
             {/if}
             {@render row(entry, index)}
           {/each}

@@ -2,7 +2,7 @@
 <script lang="ts">
   import GripVertical from '@lucide/svelte/icons/grip-vertical';
   import type { QuestionEdit } from '../../../kits/edit.ts';
-  import { editorText as s } from '../../strings/kitEditor.ts';
+  import { editorText as s, t } from '#messages';
   import type { Editing } from './editing.svelte.ts';
   import { place, questionsOf } from './structure.ts';
 
@@ -63,7 +63,7 @@
   name="move-{question.key}"
   class:dragging={startY !== null}
   title={s.reorder}
-  aria-label={s.actionOn(s.reorder, question.text)}
+  aria-label={t.labelled({ label: s.reorder, value: question.text })}
   {onkeydown}
   {onpointerdown}
   {onpointermove}

@@ -1,7 +1,7 @@
 <!-- A question's fields. Those that most kits leave empty are folded. -->
 <script lang="ts">
   import Field from '../../../parts/Field.svelte';
-  import { kits as s } from '../../../strings/kits.ts';
+  import { kits as s } from '#messages';
   import Disclosure from '../../../ui/Disclosure.svelte';
   import Select from '../../../ui/Select.svelte';
   import TextField from '../../../ui/TextField.svelte';

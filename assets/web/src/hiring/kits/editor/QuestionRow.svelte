@@ -5,10 +5,9 @@
   import { saying } from '../../../api/client.ts';
   import type { QuestionEdit } from '../../../kits/edit.ts';
   import { announce } from '../../../parts/announce.svelte.ts';
-  import { kits } from '../../../strings/kits.ts';
+  import { editorText as s, kits, t } from '#messages';
   import Button from '../../../ui/Button.svelte';
   import { toast } from '../../../ui/toast.svelte.ts';
-  import { editorText as s } from '../../strings/kitEditor.ts';
   import { type Editing, focusField } from './editing.svelte.ts';
   import MoveHandle from './MoveHandle.svelte';
   import QuestionFields from './QuestionFields.svelte';
@@ -23,13 +22,13 @@
 
   let kit = $derived(editing.kit);
   let index = $derived(kit.questions.indexOf(question));
-  let name = $derived(question.text.trim() || kits.questionN(index + 1));
+  let name = $derived(question.text.trim() || kits.questionN({ n: index + 1 }));
   // A kit may alternate between its competencies. Numbers then show the order of asking.
   let isNumbered = $derived(grouped(kit).some((one, at) => one !== kit.questions[at]));
   let competencies = $derived(
     kit.competencies.map(({ key, name }, at) => ({
       value: key,
-      label: name.trim() || kits.competencyN(at + 1),
+      label: name.trim() || kits.competencyN({ n: at + 1 }),
     })),
   );
 
@@ -39,7 +38,11 @@
     const siblings = questionsOf(kit, question.competency);
     const group = competencies.find(({ value }) => value === question.competency);
     announce(
-      s.moved(siblings.indexOf(question) + 1, siblings.length, group?.label ?? s.unassigned),
+      s.moved({
+        at: siblings.indexOf(question) + 1,
+        of: siblings.length,
+        competency: group?.label ?? s.unassigned,
+      }),
     );
     void focusField(`${control}-${question.key}`);
   }
@@ -80,12 +83,16 @@
     <Button
       variant="quiet"
       name="swap-{question.key}"
-      aria-label={s.actionOn(s.swap, name)}
+      aria-label={t.labelled({ label: s.swap, value: name })}
       onclick={swap}
     >
       <RefreshCw /><span class="label">{s.swap}</span>
     </Button>
-    <Button variant="quiet" aria-label={s.actionOn(kits.edit.remove, name)} onclick={remove}>
+    <Button
+      variant="quiet"
+      aria-label={t.labelled({ label: kits.edit.remove, value: name })}
+      onclick={remove}
+    >
       <X />
     </Button>
   </div>

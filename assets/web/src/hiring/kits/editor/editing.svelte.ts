@@ -3,7 +3,7 @@ import { tick } from 'svelte';
 import { type KitEdit, type QuestionEdit, short } from '../../../kits/edit.ts';
 import { Resource } from '../../../ui/resource.svelte.ts';
 import { toast, type Toast } from '../../../ui/toast.svelte.ts';
-import { editorText as s } from '../../strings/kitEditor.ts';
+import { editorText as s } from '#messages';
 import { type LibraryQuestion, searchLibrary, suggestKit } from '../library.ts';
 import * as structure from './structure.ts';
 
@@ -48,19 +48,24 @@ export class Editing {
     }
     const name = additions[0]?.competency.name ?? '';
     const shared = additions.every(({ competency }) => competency.name === name) ? name : '';
-    this.confirm(s.added(additions.length, shared), structure.add(this.kit, additions));
+    const n = additions.length;
+    const text = shared ? s.addedTo({ n, competency: shared }) : s.added({ n });
+    this.confirm(text, structure.add(this.kit, additions));
     return true;
   }
 
   remove(key: string, name: string): void {
-    const text = s.removed(short(name, NAME_CHARS), structure.questionsOf(this.kit, key).length);
+    const text = s.removed({
+      name: short(name, NAME_CHARS),
+      n: structure.questionsOf(this.kit, key).length,
+    });
     this.confirm(text, structure.remove(this.kit, key));
   }
 
   replace(old: QuestionEdit, { question }: LibraryQuestion): void {
     this.replacing = '';
     this.swapped.push(old.text);
-    const text = s.swapped(short(question.text, NAME_CHARS));
+    const text = s.swapped({ name: short(question.text, NAME_CHARS) });
     this.confirm(text, structure.replace(this.kit, old, question));
   }
 

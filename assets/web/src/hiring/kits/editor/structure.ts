@@ -7,7 +7,7 @@ import {
   opened,
   type QuestionEdit,
 } from '../../../kits/edit.ts';
-import { editorText as s } from '../../strings/kitEditor.ts';
+import { editorText as s } from '#messages';
 
 // The server's limits.
 const QUESTIONS_MAX = 50;
@@ -34,7 +34,7 @@ export function hasQuestion(kit: KitEdit, { text }: { text: string }): boolean {
 export function competencyFrom({
   name,
   about = '',
-  anchors = s.standardLevels,
+  anchors = Object.values(s.standardLevels),
 }: Addition['competency']): CompetencyEdit {
   return { ...newCompetency(), open: false, name, about, anchors: [...anchors] };
 }
@@ -45,10 +45,11 @@ function editable(question: Addition['question'], competency: string): QuestionE
 
 // Why the additions do not fit, or empty.
 export function overflow(kit: KitEdit, additions: readonly Addition[]): string {
-  if (kit.questions.length + additions.length > QUESTIONS_MAX) return s.tooMany(QUESTIONS_MAX);
+  if (kit.questions.length + additions.length > QUESTIONS_MAX)
+    return s.tooMany({ max: QUESTIONS_MAX });
   const all = [...kit.competencies, ...additions.map(({ competency }) => competency)];
   const names = new Set(all.map(({ name }) => folded(name)));
-  return names.size > COMPETENCIES_MAX ? s.tooManyCompetencies(COMPETENCIES_MAX) : '';
+  return names.size > COMPETENCIES_MAX ? s.tooManyCompetencies({ max: COMPETENCIES_MAX }) : '';
 }
 
 export function add(kit: KitEdit, additions: readonly Addition[]): Undo {

@@ -10,7 +10,7 @@
   import Checkbox from '../../../ui/Checkbox.svelte';
   import FormDialog from '../../../ui/FormDialog.svelte';
   import { toast } from '../../../ui/toast.svelte.ts';
-  import { openingText as s } from '../../strings/kitEditor.ts';
+  import { openingText as s } from '#messages';
   import { createPosition } from './create.ts';
   import { planOf, type PositionPlan } from './plan.ts';
   import { defaultRounds } from './rounds.ts';
@@ -48,12 +48,19 @@
   }
 </script>
 
-<FormDialog title={s.title(plan.title)} action={s.publish} {form} checks={{}} {run} {onclose}>
+<FormDialog
+  title={s.title({ name: plan.title })}
+  action={s.publish}
+  {form}
+  checks={{}}
+  {run}
+  {onclose}
+>
   <ol class="stack tight">
     {#each rounds as round, index (round.id)}
       {@const assessed = kit.competencies.filter(({ id }) => round.competencies.includes(id))}
       <li>
-        <strong>{index + 1}. {s.round(round.title, round.minutes)}</strong>
+        <strong>{index + 1}. {s.round({ title: round.title, minutes: round.minutes })}</strong>
         <p class="soft">{assessed.map(({ name }) => name).join(', ')}</p>
       </li>
     {/each}

@@ -1,7 +1,6 @@
 // The rounds that a new position begins with.
 import type { KitText, Round } from '../../../api/hiring.ts';
-import { openingText } from '../../strings/kitEditor.ts';
-import { formText } from '../../strings/positionForms.ts';
+import { formText, openingText } from '#messages';
 import { minutesOf } from '../minutes.ts';
 
 const STEP_MINUTES = 5;

@@ -3,7 +3,7 @@
   import type { Position } from '../../../api/hiring.ts';
   import type { Form } from '../../../parts/form.svelte.ts';
   import { session } from '../../../session.svelte.ts';
-  import { accessText as s } from '../../strings/positionAccess.ts';
+  import { accessText as s } from '#messages';
   import Checkbox from '../../../ui/Checkbox.svelte';
   import { type Colleague, deciding } from '../../../positions/position.ts';
   import PeoplePicker from './PeoplePicker.svelte';
@@ -41,7 +41,7 @@
           bind:chosen={settings.team}
         />
       {/if}
-      <p class="small soft">{s.always(position.names[position.owner] ?? '')}</p>
+      <p class="small soft">{s.always({ owner: position.names[position.owner] ?? '' })}</p>
     </div>
   {/if}
   <Checkbox label={s.limit} about={s.limitAbout} bind:checked={settings.deciders_only} />
@@ -59,8 +59,8 @@
   {/if}
 {:else}
   {@const { restricted, owner, team, deciders } = position}
-  <p>{restricted ? s.restricted(namesOf([owner, ...team, ...deciders])) : s.open}</p>
-  <p>{s.decided(namesOf(deciders))}</p>
+  <p>{restricted ? s.restricted({ names: namesOf([owner, ...team, ...deciders]) }) : s.open}</p>
+  <p>{s.decided({ count: deciders.length, names: namesOf(deciders) })}</p>
 {/if}
 
 <style>

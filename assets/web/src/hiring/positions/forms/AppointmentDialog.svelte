@@ -5,13 +5,12 @@
   import { Form } from '../../../parts/form.svelte.ts';
   import Modal from '../../../parts/Modal.svelte';
   import Notice from '../../../parts/Notice.svelte';
-  import { appointmentText } from '../../strings/appointments.ts';
+  import { appointmentText, emailText } from '#messages';
   import Button from '../../../ui/Button.svelte';
   import Loaded from '../../../ui/Loaded.svelte';
   import { Resource } from '../../../ui/resource.svelte.ts';
   import TextField from '../../../ui/TextField.svelte';
   import { Draft } from '../../../lib/draft.svelte.ts';
-  import { emailText } from '../../../shared/mail/strings.ts';
   import { scheduleApi } from '../../../shared/schedule/api.ts';
   import { checkNote, noteBody } from '../../mail/note.ts';
   import { toast } from '../../../ui/toast.svelte.ts';
@@ -61,10 +60,10 @@
     stored.value = appointment;
     if (!isSaved) return;
     removed = gone.map(({ display_name }) => display_name);
-    finish(s.saved(name));
+    finish(s.saved({ name }));
   }
   async function cancel(): Promise<void> {
-    const text = s.cancelled(name);
+    const text = s.cancelled({ name });
     await scheduleApi.cancel(interviewId, noteBody(note.text));
     note.text = '';
     await stored.load();
@@ -80,12 +79,14 @@
   const focus = (element: HTMLElement): void => element.focus();
 </script>
 
-<Modal open title={s.title(name)} {onclose}>
+<Modal open title={name ? s.title({ name }) : s.untitled} {onclose}>
   {#if outcome}<div tabindex="-1" {@attach focus}><Notice kind="good" text={outcome} /></div>{/if}
   <Loaded resource={stored}>
     {#snippet children(appointment)}
       {#if outcome}
-        {#if removed.length > 0 && !sendsMail}<p>{s.tellRemoved(removed)}</p>{/if}
+        {#if removed.length > 0 && !sendsMail}<p>
+            {s.tellRemoved({ count: removed.length, names: removed })}
+          </p>{/if}
         <Invitations {appointment} justSaved />
         <FormActions>
           <Button onclick={onclose}>{appointmentText.emails.done}</Button>
@@ -112,13 +113,13 @@
             onsubmit={(event) => form.submit(event, { note: checkNote(note.text) }, cancel)}
           >
             <p tabindex="-1" {@attach focus}>
-              {s.cancelAsk(span(appointment.starts_at, appointment.minutes, ownZone()))}
-              {sendsMail ? s.cancelEmails(names) : s.cancelByHand(names)}
+              {s.cancelAsk({ when: span(appointment.starts_at, appointment.minutes, ownZone()) })}
+              {sendsMail ? s.cancelEmails({ names }) : s.cancelByHand({ names })}
             </p>
             {#if sendsMail}
               <TextField
                 name="note"
-                label={emailText.noteTo(name)}
+                label={emailText.noteTo({ name })}
                 rows={3}
                 optional
                 error={form.errors['note']}

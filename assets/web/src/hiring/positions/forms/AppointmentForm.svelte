@@ -6,8 +6,8 @@
   import { Form } from '../../../parts/form.svelte.ts';
   import type { Panel } from '../../../shared/schedule/api.ts';
   import InterviewLanguage from '../../../realtime/speech/InterviewLanguage.svelte';
-  import { appointmentText as s } from '../../strings/appointments.ts';
-  import { formText, listed } from '../../strings/positionForms.ts';
+  import { list } from '../../../formats.ts';
+  import { appointmentText as s, formText } from '#messages';
   import Button from '../../../ui/Button.svelte';
   import Disclosure from '../../../ui/Disclosure.svelte';
   import TextField from '../../../ui/TextField.svelte';
@@ -49,10 +49,13 @@
   }
   function describe(values: Values, stored: Appointment): Fact[] {
     const { moment, minutes, zone } = readDraft({ ...values, ...values.start }, zones, 0, stored);
-    const when = moment && zone && s.time.there(span(moment.at, minutes ?? 0, zone), city(zone));
+    const when =
+      moment &&
+      zone &&
+      s.time.there({ when: span(moment.at, minutes ?? 0, zone), where: city(zone) });
     const nameOf = (id: string): string =>
       stored.people.find(({ person_id }) => person_id === id)?.display_name ?? id;
-    const panel = listed(values.interviewers.map(nameOf).sort());
+    const panel = list(values.interviewers.map(nameOf).sort());
     return [
       { key: 'time', label: s.fields.time, text: when ?? '' },
       { key: 'place', label: s.fields.place, text: values.place },
@@ -78,7 +81,7 @@
       .filter(({ part }) => part === 'interviewer')
       .map(({ person_id, display_name, disabled }) => ({
         id: person_id,
-        display_name: disabled ? s.fields.disabled(display_name) : display_name,
+        display_name: disabled ? s.fields.disabled({ name: display_name }) : display_name,
         role: null,
       })),
     ...staff.filter(({ id }) => members.every(({ person_id }) => person_id !== id)),

@@ -5,9 +5,8 @@
   import { http } from '../../../lib/api/http.ts';
   import { address, Form, needed } from '../../../parts/form.svelte.ts';
   import Modal from '../../../parts/Modal.svelte';
-  import { t } from '../../../strings.ts';
-  import { detailLabels, type DetailName, detailNames } from '../../strings/candidates.ts';
-  import { formText } from '../../strings/positionForms.ts';
+  import { detailLabels, formText, t } from '#messages';
+  import { type DetailName, detailNames } from '../../candidates/detailNames.ts';
   import Button from '../../../ui/Button.svelte';
   import Disclosure from '../../../ui/Disclosure.svelte';
   import TextField from '../../../ui/TextField.svelte';

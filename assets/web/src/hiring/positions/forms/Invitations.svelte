@@ -4,7 +4,7 @@
   import CopyText from '../../../parts/CopyText.svelte';
   import Notice from '../../../parts/Notice.svelte';
   import { mailTo } from '../../../shared/mail/templates.ts';
-  import { appointmentText } from '../../strings/appointments.ts';
+  import { appointmentText } from '#messages';
   import Badge from '../../../ui/Badge.svelte';
   import Button from '../../../ui/Button.svelte';
   import Disclosure from '../../../ui/Disclosure.svelte';
@@ -43,16 +43,20 @@
           </Badge>{/if}
       </div>
       {#if email.why}<p class="small soft">{email.why}</p>{/if}
-      <Disclosure title={s.subject(email.subject)} open={isToSend(email, appointment)}>
+      <Disclosure title={s.subject({ subject: email.subject })} open={isToSend(email, appointment)}>
         {@const primary = justSaved && email === emails.find((one) => isToSend(one, appointment))}
         <CopyText
-          label={s.text(name)}
+          label={s.text({ name })}
           value={email.text}
           rows={6}
-          copyLabel={s.copyTo(name)}
+          copyLabel={s.copyTo({ name })}
           {primary}
         >
-          <Button variant="quiet" href={mailTo(email.email, email)} aria-label={s.writeTo(name)}>
+          <Button
+            variant="quiet"
+            href={mailTo(email.email, email)}
+            aria-label={s.writeTo({ name })}
+          >
             {s.write}
           </Button>
         </CopyText>

@@ -16,9 +16,7 @@
   import { createPosition } from '../../kits/position/create.ts';
   import { draftKit, type PositionInput } from '../../kits/position/plan.ts';
   import { defaultRounds } from '../../kits/position/rounds.ts';
-  import { openingText } from '../../strings/kitEditor.ts';
-  import { accessText } from '../../strings/positionAccess.ts';
-  import { formText as s } from '../../strings/positionForms.ts';
+  import { accessText, formText as s, openingText } from '#messages';
   import { loadColleagues } from './colleagues.ts';
   import PeoplePicker from './PeoplePicker.svelte';
 

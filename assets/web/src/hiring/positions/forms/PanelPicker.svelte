@@ -1,8 +1,7 @@
 <!-- An interview's interviewers and, if there are several, its lead. -->
 <script lang="ts">
   import type { Form } from '../../../parts/form.svelte.ts';
-  import { appointmentText } from '../../strings/appointments.ts';
-  import { formText } from '../../strings/positionForms.ts';
+  import { appointmentText, formText } from '#messages';
   import Select from '../../../ui/Select.svelte';
   import { leadOf } from '../../../positions/appointment.ts';
   import type { Colleague } from '../../../positions/position.ts';

@@ -1,7 +1,7 @@
 <!-- Chooses colleagues. A long list has a search, and those who are chosen stay in view. -->
 <script lang="ts">
   import { session } from '../../../session.svelte.ts';
-  import { formText } from '../../strings/positionForms.ts';
+  import { formText } from '#messages';
   import SearchField from '../../../ui/SearchField.svelte';
   import { invitedListener } from '../invite.ts';
   import InviteInterviewer from '../InviteInterviewer.svelte';
@@ -59,7 +59,7 @@
     {/if}
   {/snippet}
   {#if more > 0 || matches.length === 0}
-    <p class="small soft" role="status">{more > 0 ? s.more(more) : s.noMatch}</p>
+    <p class="small soft" role="status">{more > 0 ? s.more({ n: more }) : s.noMatch}</p>
   {/if}
   {#if invites && invited && session.me?.role === 'admin'}
     <InviteInterviewer

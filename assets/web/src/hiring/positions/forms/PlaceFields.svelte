@@ -3,7 +3,7 @@
   import Field from '../../../parts/Field.svelte';
   import type { Form } from '../../../parts/form.svelte.ts';
   import { CITIES } from '../../../lib/cities.ts';
-  import { appointmentText } from '../../strings/appointments.ts';
+  import { appointmentText } from '#messages';
   import TextField from '../../../ui/TextField.svelte';
   import { allZones, city } from '../../../positions/zone.ts';
   import type { Format } from '../../../shared/rounds/format.ts';

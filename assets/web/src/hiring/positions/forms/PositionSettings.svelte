@@ -9,8 +9,7 @@
   import { Form } from '../../../parts/form.svelte.ts';
   import FormTrouble from '../../../parts/FormTrouble.svelte';
   import LanguageSelect from '../../../realtime/speech/LanguageSelect.svelte';
-  import { accessText } from '../../strings/positionAccess.ts';
-  import { formText as s } from '../../strings/positionForms.ts';
+  import { accessText, formText as s } from '#messages';
   import Button from '../../../ui/Button.svelte';
   import Checkbox from '../../../ui/Checkbox.svelte';
   import Loaded from '../../../ui/Loaded.svelte';
@@ -58,7 +57,7 @@
   let colleagues = $derived(colleaguesOf(editor.stored, staff.value ?? []));
   let retention = $derived(
     position.closed_at && position.retention_days
-      ? s.data.deletedOn(date(goesOn(position.closed_at, position.retention_days)))
+      ? s.data.deletedOn({ day: date(goesOn(position.closed_at, position.retention_days)) })
       : s.data.byRule,
   );
 

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { pipeline } from '../../../shared/api/pipeline.ts';
   import Notice from '../../../parts/Notice.svelte';
-  import { roundText } from '../../strings/roundChanges.ts';
+  import { roundText } from '#messages';
   import Loaded from '../../../ui/Loaded.svelte';
   import { Resource } from '../../../ui/resource.svelte.ts';
 
@@ -14,6 +14,9 @@
 
 <Loaded {resource}>
   {#snippet children({ total })}
-    {#if total > 0}<Notice kind="warn" text={roundText.removed(round.title, total)} />{/if}
+    {#if total > 0}<Notice
+        kind="warn"
+        text={roundText.removed({ round: round.title, n: total })}
+      />{/if}
   {/snippet}
 </Loaded>

@@ -6,11 +6,9 @@
   import { announce } from '../../../parts/announce.svelte.ts';
   import type { Form } from '../../../parts/form.svelte.ts';
   import Notice from '../../../parts/Notice.svelte';
-  import { formText } from '../../strings/positionForms.ts';
-  import { roundText } from '../../strings/roundChanges.ts';
+  import { formText, formatText, roundText } from '#messages';
   import ActionMenu from '../../../ui/ActionMenu.svelte';
   import Button from '../../../ui/Button.svelte';
-  import { formatText } from '../../../shared/strings/formats.ts';
   import Segmented from '../../../ui/Segmented.svelte';
   import Select from '../../../ui/Select.svelte';
   import TextField from '../../../ui/TextField.svelte';
@@ -68,7 +66,7 @@
     list?.children[Math.min(focused, changed.length - 1)]?.querySelector('input')?.focus();
   }
   function add(): void {
-    const round = newRound([], s.numbered(rounds.length + 1));
+    const round = newRound([], s.numbered({ n: rounds.length + 1 }));
     const competencies = suggested(defaultKit, round.id);
     const added = { ...round, minutes: String(round.minutes), competencies, kit: defaultKit };
     void replace([...rounds, { ...added, format: 'video', address: '' }], rounds.length);
@@ -76,7 +74,7 @@
   function actionsOf(round: RoundValues, n: number): { label: string; run: () => void }[] {
     const others = rounds.filter(({ id }) => id !== round.id);
     const move = (to: number): void => {
-      announce(s.moved(round.title, to + 1));
+      announce(s.moved({ title: round.title, n: to + 1 }));
       void replace([...others.slice(0, to), round, ...others.slice(to)], to);
     };
     return [
@@ -89,7 +87,7 @@
 
 <div class="stack" bind:this={list}>
   {#each rounds as round, n (round.id)}
-    {@const title = round.title || s.numbered(n + 1)}
+    {@const title = round.title || s.numbered({ n: n + 1 })}
     {@const competencies = competenciesOf(round.kit)}
     <div class="stack round" role="group" aria-label={title} data-round={round.id}>
       <div class="fields">
@@ -118,7 +116,7 @@
         />
         {#if rounds.length > 1}
           <div class="menu">
-            <ActionMenu name={s.actions(title)} actions={actionsOf(round, n)} />
+            <ActionMenu name={s.actions({ title })} actions={actionsOf(round, n)} />
           </div>
         {/if}
       </div>
@@ -156,7 +154,10 @@
   {/each}
 </div>
 {#each removed as round (round.id)}<RemovedRound position={stored.id} {round} />{/each}
-{#if gaps.length > 0}<Notice kind="warn" text={s.uncovered(gaps.map(({ name }) => name))} />{/if}
+{#if gaps.length > 0}<Notice
+    kind="warn"
+    text={s.uncovered({ names: gaps.map(({ name }) => name) })}
+  />{/if}
 <div><Button onclick={add}><Plus />{s.add}</Button></div>
 
 <style>

@@ -12,10 +12,8 @@
   import { markHeld } from '../../../shared/schedule/held.ts';
   import { session } from '../../../session.svelte.ts';
   import LanguageSelect from '../../../realtime/speech/LanguageSelect.svelte';
-  import { t } from '../../../strings.ts';
-  import { appointmentText as s } from '../../strings/appointments.ts';
-  import { heldText } from '../../../shared/strings/held.ts';
-  import { transcriptionText } from '../../../realtime/strings/transcription.ts';
+  import { positionLanguageLabel } from '../../../realtime/speech/languageName.ts';
+  import { appointmentText as s, heldText, t } from '#messages';
   import Button from '../../../ui/Button.svelte';
   import Disclosure from '../../../ui/Disclosure.svelte';
   import Loaded from '../../../ui/Loaded.svelte';
@@ -88,7 +86,9 @@
     readDraft({ date, time, zone, minutes, place: placeOf(round) }, zones, Date.now());
   let reads = $derived(plan.flatMap((series) => series.slots.map((slot) => read(series, slot))));
   let action = $derived(
-    past || reads.every((one) => one.isLogged) ? heldText.log : s.schedule.submit(reads.length),
+    past || reads.every((one) => one.isLogged)
+      ? heldText.log
+      : s.schedule.submit({ n: reads.length }),
   );
   let scheduled = $derived(results.filter((one) => !one.isLogged).map(({ name }) => name));
   let followUps = $derived(
@@ -129,7 +129,7 @@
         for (const slot of series.slots) {
           if (isClosed) return;
           await create(series, slot).catch((error: unknown) => {
-            throw new Error(s.schedule.failed(slot.name, saying(error)));
+            throw new Error(s.schedule.failed({ name: slot.name, why: saying(error) }));
           });
           created.push(slot);
         }
@@ -142,7 +142,7 @@
     }
     isFinished = true;
     if (followUps.length > 0) return;
-    toast.show(s.schedule.done(scheduled));
+    toast.show(s.schedule.done({ names: scheduled, count: scheduled.length }));
     onclose();
   }
   async function logAgain(result: Result): Promise<void> {
@@ -159,23 +159,30 @@
     element.querySelector<HTMLElement>('[type="date"]')?.focus();
 </script>
 
-<Modal open title={past ? s.schedule.pastTitle(names) : s.schedule.title(names)} {onclose}>
+<Modal
+  open
+  title={past ? s.schedule.pastTitle({ names }) : s.schedule.title({ names, count: names.length })}
+  {onclose}
+>
   {#if isFinished}
     <div class="stack result" tabindex="-1" {@attach (element) => element.focus()}>
-      {#if scheduled.length > 0}<Notice kind="good" text={s.schedule.done(scheduled)} />{/if}
+      {#if scheduled.length > 0}<Notice
+          kind="good"
+          text={s.schedule.done({ names: scheduled, count: scheduled.length })}
+        />{/if}
       {#each followUps as result, n (result.appointment.interview_id)}
         {@const { name, appointment, problem } = result}
         {#if problem}
-          <Notice kind="bad" text={heldText.notMarked(name, problem)}>
+          <Notice kind="bad" text={heldText.notMarked({ name, cause: problem })}>
             <Button onclick={() => logAgain(result)}>{t.retry}</Button>
           </Notice>
         {:else if result.isLogged}
-          <Notice kind="good" text={heldText.logged(name)} />
+          <Notice kind="good" text={heldText.logged({ name })} />
           {#if appointment.people.some((one) => one.person_id === session.me?.id)}
             <p><a href="/scorecards/{appointment.interview_id}">{heldText.rate}</a></p>
           {/if}
         {:else if rows.length > 1}
-          <Disclosure title={s.change.title(name)} open={n === 0 || !!appointment.warnings}>
+          <Disclosure title={s.change.title({ name })} open={n === 0 || !!appointment.warnings}>
             <Invitations {appointment} justSaved />
           </Disclosure>
         {:else}
@@ -189,19 +196,27 @@
       {#snippet children(people)}
         <form class="stack" novalidate onsubmit={submit} {@attach focusDate}>
           {#if scheduled.length > 0 && !form.busy}
-            <Notice kind="good" text={s.schedule.done(scheduled)} />
+            <Notice
+              kind="good"
+              text={s.schedule.done({ names: scheduled, count: scheduled.length })}
+            />
           {/if}
           <SeriesFields {rounds} {people} isBulk={rows.length > 1} {read} {form} bind:plan />
           <PlaceFields {form} {format} address={placed?.address ?? ''} bind:zone bind:place />
           <LanguageSelect
-            fallback={transcriptionText.ofPosition(position.spoken_language)}
+            fallback={positionLanguageLabel(position.spoken_language)}
             bind:value={spoken_language}
           />
           {#if reads.some((one) => one.isLogged)}<Notice text={heldText.logAbout} />{/if}
           <FormActions {form}>
             <Button onclick={cancel}>{t.cancel}</Button>
             <Button variant="primary" submit busy={form.busy}>
-              {form.busy ? s.schedule.progress(results.length, rows.length) : action}
+              {form.busy
+                ? s.schedule.progress({
+                    current: Math.min(results.length + 1, rows.length),
+                    total: rows.length,
+                  })
+                : action}
             </Button>
           </FormActions>
         </form>

@@ -2,13 +2,12 @@
 <script lang="ts">
   import type { Round } from '../../../api/hiring.ts';
   import type { Form } from '../../../parts/form.svelte.ts';
-  import { appointmentText as s } from '../../strings/appointments.ts';
+  import { appointmentText as s, formatText } from '#messages';
   import Select from '../../../ui/Select.svelte';
   import TextField from '../../../ui/TextField.svelte';
   import type { DraftRead } from '../../../positions/appointment.ts';
   import { type Colleague, wholeNumber } from '../../../positions/position.ts';
   import DayOffWarning from '../../availability/DayOffWarning.svelte';
-  import { formatText } from '../../../shared/strings/formats.ts';
   import PanelPicker from './PanelPicker.svelte';
   import {
     BREAK_MINUTES,
@@ -70,7 +69,9 @@
       />
     </div>
     <div class="stack tight">
-      {#if series.slots.length > 1}<p class="small soft">{s.schedule.follow(BREAK_MINUTES)}</p>{/if}
+      {#if series.slots.length > 1}<p class="small soft">
+          {s.schedule.follow({ minutes: BREAK_MINUTES })}
+        </p>{/if}
       {#each series.slots as slot, row (slot.id)}
         {@const overlap = overlapOf(slot, series, plan)}
         <div>
@@ -80,7 +81,7 @@
               <TextField
                 {type}
                 name="{type}-{slot.id}"
-                label={isBulk ? s.fields.of(s.fields[type], slot.name) : s.fields[type]}
+                label={isBulk ? s.fields.ofCandidate[type]({ name: slot.name }) : s.fields[type]}
                 hideLabel={isBulk}
                 error={form.errors[`${type}-${slot.id}`]}
                 bind:value={() => slot[type], (text) => setTime(series, slot, { [type]: text })}
@@ -94,7 +95,7 @@
             brief={isBulk}
           />
           {#if overlap}<p class="small warning" role="status">
-              {s.time.overlaps(overlap.name)}
+              {s.time.overlaps({ name: overlap.name })}
             </p>{/if}
           {#if isByPhone && !slot.phone}<p class="small warning">{formatText.noNumber}</p>{/if}
           {#if slot.hasAdjustment}<p class="small soft">{s.time.adjustment}</p>{/if}

@@ -1,7 +1,7 @@
 <!-- Lists what was changed elsewhere, after a stale save was refused. -->
 <script lang="ts">
   import Notice from '../../../parts/Notice.svelte';
-  import { formText } from '../../strings/positionForms.ts';
+  import { formText, t } from '#messages';
   import type { Change } from './merge.ts';
 
   let { changes }: { changes: readonly Change[] | null } = $props();
@@ -20,7 +20,7 @@
         <p><strong>{s.title}</strong></p>
         {#each changes as { key, label, text, isOverridden } (key)}
           <p>
-            {label}: <bdi>{text || s.empty}</bdi>
+            {t.labelled({ label, value: '' })}<bdi>{text || s.empty}</bdi>
             {#if isOverridden}{s.overridden}{/if}
           </p>
         {/each}

@@ -1,7 +1,7 @@
 <!-- A typed time as its readers will see it, with clock changes and double bookings. -->
 <script lang="ts">
   import { type DoubleBooking, scheduleApi } from '../../../shared/schedule/api.ts';
-  import { appointmentText } from '../../strings/appointments.ts';
+  import { appointmentText } from '#messages';
   import { ownZone } from '../../../visit/when.ts';
   import type { DraftRead } from '../../../positions/appointment.ts';
   import { city, sameClock, span, wallOf } from '../../../positions/zone.ts';
@@ -53,16 +53,16 @@
     {@const { at, clock } = read.moment}
     {@const minutes = read.minutes ?? 0}
     {#if !brief}
-      <p class="soft">{s.there(span(at, minutes, read.zone), city(read.zone))}</p>
+      <p class="soft">{s.there({ when: span(at, minutes, read.zone), where: city(read.zone) })}</p>
       {#if !sameClock(at, read.zone, own)}
-        <p class="soft">{s.here(span(at, minutes, own), city(own))}</p>
+        <p class="soft">{s.here({ when: span(at, minutes, own), where: city(own) })}</p>
       {/if}
     {/if}
-    {#if clock === 'skipped'}<p>{s.skipped(typed, wallOf(at, read.zone).time)}</p>{/if}
-    {#if clock === 'repeated'}<p>{s.repeated(typed)}</p>{/if}
+    {#if clock === 'skipped'}<p>{s.skipped({ typed, taken: wallOf(at, read.zone).time })}</p>{/if}
+    {#if clock === 'repeated'}<p>{s.repeated({ typed })}</p>{/if}
     {#each warnings as { name, starts_at, ends_at }, n (n)}
       {@const length = (Date.parse(ends_at) - Date.parse(starts_at)) / 60_000}
-      <p>{s.booked(name, span(starts_at, length, read.zone))}</p>
+      <p>{s.booked({ name, when: span(starts_at, length, read.zone) })}</p>
     {/each}
   {/if}
 </div>

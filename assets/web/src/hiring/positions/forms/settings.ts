@@ -2,12 +2,11 @@
 import type { Position, Round, WholeKit } from '../../../api/hiring.ts';
 import type { Schemas } from '../../../lib/api/schemas.ts';
 import { type Checks, needed } from '../../../parts/form.svelte.ts';
-import { accessText } from '../../strings/positionAccess.ts';
-import { formText as s, listed } from '../../strings/positionForms.ts';
-import { languageName, transcriptionText } from '../../../realtime/strings/transcription.ts';
+import { list } from '../../../formats.ts';
+import { accessText, formText as s, formatText, transcriptionText } from '#messages';
+import { spokenLanguageName } from '../../../realtime/speech/languageName.ts';
 import { kitIdOf, wholeNumber } from '../../../positions/position.ts';
 import type { Format } from '../../../shared/rounds/format.ts';
-import { formatText } from '../../../shared/strings/formats.ts';
 import type { Fact } from './merge.ts';
 
 export type RoundValues = Omit<Round, 'minutes' | 'format' | 'address'> & {
@@ -98,7 +97,7 @@ export function kitChoices(position: Position, kits: readonly WholeKit[]): KitCh
 }
 
 export function describe(settings: Settings, position: Position): Fact[] {
-  const names = (ids: string[]): string => listed(ids.map((id) => position.names[id] ?? id).sort());
+  const names = (ids: string[]): string => list(ids.map((id) => position.names[id] ?? id).sort());
   const flag = (isSet: boolean): string => (isSet ? s.yes : s.no);
   const fact = (label: string, text: string): Fact => ({ key: label, label, text });
   const ofRound = (round: RoundValues): Fact[] => {
@@ -109,11 +108,11 @@ export function describe(settings: Settings, position: Position): Fact[] {
       fact(s.rounds.format, formatText.names[round.format]),
       fact(s.rounds.address, round.address),
       fact(s.rounds.kit, kit?.title ?? round.kit),
-      fact(s.rounds.competencies, listed(assessed.map(({ name }) => name))),
+      fact(s.rounds.competencies, list(assessed.map(({ name }) => name))),
       fact(s.people.interviewers, names(round.interviewers)),
     ].map(({ key, text }) => ({
       key: round.id + key,
-      label: s.rounds.field(round.title, key),
+      label: s.rounds.field({ round: round.title, field: key }),
       text,
     }));
   };
@@ -121,8 +120,11 @@ export function describe(settings: Settings, position: Position): Fact[] {
   return [
     fact(s.position.title, settings.title),
     fact(s.position.description, settings.description),
-    fact(transcriptionText.label, language ? languageName(language) : transcriptionText.ofServer),
-    fact(s.rounds.section, listed(settings.rounds.map(({ title }) => title))),
+    fact(
+      transcriptionText.label,
+      language ? spokenLanguageName(language) : transcriptionText.ofServer,
+    ),
+    fact(s.rounds.section, list(settings.rounds.map(({ title }) => title))),
     ...settings.rounds.flatMap(ofRound),
     fact(accessText.restrict, flag(settings.restricted)),
     fact(accessText.team, names(settings.team)),

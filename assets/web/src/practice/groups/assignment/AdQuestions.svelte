@@ -6,7 +6,7 @@
   import Button from '../../../ui/Button.svelte';
   import TextField from '../../../ui/TextField.svelte';
   import { groupsApi } from '../api.ts';
-  import { assignmentText as s } from '../strings/assignment.ts';
+  import { assignmentText as s } from '#messages';
   import QuestionChoices from './QuestionChoices.svelte';
 
   interface Props {
@@ -39,7 +39,7 @@
 <div class="row">
   <Button {busy} onclick={() => find(ad)}>{s.find}</Button>
   <p class="small soft" role="status">
-    {#if busy}{s.finding}{:else if choices.length > 0}{s.found(choices.length)}{/if}
+    {#if busy}{s.finding}{:else if choices.length > 0}{s.found({ count: choices.length })}{/if}
   </p>
 </div>
 <QuestionChoices {choices} bind:lines />

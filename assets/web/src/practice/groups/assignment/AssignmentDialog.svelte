@@ -9,10 +9,11 @@
   import Segmented from '../../../ui/Segmented.svelte';
   import TextField from '../../../ui/TextField.svelte';
   import { type Assignment, groupsApi } from '../api.ts';
-  import { assignmentText as s } from '../strings/assignment.ts';
+  import { assignmentText as s, startText } from '#messages';
   import AdQuestions from './AdQuestions.svelte';
   import LibraryQuestions from './LibraryQuestions.svelte';
   import { dayOf, endOf, isAhead } from './dueDate.ts';
+  import { optionsOf } from '../../../ui/options.ts';
 
   interface Props {
     groupId: string;
@@ -47,7 +48,7 @@
     questions:
       questions.length > 0 && questions.length <= QUESTIONS_MAX
         ? undefined
-        : s.questionCount(QUESTIONS_MAX),
+        : s.questionCount({ most: QUESTIONS_MAX }),
     due_at: !fields.day || fields.day === initial.day || isAhead(fields.day) ? undefined : s.badDue,
   });
 
@@ -115,7 +116,12 @@
         </Disclosure>
       </div>
       <div class="row">
-        <Segmented label={s.style} options={s.styles} describedBy={uid} bind:value={fields.style} />
+        <Segmented
+          label={s.style}
+          options={optionsOf(startText.styles)}
+          describedBy={uid}
+          bind:value={fields.style}
+        />
         <p class="small soft" id={uid}>{s.styleAbout[fields.style]}</p>
       </div>
     {/if}

@@ -9,10 +9,10 @@
   import Confirm from '../../../ui/Confirm.svelte';
   import { toast } from '../../../ui/toast.svelte.ts';
   import { type Assignment, type Group, groupsApi } from '../api.ts';
-  import { assignmentText as s } from '../strings/assignment.ts';
+  import { assignmentText as s, groupText } from '#messages';
   import AssignmentDialog from './AssignmentDialog.svelte';
   import { reachOf } from '../../../parts/reach.ts';
-  import { groupText } from '../strings/group.ts';
+  import { dueLabel, progressLabel } from './summary.ts';
 
   interface Props {
     assignment: Assignment;
@@ -62,7 +62,13 @@
     {#if group.join_url}<Button onclick={copy}><Link />{groupText.copy}</Button>{/if}
     <ActionMenu name={s.more} actions={actions()} />
   </PageHead>
-  <p class="soft">{s.summary(assignment)}</p>
+  <p class="soft">
+    {[
+      s.size({ count: assignment.questions.length }),
+      dueLabel(assignment),
+      progressLabel(assignment),
+    ].join(' · ')}
+  </p>
 </div>
 {#if group.archived_at}<Notice text={groupText.archivedAbout} />{/if}
 {#if dialog === 'edit'}

@@ -11,8 +11,9 @@
   import Table from '../../../ui/Table.svelte';
   import { type Group, groupsApi } from '../api.ts';
   import { keepFresh } from '../refresh.ts';
-  import { assignmentText as s } from '../strings/assignment.ts';
+  import { assignmentText as s } from '#messages';
   import AssignmentDialog from './AssignmentDialog.svelte';
+  import { dueLabel, progressLabel } from './summary.ts';
 
   let { group }: { group: Group } = $props();
   const list = new Resource(() => groupsApi.assignments(group.id));
@@ -31,16 +32,16 @@
   {#snippet children({ items })}
     {#if items.length > 0}
       <div>{@render add()}</div>
-      <Table label={s.list} columns={s.columns} rows={items}>
+      <Table label={s.list} columns={Object.values(s.columns)} rows={items}>
         {#snippet cells(one)}
           <th scope="row"><a href="/assignments/{one.id}"><bdi>{one.title}</bdi></a></th>
           <td>
             {#if one.counts.to_review > 0}<Badge tone="info">
-                {s.toReview(one.counts.to_review)}
+                {s.toReview({ count: one.counts.to_review })}
               </Badge>{/if}
           </td>
-          <td>{s.due(one)}</td>
-          <td>{s.progress(one)}</td>
+          <td>{dueLabel(one)}</td>
+          <td>{progressLabel(one)}</td>
         {/snippet}
       </Table>
     {:else}

@@ -15,13 +15,12 @@
   import JoinLinkDialog from '../group/JoinLinkDialog.svelte';
   import { keepFresh } from '../refresh.ts';
   import ReviewPanel from '../review/ReviewPanel.svelte';
-  import { assignmentText as s } from '../strings/assignment.ts';
+  import { assignmentText as s, groupText, panelText } from '#messages';
   import AssignmentHead from './AssignmentHead.svelte';
   import RosterTable from './RosterTable.svelte';
   import { UnsavedComments } from '../review/unsaved.svelte.ts';
-  import { groupText } from '../strings/group.ts';
-  import { panelText } from '../strings/panel.ts';
   import { Roster, VIEWS } from './roster.svelte.ts';
+  import { dateTime } from '../../../formats.ts';
 
   interface Props {
     assignment: Assignment;
@@ -66,7 +65,7 @@
     const { sends_email } = await groupsApi.remind(id);
     await reload();
     onclose();
-    toast.show(s.reminded(sends_email));
+    toast.show(s.reminded({ emails: sends_email }));
     await tick();
     document.querySelector('h1')?.focus({ preventScroll: true });
   }
@@ -108,17 +107,17 @@
         <div class="row apart actions">
           {#if counts.not_handed_in > 0 && assignment.next_reminder_at}
             <p class="small soft">
-              {s.reminded(assignment.sends_email)}
-              {s.nextReminder(assignment.next_reminder_at)}
+              {s.reminded({ emails: assignment.sends_email })}
+              {s.nextReminder({ time: dateTime(assignment.next_reminder_at) })}
             </p>
           {:else if counts.not_handed_in > 0}
             <Button onclick={() => (dialog = 'remind')}>
-              <Bell />{s.remind(counts.not_handed_in)}
+              <Bell />{s.remind({ count: counts.not_handed_in })}
             </Button>
           {/if}
           {#if drafts > 0 && !roster.opened}
             <div class="row">
-              <span class="soft">{panelText.unsent(drafts)}</span>
+              <span class="soft">{panelText.unsent({ count: drafts })}</span>
               <Button variant="primary" onclick={onsendall}>{s.sendAll}</Button>
             </div>
           {/if}
@@ -144,8 +143,8 @@
   <JoinLinkDialog {group} {onchanged} {onclose} />
 {:else if dialog === 'remind'}
   <Confirm
-    title={s.remindTitle(counts.not_handed_in)}
-    text={s.remindAbout(assignment.sends_email)}
+    title={s.remindTitle({ count: counts.not_handed_in })}
+    text={s.remindAbout({ emails: assignment.sends_email })}
     action={s.sendReminder}
     run={remind}
     {onclose}

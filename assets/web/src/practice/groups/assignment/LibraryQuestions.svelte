@@ -5,7 +5,7 @@
   import SearchField from '../../../ui/SearchField.svelte';
   import ShowMore from '../../../ui/ShowMore.svelte';
   import { groupsApi } from '../api.ts';
-  import { assignmentText as s } from '../strings/assignment.ts';
+  import { assignmentText as s } from '#messages';
   import QuestionChoices from './QuestionChoices.svelte';
 
   let { lines = $bindable() }: { lines: string } = $props();

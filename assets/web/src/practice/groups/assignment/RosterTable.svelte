@@ -4,7 +4,7 @@
   import Badge from '../../../ui/Badge.svelte';
   import Button from '../../../ui/Button.svelte';
   import type { RosterRow } from '../api.ts';
-  import { assignmentText as s } from '../strings/assignment.ts';
+  import { assignmentText as s } from '#messages';
   import { handInOf, type Roster } from './roster.svelte.ts';
 
   let { roster, total }: { roster: Roster; total: number } = $props();
@@ -27,7 +27,7 @@
     const parts = [
       handed_in_at && recentWeekday(handed_in_at),
       late && s.late,
-      rounds > 1 && s.round(rounds),
+      rounds > 1 && s.round({ round: rounds }),
     ];
     return parts.filter(Boolean).join(', ');
   }
@@ -71,7 +71,9 @@
           </th>
           <td>
             <Badge tone={TONES[row.state]}>{s.states[row.state]}</Badge>
-            {#if row.drafts > 0}<span class="small soft">{s.drafts(row.drafts)}</span>{/if}
+            {#if row.drafts > 0}<span class="small soft">
+                {s.drafts({ count: row.drafts })}
+              </span>{/if}
           </td>
           {#if !roster.byQuestion}<td class="soft">{when(row)}</td>{/if}
         </tr>
@@ -82,7 +84,7 @@
 {#if roster.list.value?.next}
   <div class="row">
     <Button {busy} onclick={more}>{s.showMore}</Button>
-    <p class="small soft" role="status">{s.shown(roster.rows.length, total)}</p>
+    <p class="small soft" role="status">{s.shown({ count: roster.rows.length, all: total })}</p>
   </div>
 {/if}
 

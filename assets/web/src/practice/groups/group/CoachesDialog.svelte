@@ -11,7 +11,7 @@
   import { Resource } from '../../../ui/resource.svelte.ts';
   import { toast } from '../../../ui/toast.svelte.ts';
   import { type Group, groupsApi } from '../api.ts';
-  import { groupText as s } from '../strings/group.ts';
+  import { groupText as s } from '#messages';
   import { possibleCoaches } from '../../../shared/api/coaches.ts';
 
   interface Props {
@@ -50,7 +50,7 @@
       <fieldset name="person_ids" aria-label={s.coaches}>
         {#each all as { id, display_name } (id)}
           <Checkbox
-            label={id === me ? s.you(display_name) : display_name}
+            label={id === me ? s.you({ name: display_name }) : display_name}
             checked={chosen.includes(id)}
             onchange={(isOn) =>
               (chosen = isOn ? [...chosen, id] : chosen.filter((one) => one !== id))}

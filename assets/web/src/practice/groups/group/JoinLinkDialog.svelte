@@ -9,7 +9,7 @@
   import Button from '../../../ui/Button.svelte';
   import Confirm from '../../../ui/Confirm.svelte';
   import { type Group, groupsApi } from '../api.ts';
-  import { groupText as s } from '../strings/group.ts';
+  import { groupText as s } from '#messages';
   import SettingsDialog from './SettingsDialog.svelte';
   import { reachOf } from '../../../parts/reach.ts';
 
@@ -48,12 +48,17 @@
     {#if url}
       <CopyField label={s.link} value={url.href} />
       <div class="poster stack tight" bind:this={poster}>
-        <h3>{s.scan(group.name)}</h3>
+        <h3>{s.scan({ name: group.name })}</h3>
         <QrCode label={s.qr} text={url.href} />
         {#if fullscreenElement && reachOf(url) === 'here'}
           <p class="small local">{s.notOnPhones}</p>
         {/if}
-        <p class="soft">{s.taken(group.members ?? 0, group.seats)} · {s.onlyFor(group.domains)}</p>
+        <p class="soft">
+          {s.taken({ members: group.members ?? 0, seats: group.seats })} · {s.onlyFor({
+            domains: group.domains,
+            count: group.domains.length,
+          })}
+        </p>
         {#if document.fullscreenEnabled}
           <Button onclick={project}>
             <Maximize />{fullscreenElement ? s.leaveFullScreen : s.project}

@@ -6,14 +6,14 @@
   import Confirm from '../../../ui/Confirm.svelte';
   import { toast } from '../../../ui/toast.svelte.ts';
   import { type Group, groupsApi } from '../api.ts';
-  import { groupText as s } from '../strings/group.ts';
+  import { groupText as s } from '#messages';
 
   let { group, onleft }: { group: Group; onleft: () => unknown } = $props();
   let asking = $state(false);
 
   async function run(): Promise<void> {
     await groupsApi.removeMember(group.id, session.me?.id ?? '');
-    toast.show(s.left(group.name));
+    toast.show(s.left({ name: group.name }));
     await onleft();
     await tick();
     document.querySelector('h1')?.focus();
@@ -25,7 +25,7 @@
   <div>
     <Confirm
       danger
-      title={s.leaveNamed(group.name)}
+      title={s.leaveNamed({ name: group.name })}
       text={s.leaveAbout}
       action={s.leave}
       {run}

@@ -16,7 +16,7 @@
   import { type Group, type Member, groupsApi } from '../api.ts';
   import AddPeople from '../joining/AddPeople.svelte';
   import Invited from '../joining/Invited.svelte';
-  import { groupText as s } from '../strings/group.ts';
+  import { groupText as s } from '#messages';
 
   interface Props {
     group: Group;
@@ -45,7 +45,7 @@
     await groupsApi.removeMember(group.id, person_id);
     await Promise.all([members.load(), onchanged()]);
     removing = null;
-    toast.show(s.removed(display_name));
+    toast.show(s.removed({ name: display_name }));
     await tick();
     document.querySelector('h1')?.focus({ preventScroll: true });
   }
@@ -70,7 +70,7 @@
         <td>
           <Button
             variant="quiet"
-            aria-label={s.removeNamed(member.display_name)}
+            aria-label={s.removeNamed({ name: member.display_name })}
             title={s.remove}
             onclick={() => (removing = member)}
           >
@@ -93,7 +93,7 @@
   {@const member = removing}
   <Confirm
     danger
-    title={s.removeNamed(member.display_name)}
+    title={s.removeNamed({ name: member.display_name })}
     text={s.removeAbout}
     action={s.remove}
     run={() => remove(member)}

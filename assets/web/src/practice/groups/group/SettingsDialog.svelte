@@ -6,7 +6,7 @@
   import TextField from '../../../ui/TextField.svelte';
   import { toast } from '../../../ui/toast.svelte.ts';
   import { type Group, groupsApi } from '../api.ts';
-  import { groupText as s } from '../strings/group.ts';
+  import { groupText as s } from '#messages';
 
   interface Props {
     group: Group;
@@ -39,7 +39,7 @@
 <FormDialog
   title={s.settings}
   action={s.save}
-  checks={{ name: needed(name), seats: fits ? undefined : s.badSeats(SEATS_MAX) }}
+  checks={{ name: needed(name), seats: fits ? undefined : s.badSeats({ most: SEATS_MAX }) }}
   {form}
   {run}
   {onclose}

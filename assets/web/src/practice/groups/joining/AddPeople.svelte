@@ -10,7 +10,7 @@
   import { toast } from '../../../ui/toast.svelte.ts';
   import { joiningApi } from './api.ts';
   import { additions } from './changes.svelte.ts';
-  import { inviteText as s } from './strings.ts';
+  import { inviteText as s, t } from '#messages';
 
   let { groupId, onclose }: { groupId: string; onclose: () => void } = $props();
   const form = new Form();
@@ -28,7 +28,7 @@
     }
     draft.text = '';
     onclose();
-    toast.show(s.added(done.accepted, done.emailed));
+    toast.show(s.added({ count: done.accepted, emailed: done.emailed }));
   }
 </script>
 
@@ -52,12 +52,17 @@
   />
   {#if result}
     {#if result.accepted > 0}
-      <Notice kind="good" text={s.added(result.accepted, result.emailed)} />
+      <Notice kind="good" text={s.added({ count: result.accepted, emailed: result.emailed })} />
     {/if}
     <Notice kind="warn" text={s.skipped}>
       <ul class="small">
         {#each result.skipped as row, index (index)}
-          <li>{row.email ?? s.line(row.line ?? 0)}: {row.problem}</li>
+          <li>
+            {t.labelled({
+              label: row.email ?? s.line({ line: row.line ?? 0 }),
+              value: row.problem ?? '',
+            })}
+          </li>
         {/each}
       </ul>
     </Notice>

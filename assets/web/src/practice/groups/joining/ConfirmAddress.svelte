@@ -5,12 +5,11 @@
   import Door from '../../../parts/Door.svelte';
   import Notice from '../../../parts/Notice.svelte';
   import { load, session } from '../../../session.svelte.ts';
-  import { t } from '../../../strings.ts';
+  import { confirmText as s, joinText, t } from '#messages';
   import Button from '../../../ui/Button.svelte';
   import { toast } from '../../../ui/toast.svelte.ts';
   import { joiningApi } from './api.ts';
   import { Link } from './link.ts';
-  import { confirmText as s, joinText } from './strings.ts';
 
   const link = new Link();
   let problem = $state('');

@@ -10,7 +10,7 @@
   import { toast } from '../../../ui/toast.svelte.ts';
   import { joiningApi } from './api.ts';
   import { additions } from './changes.svelte.ts';
-  import { inviteText as s } from './strings.ts';
+  import { inviteText as s } from '#messages';
 
   const REFRESH_MS = 10_000;
 
@@ -43,7 +43,7 @@
     try {
       await joiningApi.remove(groupId, id);
       document.getElementById(uid)?.focus({ preventScroll: true });
-      toast.show(s.removed(name));
+      toast.show(s.removed({ name }));
     } catch (error) {
       toast.show(saying(error));
     }
@@ -53,7 +53,7 @@
 
 {#if people.length > 0 || list.problem}
   <Loaded resource={list}>
-    <Section wide id={uid} title={s.waiting(people.length)} about={s.kept}>
+    <Section wide id={uid} title={s.waiting({ count: people.length })} about={s.kept}>
       {#snippet actions()}<Button onclick={copy}>{s.copy}</Button>{/snippet}
       <ul>
         {#each people as { id, name, email, email_state } (id)}
@@ -65,7 +65,7 @@
             {/if}
             <Button
               variant="quiet"
-              aria-label={s.removeNamed(name)}
+              aria-label={s.removeNamed({ name })}
               onclick={() => remove(id, name)}
             >
               {s.remove}

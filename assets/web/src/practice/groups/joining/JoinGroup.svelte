@@ -15,7 +15,8 @@
   import { toast } from '../../../ui/toast.svelte.ts';
   import { joiningApi } from './api.ts';
   import { Link } from './link.ts';
-  import { joinText as s } from './strings.ts';
+  import { joinText as s } from '#messages';
+  import { alternatives } from '../../../formats.ts';
 
   const link = new Link();
   const form = new Form();
@@ -51,7 +52,7 @@
       explain(cause);
     }
     await enter();
-    const joined = s.joined(group.value?.name ?? '');
+    const joined = s.joined({ group: group.value?.name ?? '' });
     link.finish();
     toast.show(session.me?.should_confirm_email ? `${joined} ${s.checkInbox}` : joined);
   }
@@ -69,12 +70,12 @@
   <Door {...s.closed[status]}><Button big href="/">{s.open}</Button></Door>
 {:else}
   <Door
-    title={group.value ? s.title(group.value.name) : s.loading}
+    title={group.value ? s.title({ group: group.value.name }) : s.loading}
     about={group.value?.organisation ?? ''}
   >
     <Loaded resource={group}>
       {#snippet children({ domains })}
-        {@const about = domains.length > 0 ? s.domains(domains) : ''}
+        {@const about = domains.length > 0 ? s.domains({ domains: alternatives(domains) }) : ''}
         <form
           bind:this={element}
           class="stack"
@@ -83,7 +84,7 @@
         >
           {#if form.problem}<FormTrouble {form} />{/if}
           {#if me}
-            <p>{s.as(me.display_name, me.email)} {form.problem ? about : ''}</p>
+            <p>{s.as({ name: me.display_name, email: me.email })} {form.problem ? about : ''}</p>
           {:else}
             <TextField
               name="display_name"
@@ -112,7 +113,7 @@
           {:else}
             {#each providers.value?.items ?? [] as provider (provider.start)}
               <Button big onclick={() => link.signOn(provider.start)}>
-                {s.with(provider.name)}
+                {s.with({ provider: provider.name })}
               </Button>
             {/each}
           {/if}

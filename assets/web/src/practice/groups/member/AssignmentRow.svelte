@@ -10,7 +10,7 @@
   import { memberApi, type OwnAssignment } from './api.ts';
   import Due from './Due.svelte';
   import { isFinished, isOverdue, nextStep } from './steps.ts';
-  import { memberText as s } from './strings.ts';
+  import { memberText as s, t } from '#messages';
 
   interface Props {
     assignment: OwnAssignment;
@@ -50,7 +50,10 @@
         {/if}
       </div>
       <p class="small soft">
-        {assignment.group_name} · {s.size(assignment.questions.length, assignment.style === 'mock')}
+        {assignment.group_name} · {s.size({
+          count: assignment.questions.length,
+          isMock: assignment.style === 'mock',
+        })}
       </p>
       <Due {assignment} />
     </div>
@@ -64,13 +67,15 @@
     </Button>
   </div>
   {#if assignment.reminded_at && rounds.length === 0}
-    <p class="small reminder">{s.reminded(date(assignment.reminded_at))}</p>
+    <p class="small reminder">{s.reminded({ when: date(assignment.reminded_at) })}</p>
   {/if}
   {#if note && !unread}
     {#if note.length > NOTE_SHOWN_MAX || isFinished(assignment)}
       <Disclosure title={s.note}><p class="note">{note}</p></Disclosure>
     {:else}
-      <p class="note"><span class="hidden-text">{s.note}: </span>{note}</p>
+      <p class="note">
+        <span class="hidden-text">{t.labelled({ label: s.note, value: '' })}</span>{note}
+      </p>
     {/if}
   {/if}
   {#if starter.problem}<Notice kind="bad" text={starter.problem} />{/if}

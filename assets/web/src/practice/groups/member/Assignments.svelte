@@ -23,7 +23,7 @@
 <script lang="ts">
   import Disclosure from '../../../ui/Disclosure.svelte';
   import AssignmentRow from './AssignmentRow.svelte';
-  import { memberText as s } from './strings.ts';
+  import { memberText as s, t } from '#messages';
 
   let { work, onchanged }: { work: Work; onchanged: () => Promise<void> } = $props();
   // They fit on a phone's first screen.
@@ -50,13 +50,19 @@
 {#if open.length + finished.length + joined.length > 0}
   <section class="card" aria-labelledby="assignments">
     <h2 id="assignments" tabindex="-1" bind:this={heading}>{s.assignments}</h2>
-    {#if joined.length > 0}<p class="soft">{s.joined(joined)}</p>{/if}
+    {#if joined.length > 0}<p class="soft">
+        {s.joined({ groups: joined.map((text) => t.quoted({ text })), count: joined.length })}
+      </p>{/if}
     {#if open.length > 0}{@render list(open.slice(0, SHOWN))}{/if}
     {#if open.length > SHOWN}
-      <Disclosure title={s.more(open.length - SHOWN)}>{@render list(open.slice(SHOWN))}</Disclosure>
+      <Disclosure title={s.more({ count: open.length - SHOWN })}>
+        {@render list(open.slice(SHOWN))}
+      </Disclosure>
     {/if}
     {#if finished.length > 0}
-      <Disclosure title={s.finished(finished.length)}>{@render list(finished)}</Disclosure>
+      <Disclosure title={s.finished({ count: finished.length })}>
+        {@render list(finished)}
+      </Disclosure>
     {/if}
   </section>
 {/if}

@@ -4,7 +4,7 @@
   import type { Schemas } from '../../../lib/api/schemas.ts';
   import BandBadge from '../../review/BandBadge.svelte';
   import Avatar from '../../../ui/Avatar.svelte';
-  import { commentText as s } from './commentText.ts';
+  import { commentText as s } from '#messages';
 
   interface Props {
     comment: Schemas['CoachComment'];
@@ -23,7 +23,7 @@
     {/if}
     {#if actions}<div class="actions">{@render actions()}</div>{/if}
   </div>
-  {#if comment.quote}<p class="small soft quote">{s.on(comment.quote)}</p>{/if}
+  {#if comment.quote}<p class="small soft quote">{s.on({ quote: comment.quote })}</p>{/if}
   <p class="text">{comment.text}</p>
 </div>
 

@@ -5,13 +5,12 @@
   import { repeatApi } from '../../api/repeat.ts';
   import type { Coaching, ReviewedAnswer } from '../../api/review.ts';
   import { Starter } from '../../start/starter.svelte.ts';
-  import { reviewText } from '../../strings/review.ts';
+  import { memberText as s, reviewText, t } from '#messages';
   import Button from '../../../ui/Button.svelte';
   import Disclosure from '../../../ui/Disclosure.svelte';
   import CommentCard from './CommentCard.svelte';
   import CommentedText from './CommentedText.svelte';
   import { passages } from './passages.ts';
-  import { memberText as s } from './strings.ts';
 
   interface Props {
     answer: ReviewedAnswer;
@@ -47,7 +46,7 @@
 <div class="stack">
   {@render words(answer.text, answer_id)}
   {#if follow_up?.text && follow_up.answer_id}
-    <p class="soft">{reviewText.followUp}: {follow_up.question}</p>
+    <p class="soft">{t.labelled({ label: reviewText.followUp, value: follow_up.question })}</p>
     {@render words(follow_up.text, follow_up.answer_id)}
   {/if}
   {#if retryFrom}

@@ -2,12 +2,11 @@
      questions, so its lobby shows them all. -->
 <script lang="ts">
   import { type Coaching, reviewApi } from '../../api/review.ts';
-  import { t } from '../../../strings.ts';
+  import { memberText as s, t } from '#messages';
   import Button from '../../../ui/Button.svelte';
   import Disclosure from '../../../ui/Disclosure.svelte';
   import { Resource } from '../../../ui/resource.svelte.ts';
   import CommentCard from './CommentCard.svelte';
-  import { memberText as s } from './strings.ts';
 
   // Without `question`, it shows the comments on all questions.
   let { interview, question }: { interview: string; question: string | undefined } = $props();
@@ -38,7 +37,7 @@
 {/snippet}
 
 {#if all.length > 0}
-  <Disclosure title={s.earlier(all.length)} bind:open={isOpen}>
+  <Disclosure title={s.earlier({ count: all.length })} bind:open={isOpen}>
     {#each earlier as one (one.question)}
       {@const onAnswer = one.comments.filter(({ answer_id }) => answer_id)}
       {@render cards(question ? '' : one.question, onAnswer)}

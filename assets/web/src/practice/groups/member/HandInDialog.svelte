@@ -6,14 +6,14 @@
   import Notice from '../../../parts/Notice.svelte';
   import { sharesApi } from '../../api/shares.ts';
   import ShareContents from '../../share/ShareContents.svelte';
-  import { t } from '../../../strings.ts';
+  import { memberText, t } from '#messages';
   import Button from '../../../ui/Button.svelte';
   import Loaded from '../../../ui/Loaded.svelte';
   import { Resource } from '../../../ui/resource.svelte.ts';
   import { toast } from '../../../ui/toast.svelte.ts';
   import { memberApi, type OwnAssignment } from './api.ts';
   import { isOverdue } from './steps.ts';
-  import { memberText } from './strings.ts';
+  import { coachNames } from '../coachNames.ts';
 
   interface Props {
     assignment: OwnAssignment;
@@ -43,17 +43,17 @@
   }
 </script>
 
-<Modal open wide title={s.title(assignment.title)} {onclose}>
+<Modal open wide title={s.title({ assignment: assignment.title })} {onclose}>
   <Loaded resource={preview}>
     {#snippet children(loaded)}
       {@const { unanswered, pending } = loaded.without_cv.review}
-      {@const readers = s.included(memberText.coaches(assignment.coaches))}
+      {@const readers = s.included(coachNames(assignment.coaches))}
       {#if unanswered.length > 0 || isOverdue(assignment)}
         <Notice kind="warn">
           <div class="stack tight">
-            {#if isOverdue(assignment)}<p>{s.late(dateTime(assignment.due_at))}</p>{/if}
+            {#if isOverdue(assignment)}<p>{s.late({ when: dateTime(assignment.due_at) })}</p>{/if}
             {#if unanswered.length > 0}
-              <p>{s.unanswered(unanswered.length)}</p>
+              <p>{s.unanswered({ count: unanswered.length })}</p>
               <ul class="bullets">
                 {#each unanswered as { question_id, text } (question_id)}<li>{text}</li>{/each}
               </ul>
@@ -61,7 +61,9 @@
           </div>
         </Notice>
       {/if}
-      {#if assignment.rounds.length > 0}<p>{s.round(assignment.rounds.length + 1)}</p>{/if}
+      {#if assignment.rounds.length > 0}<p>
+          {s.round({ number: assignment.rounds.length + 1 })}
+        </p>{/if}
       <ShareContents preview={loaded} {readers} withCv={false} withName fixed />
       {#if pending > 0}<p class="small soft">{s.pending}</p>{/if}
       <p class="small soft">{s.later}</p>

@@ -12,7 +12,8 @@
   import { toast } from '../../../ui/toast.svelte.ts';
   import { memberApi, type OwnAssignment } from './api.ts';
   import Due from './Due.svelte';
-  import { memberText as s } from './strings.ts';
+  import { memberText as s } from '#messages';
+  import { coachNames } from '../coachNames.ts';
 
   interface Props {
     interview: string;
@@ -31,7 +32,7 @@
   let canHandIn = $derived(open && !round && hasAnswers);
   let isWaiting = $derived(round !== null && !round.reviewed_at);
   let about = $derived.by(() => {
-    const coaches = s.coaches(assignment.coaches);
+    const coaches = coachNames(assignment.coaches);
     if (!open) return s.archived;
     if (!round) return hasAnswers ? s.private(coaches) : s.noAnswers;
     if (isWaiting) return s.waiting(coaches);
@@ -66,7 +67,7 @@
       </h2>
       {#if about}<p>{about}</p>{/if}
       {#if round}
-        <p class="small soft">{s.handedInAt(dateTime(round.handed_in_at))}</p>
+        <p class="small soft">{s.handedInAt({ when: dateTime(round.handed_in_at) })}</p>
       {:else if open}
         <Due {assignment} />
       {/if}
@@ -94,10 +95,10 @@
   </div>
   {#if starter.problem}<Notice kind="bad" text={starter.problem} />{/if}
   {#if rounds.some((one) => one.interview_id !== interview)}
-    <Disclosure title={s.rounds(rounds.length)}>
+    <Disclosure title={s.rounds({ count: rounds.length })}>
       <ol>
         {#each rounds as one, index (one.interview_id)}
-          {@const name = s.round(index + 1, dateTime(one.handed_in_at))}
+          {@const name = s.round({ number: index + 1, when: dateTime(one.handed_in_at) })}
           <li class="row">
             {#if one.interview_id === interview}
               {name} {s.thisRound}

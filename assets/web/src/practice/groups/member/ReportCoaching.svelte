@@ -4,7 +4,7 @@
   import { memberApi } from './api.ts';
   import CommentCard from './CommentCard.svelte';
   import HandInStatus from './HandInStatus.svelte';
-  import { memberText as s } from './strings.ts';
+  import { memberText as s } from '#messages';
 
   interface Props {
     review: PracticeReview;

@@ -22,7 +22,8 @@
   import Members from '../group/Members.svelte';
   import SettingsDialog from '../group/SettingsDialog.svelte';
   import { keepFresh } from '../refresh.ts';
-  import { groupText as s } from '../strings/group.ts';
+  import { groupText as s } from '#messages';
+  import { coachNames } from '../coachNames.ts';
 
   let { id }: { id: string } = $props();
   const resource = new Resource(() => groupsApi.one(id));
@@ -63,7 +64,7 @@
       {@const manages = group.members !== null}
       <PageHead
         title={group.name}
-        about={s.coachedBy(group.coaches)}
+        about={s.coachedBy(coachNames(group.coaches))}
         back={{ href: '/groups', label: s.title }}
       >
         {#if group.role === 'coach' && !group.archived_at}<Button onclick={onshare}>
@@ -97,7 +98,11 @@
           <LeaveGroup {group} onleft={() => go('/groups')} />
         </div>
       {:else}
-        <EmptyState icon={Users} title={s.memberCount(group.members ?? 0)} text={s.manageOnly}>
+        <EmptyState
+          icon={Users}
+          title={s.memberCount({ count: group.members ?? 0 })}
+          text={s.manageOnly}
+        >
           <Button onclick={() => (dialog = 'coaches')}>{s.chooseCoaches}</Button>
         </EmptyState>
       {/if}

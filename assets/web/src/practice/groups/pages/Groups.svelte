@@ -17,7 +17,8 @@
   import TextField from '../../../ui/TextField.svelte';
   import { groupsApi } from '../api.ts';
   import LeaveGroup from '../group/LeaveGroup.svelte';
-  import { groupText as s } from '../strings/group.ts';
+  import { groupText as s } from '#messages';
+  import { coachNames } from '../coachNames.ts';
 
   const groups = new PagedList(groupsApi.list);
   const form = new Form();
@@ -50,14 +51,14 @@
         {#snippet cells(group)}
           <th scope="row">
             <a href="/groups/{group.id}"><bdi>{group.name}</bdi></a>
-            <p class="small soft">{s.coachedBy(group.coaches)}</p>
+            <p class="small soft">{s.coachedBy(coachNames(group.coaches))}</p>
           </th>
           <td>
             {#if group.archived_at}<Badge>{s.archived}</Badge>{/if}
             {#if group.role === 'member'}<LeaveGroup
                 {group}
                 onleft={() => groups.load()}
-              />{:else}{s.memberCount(group.members ?? 0)}{/if}
+              />{:else}{s.memberCount({ count: group.members ?? 0 })}{/if}
           </td>
         {/snippet}
       </Table>

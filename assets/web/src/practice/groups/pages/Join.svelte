@@ -2,7 +2,7 @@
 <script lang="ts">
   import { queryParam } from '../../../router.svelte.ts';
   import { session } from '../../../session.svelte.ts';
-  import { t } from '../../../strings.ts';
+  import { t } from '#messages';
   import ConfirmAddress from '../joining/ConfirmAddress.svelte';
   import JoinGroup from '../joining/JoinGroup.svelte';
 </script>

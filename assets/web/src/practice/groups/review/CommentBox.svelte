@@ -3,11 +3,10 @@
   import Highlighter from '@lucide/svelte/icons/highlighter';
   import X from '@lucide/svelte/icons/x';
   import { tick } from 'svelte';
-  import { reviewText } from '../../strings/review.ts';
+  import { panelText as s, reviewText } from '#messages';
   import Button from '../../../ui/Button.svelte';
   import Select from '../../../ui/Select.svelte';
   import type { Answer } from '../api.ts';
-  import { panelText as s } from '../strings/panel.ts';
   import Reuse from './Reuse.svelte';
   import type { Unsaved } from './unsaved.svelte.ts';
 
@@ -62,7 +61,7 @@
 <div class="stack tight" bind:this={root}>
   {#if words || isOnReply}
     <div class="target small soft">
-      <p id="comment-target">{words ? s.aboutWords(words) : s.aboutReply}</p>
+      <p id="comment-target">{words ? s.aboutWords({ words }) : s.aboutReply}</p>
       <Button
         variant="quiet"
         aria-label={s.clearWords}

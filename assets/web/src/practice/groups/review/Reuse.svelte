@@ -9,7 +9,7 @@
   import { Resource } from '../../../ui/resource.svelte.ts';
   import SearchField from '../../../ui/SearchField.svelte';
   import { groupsApi } from '../api.ts';
-  import { panelText as s } from '../strings/panel.ts';
+  import { panelText as s } from '#messages';
 
   interface Props {
     typed: string;

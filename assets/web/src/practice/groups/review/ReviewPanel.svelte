@@ -19,7 +19,7 @@
   import { toast } from '../../../ui/toast.svelte.ts';
   import { groupsApi } from '../api.ts';
   import { keepFresh } from '../refresh.ts';
-  import { panelText as s } from '../strings/panel.ts';
+  import { panelText as s, t } from '#messages';
   import ReviewStep from './ReviewStep.svelte';
   import type { Roster } from '../assignment/roster.svelte.ts';
   import { stepsOf } from './steps.ts';
@@ -35,7 +35,7 @@
     onsendall: () => void;
   }
   let { interview, questions, roster, unsaved, readonly, onchanged, onsendall }: Props = $props();
-  const CONTROL = /Mac|iP/.test(navigator.userAgent) ? '⌘' : 'Ctrl';
+  const CONTROL = /Mac|iP/.test(navigator.userAgent) ? '⌘' : t.keyNames.control;
   const id = untrack(() => interview);
   const resource = new Resource(() => unlessMissing(groupsApi.handIn(id)));
   let handIn = $derived(resource.value || null);
@@ -53,7 +53,7 @@
   let rounds = $derived(
     handIn?.rounds.map((one, n, all) => ({
       value: one.interview_id,
-      label: s.roundOf(n + 1, all.length, recentWeekday(one.handed_in_at)),
+      label: s.roundOf({ round: n + 1, all: all.length, day: recentWeekday(one.handed_in_at) }),
     })) ?? [],
   );
   let panel = $state<HTMLElement>();
@@ -77,18 +77,24 @@
       {
         id: 'review-onward',
         label: s.keys.onward,
-        keys: [CONTROL, 'Enter'],
+        keys: [CONTROL, t.keyNames.enter],
         shownOnly: true,
         run: () => move(1),
       },
       {
         id: 'review-send',
         label: s.keys.send,
-        keys: [CONTROL, 'Shift', 'Enter'],
+        keys: [CONTROL, t.keyNames.shift, t.keyNames.enter],
         shownOnly: true,
         run: send,
       },
-      { id: 'review-close', label: s.keys.leave, keys: ['Esc'], shownOnly: true, run: close },
+      {
+        id: 'review-close',
+        label: s.keys.leave,
+        keys: [t.keyNames.escape],
+        shownOnly: true,
+        run: close,
+      },
       { id: 'review-down', label: s.nextAnswer, keys: ['j'], run: () => turn(1) },
       { id: 'review-up', label: s.previousAnswer, keys: ['k'], run: () => turn(-1) },
       { id: 'review-next', label: s.nextPerson, keys: ['n'], run: () => visit(1, false) },
@@ -103,7 +109,7 @@
   function turn(direction: 1 | -1): void {
     if (!handIn) return;
     roster.goTo(Math.max(0, Math.min(last, at + direction)));
-    announce(`${s.position(at, steps.length)}. ${steps[at]?.question ?? s.whole}`);
+    announce(`${position()}. ${steps[at]?.question ?? s.whole}`);
     showTop();
   }
   async function visit(direction: 1 | -1, isTyping: boolean): Promise<void> {
@@ -122,7 +128,7 @@
   async function send(): Promise<void> {
     if (busy || readonly || resource.value === null) return;
     if (roster.byQuestion) return hasComments ? onsendall() : undefined;
-    const said = handIn && (hasComments || !handIn.reviewed_at) ? s.sent(name) : '';
+    const said = handIn && (hasComments || !handIn.reviewed_at) ? s.sent({ name }) : '';
     [busy, problem] = [true, ''];
     try {
       if (handIn) await unsaved.saveForSending(id).then(() => groupsApi.send(id));
@@ -154,6 +160,10 @@
       else close();
     }
   }
+
+  function position(): string {
+    return at < steps.length ? s.position({ number: at + 1, total: steps.length }) : s.overall;
+  }
 </script>
 
 <svelte:window {onkeydown} />
@@ -164,7 +174,7 @@
     {#if handIn}
       {@const up = roster.byQuestion ? s.previousPerson : s.previousAnswer}
       {@const down = roster.byQuestion ? s.nextPerson : s.nextAnswer}
-      <span class="soft">{s.position(at, steps.length)}</span>
+      <span class="soft">{position()}</span>
       <Button
         variant="quiet"
         aria-label={up}
@@ -220,14 +230,16 @@
         <p class="soft">{s.archived}</p>
       {:else}
         <p class="small soft keys">
-          <kbd>{CONTROL}</kbd> <kbd>Enter</kbd>
-          {s.keys.onwardHint} · <kbd>Esc</kbd>
+          <kbd>{CONTROL}</kbd> <kbd>{t.keyNames.enter}</kbd>
+          {s.keys.onwardHint} · <kbd>{t.keyNames.escape}</kbd>
           {s.keys.then} <kbd>?</kbd>
           {s.keys.allHint}
         </p>
         <div class="row send">
           <p class="soft" role="status">
-            {#if drafts > 0}{s.unsent(drafts)}{:else if handIn && !hasComments}{handIn.reviewed_at
+            {#if drafts > 0}{s.unsent({
+                count: drafts,
+              })}{:else if handIn && !hasComments}{handIn.reviewed_at
                 ? s.reviewed
                 : s.noDrafts}{/if}
           </p>

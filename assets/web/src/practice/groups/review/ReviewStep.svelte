@@ -12,7 +12,7 @@
   import { toast } from '../../../ui/toast.svelte.ts';
   import { type Comment, type HandIn, groupsApi } from '../api.ts';
   import CommentCard from '../member/CommentCard.svelte';
-  import { panelText as s } from '../strings/panel.ts';
+  import { panelText as s, t } from '#messages';
   import CommentBox from './CommentBox.svelte';
   import ModelFeedback from './ModelFeedback.svelte';
   import Passage from './Passage.svelte';
@@ -88,7 +88,7 @@
       await unsaved.save(which);
       return true;
     } catch (error) {
-      toast.fail(s.notSaved(saying(error)));
+      toast.fail(s.notSaved({ why: saying(error) }));
       return false;
     }
   }
@@ -150,7 +150,7 @@
     {@render passage(answer.answer_id, answer.text)}
     {#if answer.follow_up}
       {@const { question, answer_id, text } = answer.follow_up}
-      <h4><span class="soft">{s.followUp}:</span> {question}</h4>
+      <h4><span class="soft">{t.labelled({ label: s.followUp, value: '' })}</span> {question}</h4>
       {#if answer_id && text}
         {@render passage(answer_id, text)}
         {#if !readonly}<div>
@@ -168,7 +168,9 @@
         <li>
           {one.question}
           <p class="small soft">
-            {one.answer ? s.comments(commentsOn(one.answer, handIn).length) : s.unanswered}
+            {one.answer
+              ? s.comments({ count: commentsOn(one.answer, handIn).length })
+              : s.unanswered}
           </p>
         </li>
       {/each}

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import Button from '../../../ui/Button.svelte';
-  import { panelText as s } from '../strings/panel.ts';
+  import { panelText as s } from '#messages';
   import { type Span, wordsOf } from './words.ts';
 
   let { text, ondone }: { text: string; ondone: (span: Span | null) => void } = $props();

@@ -5,7 +5,7 @@ import { ownDrafts } from '../../../lib/draft.svelte.ts';
 import type { Slot } from '../../../lib/storage.ts';
 import { unlessMissing } from '../../api/questions.ts';
 import { type Comment, groupsApi } from '../api.ts';
-import { panelText as s } from '../strings/panel.ts';
+import { panelText as s } from '#messages';
 
 export type Target = Pick<Comment, 'answer_id' | 'from' | 'to'>;
 // With `id`, it replaces that draft.

@@ -1,5 +1,5 @@
 // Says why code that works elsewhere fails here, and what to do instead.
-import { adviceText as t } from '../../strings/runner.ts';
+import { adviceText as t } from '../outputText.ts';
 import type { Job } from '../protocol.ts';
 
 /** The advice applies if the error matches, and the code too where that has a pattern. */

@@ -1,5 +1,5 @@
 // Counts and prints the results of example tests, the same way in every language.
-import { runnerText as t } from '../../strings/runner.ts';
+import { runnerText as t } from '../outputText.ts';
 import type { Outcome, RunStatus, Write } from '../protocol.ts';
 
 const VALUE_LENGTH_MAX = 300;

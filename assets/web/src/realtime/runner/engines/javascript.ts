@@ -1,6 +1,6 @@
 // Runs JavaScript and TypeScript in QuickJS. Handles are not freed: a worker runs only one job.
 import type { QuickJSContext, QuickJSHandle, QuickJSWASMModule } from 'quickjs-emscripten-core';
-import { adviceText, runnerText as t } from '../../strings/runner.ts';
+import { adviceText, runnerText as t } from '../outputText.ts';
 import type { Host } from '../node/host.ts';
 import type * as node from '../node/main.ts';
 import { OWN_FRAME } from '../node/stack.ts';

@@ -1,6 +1,6 @@
 // Runs Python through the modules in `python/`.
 import type { PyodideAPI } from 'pyodide';
-import { adviceText, runnerText as t } from '../../strings/runner.ts';
+import { adviceText, runnerText as t } from '../outputText.ts';
 import type { Engine, RunStatus } from '../protocol.ts';
 import { adviceFor } from './advice.ts';
 import { Checks, isStackOverflow } from './checks.ts';

@@ -1,7 +1,7 @@
 // Runs SQL in an empty SQLite database. Each query of the tests gives the rows that the code's
 // last query must return; their other statements change the data first.
 import type { Database, SqlJs, Statement, Value } from 'sql.js';
-import { runnerText as t } from '../../strings/runner.ts';
+import { runnerText as t } from '../outputText.ts';
 import { MEMORY_LIMIT_MB, OUTPUT_LIMIT_BYTES } from '../limits.ts';
 import type { Engine } from '../protocol.ts';
 import { isClose } from '../rounding.ts';

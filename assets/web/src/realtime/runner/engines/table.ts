@@ -1,6 +1,6 @@
 // Prints the rows of a SQL query as a text table.
 import type { Value } from 'sql.js';
-import { runnerText as t } from '../../strings/runner.ts';
+import { runnerText as t } from '../outputText.ts';
 
 /** A longer value is printed whole, but does not widen its column. */
 const COLUMN_WIDTH_MAX = 60;

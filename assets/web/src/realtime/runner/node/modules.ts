@@ -1,5 +1,5 @@
 // What `require` and `import` can load.
-import { adviceText } from '../../strings/runner.ts';
+import { adviceText } from '../outputText.ts';
 import { assert } from './assert.ts';
 import { format } from './console.ts';
 import { EventEmitter } from './events.ts';

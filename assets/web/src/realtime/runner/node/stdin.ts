@@ -1,5 +1,5 @@
 // The ways to read standard input: `process.stdin`, `readline`, `fs` and `prompt`.
-import { adviceText } from '../../strings/runner.ts';
+import { adviceText } from '../outputText.ts';
 import { EventEmitter } from './events.ts';
 import { host } from './host.ts';
 import { timers, type Callback } from './timers.ts';

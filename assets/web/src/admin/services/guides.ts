@@ -1,0 +1,9 @@
+// The handbook page of each service.
+export const GUIDES = {
+  mail: '/help/email',
+  sign_on: '/help/single-sign-on',
+  llm: '/help/llm',
+  transcription: '/help/llm#transcription-servers',
+  webhook: '/help/webhooks',
+  traces: '/help/settings#telemetryotlp_url',
+};
