@@ -86,6 +86,7 @@ subjects! {
     Joining(crate::joining::JoiningCommand),
     Session(SessionCommand),
     Privacy(PrivacyCommand),
+    Locale(crate::language::LocaleCommand),
 
     // Interviews
     Kit(KitCommand),

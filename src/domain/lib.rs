@@ -32,6 +32,7 @@ pub mod file;
 pub mod job_ad;
 pub mod joining;
 pub mod kit;
+pub mod language;
 pub mod llm_review;
 pub mod metrics_sample;
 pub mod person;

@@ -105,6 +105,9 @@ pub const GROUPS: u32 = 29;
 /// The schema version that adds screening, round formats, days off and notes in emails.
 pub const SCREENING: u32 = 30;
 
+/// The schema version that adds the languages of people, positions, emails and consent texts.
+pub const LANGUAGES: u32 = 31;
+
 /// A kit without the fields that a state of this schema version does not store.
 pub fn storable(mut kit: Kit, version: u32) -> Kit {
     for question in &mut kit.questions {

@@ -42,6 +42,7 @@ mod job_ads;
 mod joining;
 mod key_rotation;
 mod kits;
+mod language;
 mod legacy_import;
 mod llm_reviews;
 mod mail;

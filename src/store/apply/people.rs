@@ -66,6 +66,7 @@ pub(super) fn add(
     new: &NewPerson,
 ) -> ApplyResult<CommandOutcome> {
     let person = insert(db, envelope, new)?;
+    super::language::inherit(db, envelope, person.id)?;
     audit::record(db, envelope, "person.add", person.id)?;
     Ok(CommandOutcome::Person { person: Box::new(person) })
 }

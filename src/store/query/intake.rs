@@ -9,6 +9,7 @@ use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::intake::{
     AnswerFilter, ApplicationAnswer, ApplicationPage, FORMS_MAX, JobListing,
 };
+use greenroom_domain::language::Language;
 use greenroom_domain::schema_version::BOOKING;
 use greenroom_domain::text_validation::Email;
 use greenroom_domain::time::{Day, Time};
@@ -53,6 +54,8 @@ pub struct Opening {
     pub page: ApplicationPage,
     /// Where it is advertised, and where the work is.
     pub listing: JobListing,
+    /// The language of its page.
+    pub language: Option<Language>,
 }
 
 /// A form that an applicant sent.
@@ -66,6 +69,12 @@ pub struct StoredForm {
     pub answers: Vec<ApplicationAnswer>,
     /// Whether they agreed to be considered for other positions.
     pub other_positions: bool,
+    /// The wording of that agreement, if it was recorded.
+    pub agreement: Option<String>,
+    /// The privacy notice that the form showed, if it was recorded.
+    pub notice: Option<String>,
+    /// The language of both.
+    pub language: Option<Language>,
 }
 
 /// What an application from a confirmed email address would do.
@@ -125,19 +134,25 @@ pub fn openings(
         return Ok(Vec::new());
     }
     let after = after.map(|id| id.to_string()).unwrap_or_default();
+    let is_listed = is_listed_sql(db)?;
+    let sql =
+        format!("{OPENINGS} AND a.position > ?1 AND {is_listed} ORDER BY a.position LIMIT ?2");
+    db.prepare_cached(&sql)?
+        .query_and_then(params![after, items_max as i64], |row| opening_of(db, row))?
+        .collect()
+}
+
+/// The condition that position `p` is advertised.
+pub(super) fn is_listed_sql(db: &Connection) -> Result<String, Fault> {
     let choice = if careers_page::known(db)? {
         "(SELECT l.body ->> 'listed' FROM job_listing AS l WHERE l.position = p.id)"
     } else {
         "NULL"
     };
-    let sql = format!(
-        "{OPENINGS} AND a.position > ?1 AND coalesce({choice}, NOT EXISTS (
-             SELECT 1 FROM position_access AS r WHERE r.position = p.id AND r.restricted))
-         ORDER BY a.position LIMIT ?2"
-    );
-    db.prepare_cached(&sql)?
-        .query_and_then(params![after, items_max as i64], |row| opening_of(db, row))?
-        .collect()
+    Ok(format!(
+        "coalesce({choice}, NOT EXISTS (
+             SELECT 1 FROM position_access AS r WHERE r.position = p.id AND r.restricted))"
+    ))
 }
 
 fn opening_of(db: &Connection, row: &Row<'_>) -> Result<Opening, Fault> {
@@ -150,6 +165,7 @@ fn opening_of(db: &Connection, row: &Row<'_>) -> Result<Opening, Fault> {
     Ok(Opening {
         id: position,
         listing,
+        language: super::language::of_position(db, position)?,
         organisation: row.get("organisation")?,
         title: row.get("title")?,
         description: row.get("description")?,
@@ -172,7 +188,18 @@ pub fn forms(
         let answers = serde_json::from_str(&row.get::<_, String>("body")?)?;
         let other_positions = super::screening::known(db)?
             && row.get::<_, Option<bool>>("allows_other_positions")? == Some(true);
-        Ok(StoredForm { at: time(row, "at")?, name: row.get("name")?, answers, other_positions })
+        let has_notice = super::language::known(db)?;
+        let shown =
+            |column: &str| if has_notice { row.get::<_, Option<String>>(column) } else { Ok(None) };
+        Ok(StoredForm {
+            at: time(row, "at")?,
+            name: row.get("name")?,
+            answers,
+            other_positions,
+            agreement: shown("agreement")?,
+            notice: shown("notice")?,
+            language: shown("language")?.and_then(|code| Language::from_code(&code)),
+        })
     };
     db.prepare_cached(
         "SELECT * FROM application_form WHERE person = ?1 AND position = ?2 ORDER BY number DESC",

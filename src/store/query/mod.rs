@@ -37,6 +37,7 @@ pub mod interview;
 pub mod job_ad;
 pub mod kit;
 pub mod kit_tag;
+pub mod language;
 pub mod legacy_import;
 pub mod legal_hold;
 pub mod llm_review;

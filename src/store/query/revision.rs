@@ -59,6 +59,7 @@ fn position_content(db: &Connection, id: PositionId) -> Result<Option<Value>, Fa
     }
     plan.extend(super::spoken_language::of_position(db, id)?);
     plan.extend(appointment::format::json(db, id)?);
+    plan.extend(super::language::position_code(db, id)?.map(|code| format!("language:{code}")));
     let access = position_access::settings(db, id)?;
     let description = position::description(db, id)?;
     Ok(Some(json!([plan, description, access.restricted, access.team, access.deciders_only])))

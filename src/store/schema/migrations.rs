@@ -68,4 +68,5 @@ pub(crate) const STATE: &[Migration] = migrations! {
     "0028_kept_answers": "the answer that a person keeps for a question",
     "0029_groups": "groups, assignments, hand-ins and the comments of coaches",
     "0030_screening": "screening, phone and on-site rounds, days off, notes in emails",
+    "0031_languages": "languages of people, positions, email templates and consent texts",
 };

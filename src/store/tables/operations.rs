@@ -9,6 +9,7 @@ pub(super) const EMAIL: &[Table] = &[
     table("mail_server", &[]).export(Secret),
     table("email_enabled", &[]),
     table("email_template", &[]),
+    table("email_template_translation", &[]),
     table("delivery", &[Interview, PERSON]).export(Internal),
     record("email_log", &[Interview, PERSON, Person("candidate")])
         .erasure(&[IdStays])
@@ -33,6 +34,7 @@ pub(super) const EMAIL: &[Table] = &[
 
 pub(super) const PRIVACY: &[Table] = &[
     record("consent", &[Interview, PERSON]).export(Rows("consents", "at")),
+    table("consent_text", &[]),
     table("retention", &[]),
     record("hold", &[PERSON, Interview]).erasure(&[IdStays]).export(Query(
         "legal-holds",

@@ -1,0 +1,119 @@
+//! Reads the languages of people, positions and consent texts. A code that only a newer release
+//! knows counts as none.
+
+use greenroom_domain::id::{InterviewId, PersonId, PositionId};
+use greenroom_domain::interview::MemberRole;
+use greenroom_domain::language::Language;
+use greenroom_domain::schema_version::LANGUAGES;
+use rusqlite::{Connection, OptionalExtension, ToSql, params};
+
+use super::{Fault, schema_version};
+
+/// Whether the schema version stores languages.
+pub fn known(db: &Connection) -> Result<bool, Fault> {
+    Ok(schema_version::current(db)? >= LANGUAGES)
+}
+
+/// The language in which a position addresses its candidates.
+pub fn of_position(db: &Connection, position: PositionId) -> Result<Option<Language>, Fault> {
+    Ok(parse(position_code(db, position)?))
+}
+
+/// The same as it is stored, on which nodes of all releases agree.
+pub(super) fn position_code(db: &Connection, id: PositionId) -> Result<Option<String>, Fault> {
+    read(db, "SELECT language FROM position WHERE id = ?1", &id)
+}
+
+/// The language of an interview's position.
+pub fn of_interview(db: &Connection, interview: InterviewId) -> Result<Option<Language>, Fault> {
+    let sql = "SELECT p.language FROM appointment AS a JOIN position AS p ON p.id = a.position
+               WHERE a.interview = ?1";
+    Ok(parse(read(db, sql, &interview)?))
+}
+
+/// The language that a person chose.
+pub fn chosen_by(db: &Connection, person: PersonId) -> Result<Option<Language>, Fault> {
+    Ok(parse(read(db, "SELECT language FROM person WHERE id = ?1", &person)?))
+}
+
+/// What a person's browser last reported, and until then the language of the account's creator.
+pub fn of_browser(db: &Connection, person: PersonId) -> Result<Option<Language>, Fault> {
+    Ok(parse(read(db, "SELECT browser_language FROM person WHERE id = ?1", &person)?))
+}
+
+/// The language of a person's emails, other than those about their applications.
+pub fn of_person(db: &Connection, person: PersonId) -> Result<Language, Fault> {
+    Ok(chosen_by(db, person)?.or(of_browser(db, person)?).unwrap_or_default())
+}
+
+/// The language of emails to a candidate.
+pub fn of_candidate(
+    db: &Connection,
+    person: PersonId,
+    position: Option<PositionId>,
+) -> Result<Language, Fault> {
+    let Some(position) = position else { return of_person(db, person) };
+    Ok(of_position(db, position)?.or(chosen_by(db, person)?).unwrap_or_default())
+}
+
+/// The language of emails to a member of an interview. A guest inherits the position's.
+pub fn of_member(
+    db: &Connection,
+    person: PersonId,
+    interview: InterviewId,
+    part: MemberRole,
+) -> Result<Language, Fault> {
+    let is_guest = super::person::by_id(db, person)?.is_some_and(|account| account.may_visit());
+    if part == MemberRole::Candidate || is_guest {
+        of_candidate(db, person, super::position_access::position_of(db, interview)?)
+    } else {
+        of_person(db, person)
+    }
+}
+
+/// The languages of the positions on the careers page, the most frequent first.
+pub fn of_openings(db: &Connection) -> Result<Vec<Option<Language>>, Fault> {
+    if !known(db)? {
+        return Ok(Vec::new());
+    }
+    let sql = format!(
+        "SELECT p.language FROM application_page AS a CROSS JOIN position AS p ON p.id = a.position
+         WHERE a.published_at IS NOT NULL AND p.closed_at IS NULL AND {}
+         GROUP BY 1 ORDER BY count(*) DESC, 1",
+        super::intake::is_listed_sql(db)?
+    );
+    db.prepare_cached(&sql)?.query_and_then([], |row| Ok(parse(row.get(0)?)))?.collect()
+}
+
+/// The organisation's own consent text.
+pub fn consent_text(db: &Connection, language: Language) -> Result<Option<String>, Fault> {
+    read(db, "SELECT text FROM consent_text WHERE language = ?1", &language.code())
+}
+
+/// The language of each row of [`super::privacy::consents`]. Empty at older schema versions.
+pub fn of_consents(
+    db: &Connection,
+    interview: InterviewId,
+    person: Option<PersonId>,
+) -> Result<Vec<Option<Language>>, Fault> {
+    if !known(db)? {
+        return Ok(Vec::new());
+    }
+    db.prepare_cached(
+        "SELECT language FROM consent WHERE interview = ?1 AND person = coalesce(?2, person)
+         ORDER BY person, number",
+    )?
+    .query_and_then(params![interview, person], |row| Ok(parse(row.get(0)?)))?
+    .collect()
+}
+
+fn parse(code: Option<String>) -> Option<Language> {
+    Language::from_code(&code?)
+}
+
+fn read(db: &Connection, sql: &str, key: &dyn ToSql) -> Result<Option<String>, Fault> {
+    if !known(db)? {
+        return Ok(None);
+    }
+    Ok(db.prepare_cached(sql)?.query_row([key], |row| row.get(0)).optional()?.flatten())
+}
