@@ -10,6 +10,8 @@ use axum::http::{HeaderMap, HeaderValue, StatusCode, Uri, header};
 use axum::response::{IntoResponse, Response};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use flate2::read::GzDecoder;
+use greenroom_domain::language::Language;
+use greenroom_export::message;
 use greenroom_http::error::Problem;
 use sha2::{Digest, Sha256};
 
@@ -48,15 +50,23 @@ pub(crate) fn is_page(uri: &Uri) -> bool {
     name.ends_with(".html") && name != RUNNER
 }
 
+/// Whether `index.html` is served at this address.
+pub(crate) fn is_app(uri: &Uri) -> bool {
+    file_of(uri.path().trim_start_matches('/')) == "index.html"
+}
+
 /// Says at the top of a page that this is a drill. It is in the HTML, so that no page can miss it.
-pub(crate) fn add_drill_banner(page: &mut String) {
-    const BANNER: &str = "<aside class=\"drill-banner\" aria-label=\"Restore drill\"><strong>\
-        Restore drill.</strong> This is a test copy: it sends no email and contacts nobody.\
-        </aside>";
+pub(crate) fn add_drill_banner(page: &mut String, language: Language) {
+    let title = message!(language, "page-drill-title");
+    let text = message!(language, "page-drill-text");
+    let banner = format!(
+        "<aside class=\"drill-banner\" aria-label=\"{title}\"><strong>{title}.</strong> {text}\
+         </aside>"
+    );
     if let Some(body) = page.find("<body")
         && let Some(end) = page[body..].find('>')
     {
-        page.insert_str(body + end + 1, BANNER);
+        page.insert_str(body + end + 1, &banner);
     }
 }
 

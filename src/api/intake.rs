@@ -7,6 +7,7 @@ pub(crate) mod careers_page;
 pub(crate) mod cv_import;
 pub(crate) mod job_posting;
 mod link_email;
+mod notice;
 pub(crate) mod openings;
 pub(crate) mod page;
 mod prose;

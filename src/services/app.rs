@@ -2,7 +2,7 @@
 
 pub mod calendars;
 pub mod config_warnings;
-mod consent;
+pub mod consent;
 pub mod demo;
 pub mod idempotency;
 pub mod recording_imports;
@@ -29,6 +29,7 @@ use greenroom_clients::otlp::SpanExporter;
 use greenroom_cluster::Replica;
 use greenroom_config::cidr::IpNetwork;
 use greenroom_domain::kit::Kit;
+use greenroom_domain::language::Language;
 use greenroom_domain::limit::{self, pools};
 use greenroom_domain::time::Time;
 use greenroom_export::personal_data::DataExporter;
@@ -137,7 +138,7 @@ pub struct App {
     pub is_drill: bool,
     /// Builds personal data exports.
     pub takeout: DataExporter,
-    /// The consent text shown to candidates in a live interview.
+    /// `privacy.consent_text`, or else the built-in English text. See [`consent::text`].
     pub consent_text: String,
     /// The setup token; `None` after setup.
     pub setup_token: Mutex<Option<String>>,
@@ -255,7 +256,9 @@ impl App {
             media: OnceLock::new(),
             demo_logins: OnceLock::new(),
             demo_key_hash: OnceLock::new(),
-            consent_text: parts.consent_text.unwrap_or_else(|| consent::CONSENT_TEXT.to_owned()),
+            consent_text: parts
+                .consent_text
+                .unwrap_or_else(|| consent::built_in(Language::English)),
             started_at: parts.replica.now(),
             replica: parts.replica,
             calendars: Default::default(),

@@ -6,6 +6,7 @@ pub(crate) mod calibrations;
 pub(crate) mod certificate;
 pub(crate) mod cluster;
 pub(crate) mod config_warnings;
+pub(crate) mod consent_texts;
 pub(crate) mod damaged_files;
 pub(crate) mod doctor;
 pub(crate) mod ended_links;

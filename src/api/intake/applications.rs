@@ -20,7 +20,7 @@ use greenroom_domain::intake::{
     LINK_MS, SOURCE_CHARS_MAX, used_link,
 };
 use greenroom_domain::refusal::{Refusal, RefusalCode};
-use greenroom_domain::schema_version::SCREENING;
+use greenroom_domain::schema_version::{LANGUAGES, SCREENING};
 use greenroom_domain::text_validation::{self, Email, in_one_line};
 use greenroom_http::connection::client_ip;
 use greenroom_http::error::{ApiError, Problem};
@@ -33,6 +33,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::budgets::{charge_upload, send_link};
+use super::notice::{self, NoticeQuery};
 use super::openings;
 use super::page::limited;
 use crate::cv_upload;
@@ -129,6 +130,7 @@ pub(crate) async fn confirm(
     State(app): State<SharedApp>,
     extensions: Extensions,
     Query(zone): Query<ZoneQuery>,
+    Query(shown): Query<NoticeQuery>,
     write: WriteRequest<ApplicationForm>,
 ) -> Result<Created<ApplicationConfirmResponse>, ApiError> {
     let link = open_link(&app, &write.body.token)?;
@@ -136,7 +138,7 @@ pub(crate) async fn confirm(
     let write = write.under(&app, scope)?;
     let from = ClientNetwork::of(client_ip::of(&extensions));
     let command = async || {
-        let step = prepare(&app, &write, from, link.clone()).await?;
+        let step = prepare(&app, &write, from, link.clone(), shown).await?;
         write.staged.after(zone.for_applicant(&app, &step).await?);
         Ok(step.into())
     };
@@ -152,10 +154,17 @@ async fn prepare(
     write: &WriteRequest<ApplicationForm>,
     from: ClientNetwork,
     link: ApplicationLink,
+    shown: NoticeQuery,
 ) -> Result<IntakeCommand, ApiError> {
     let opening = openings::find(app, link.position).await?;
     let answers = checked_answers(&opening.page.questions, &write.body.answers)?;
     let phone = phone_number(&write.body.phone)?;
+    if let Some(sha256) = shown.notice
+        && app.has_schema(LANGUAGES).await?
+    {
+        let has_agreed = write.body.other_positions;
+        write.staged.after([notice::record(&opening, &sha256, link.email.clone(), has_agreed)?]);
+    }
     count(app, ApplicationLimit::Uploads(mailbox(&link.email)))?;
     let cv = &write.body.file;
     let (file, mut text) = cv_upload::parse_from(cv_upload::Sender::Candidate, cv).await?;

@@ -8,6 +8,7 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use greenroom_domain::id::PositionId;
 use greenroom_domain::intake::{IntakeCommand, LOGO_BYTES_MAX, Logo};
+use greenroom_domain::language::Language;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_domain::text_validation;
 use greenroom_formats::documents::uploads::logo::LogoFile;
@@ -55,6 +56,9 @@ pub(crate) struct OrganisationBody {
 pub(crate) struct ListedOpening {
     id: PositionId,
     title: String,
+    /// The language of its page. Null follows the visitor.
+    #[schema(required)]
+    language: Option<Language>,
     location: String,
     country: String,
     remote_countries: Vec<String>,
@@ -89,6 +93,7 @@ pub(crate) async fn list(
     let item = |opening: Opening| ListedOpening {
         id: opening.id,
         title: opening.title,
+        language: opening.language,
         location: opening.page.location,
         country: opening.listing.country,
         remote_countries: opening.listing.remote_countries,

@@ -1,13 +1,16 @@
-//! Adds titles and schema.org `JobPosting` data to the careers and application pages,
-//! because link previews and most crawlers run no scripts.
+//! Adds the language to every page of the web app, and titles and schema.org `JobPosting` data to
+//! the public ones, because link previews and most crawlers run no scripts.
 
 use axum::body::{Body, to_bytes};
 use axum::extract::State;
-use axum::http::{HeaderMap, Uri};
+use axum::http::{HeaderMap, HeaderValue, Uri, header};
 use axum::response::Response;
 use greenroom_domain::id::PositionId;
+use greenroom_domain::language::Language;
 use greenroom_domain::limit;
 use greenroom_domain::text_validation::in_one_line;
+use greenroom_export::message;
+use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_http::extract::base_url::BaseUrl;
 use greenroom_services::app::SharedApp;
@@ -18,10 +21,17 @@ use serde_json::{Value, json};
 
 use super::careers_page;
 use super::prose::{self, escape};
-use crate::assets;
+use crate::{assets, page_language};
 
 /// What a link preview shows of the description.
 const SUMMARY_CHARS: usize = 200;
+
+/// What a public page says about itself.
+struct Head {
+    /// What replaces the `title` element.
+    elements: String,
+    description: String,
+}
 
 /// The fallback handler. Any other path is served as [`assets::serve`] does.
 pub(crate) async fn serve(
@@ -30,8 +40,30 @@ pub(crate) async fn serve(
     uri: Uri,
     headers: HeaderMap,
 ) -> Result<Response, ApiError> {
-    let head = head(&app, &base_url, uri.path().trim_end_matches('/')).await?;
-    if head.is_none() && !(app.is_drill && assets::is_page(&uri)) {
+    if !assets::is_app(&uri) {
+        return render(&app, uri, headers, Language::English, None).await;
+    }
+    // Only the running app knows the session and a link's token, and then corrects the language.
+    let language = page_language::of(&app, &Caller::Anonymous, &headers, uri.path()).await?;
+    let head = head(&app, &base_url, uri.path().trim_end_matches('/'), language).await?;
+    let mut response = render(&app, uri, headers, language, head).await?;
+    if response.status().is_success() {
+        let headers = response.headers_mut();
+        headers.insert(header::CONTENT_LANGUAGE, HeaderValue::from_static(language.code()));
+        headers.insert(header::VARY, HeaderValue::from_static("Accept-Encoding, Accept-Language"));
+    }
+    Ok(response)
+}
+
+async fn render(
+    app: &SharedApp,
+    uri: Uri,
+    headers: HeaderMap,
+    language: Language,
+    head: Option<Head>,
+) -> Result<Response, ApiError> {
+    let is_english = language == Language::English;
+    if is_english && head.is_none() && !(app.is_drill && assets::is_page(&uri)) {
         return Ok(assets::serve(uri, headers).await);
     }
     // Without `Accept-Encoding`, the page is not compressed.
@@ -39,17 +71,38 @@ pub(crate) async fn serve(
     let page = to_bytes(body, limit::BODY_BYTES_MAX).await;
     let page = page.map_err(|error| Fault::new("cannot read the web app's page", error))?;
     let mut page = String::from_utf8_lossy(&page).into_owned();
+    let description = ("<meta name=\"description\" content=\"", "\"");
+    if !is_english {
+        fill(&mut page, ("<html lang=\"", "\""), language.code());
+        fill(&mut page, ("<noscript><p>", "<"), &message!(language, "page-needs-javascript"));
+        fill(&mut page, description, &message!(language, "page-description"));
+    }
     if let Some(head) = head {
-        page = page.replacen("<title>Greenroom</title>", &head, 1);
+        fill(&mut page, description, &head.description);
+        page = page.replacen("<title>Greenroom</title>", &head.elements, 1);
     }
     if app.is_drill {
-        assets::add_drill_banner(&mut page);
+        assets::add_drill_banner(&mut page, language);
     }
     Ok(Response::from_parts(parts, Body::from(page)))
 }
 
-/// What replaces the `title` element, if the path is that of a public page.
-async fn head(app: &SharedApp, base_url: &BaseUrl, path: &str) -> Result<Option<String>, ApiError> {
+/// Replaces the text between two marks.
+fn fill(page: &mut String, (before, after): (&str, &str), text: &str) {
+    if let Some(start) = page.find(before).map(|at| at + before.len())
+        && let Some(length) = page[start..].find(after)
+    {
+        page.replace_range(start..start + length, &escape(text));
+    }
+}
+
+/// `None` unless the path is that of a public page.
+async fn head(
+    app: &SharedApp,
+    base_url: &BaseUrl,
+    path: &str,
+    language: Language,
+) -> Result<Option<Head>, ApiError> {
     let id: Option<PositionId> = path.strip_prefix("/apply/").and_then(|id| id.parse().ok());
     if id.is_none() && path != careers_page::PATH {
         return Ok(None);
@@ -58,7 +111,10 @@ async fn head(app: &SharedApp, base_url: &BaseUrl, path: &str) -> Result<Option<
     let logo = organisation.logo_url.map(|path| format!("{}{path}", base_url.0));
     let logo = logo.as_deref();
     let Some(id) = id else {
-        return Ok(organisation.name.map(|name| preview("Open positions", &name, logo)));
+        return Ok(organisation.name.map(|name| Head {
+            elements: preview(&message!(language, "page-careers-title"), &name, logo),
+            description: message!(language, "page-careers-description", organisation = &name),
+        }));
     };
     let read = move |db: &Connection| query::intake::opening(db, id);
     let Some(opening) = app.replica.read(read).await? else { return Ok(None) };
@@ -74,7 +130,7 @@ async fn head(app: &SharedApp, base_url: &BaseUrl, path: &str) -> Result<Option<
         let data = posting(&opening, &description.html, logo).to_string().replace('<', "\\u003c");
         head.push_str(&format!("<script type=\"application/ld+json\">{data}</script>"));
     }
-    Ok(Some(head))
+    Ok(Some(Head { elements: head, description: summary }))
 }
 
 fn preview(title: &str, organisation: &str, logo: Option<&str>) -> String {

@@ -2,10 +2,12 @@
 
 use axum::Json;
 use axum::extract::{Path, Query, State};
-use axum::http::{HeaderValue, header};
+use axum::http::{HeaderMap, HeaderValue, header};
 use greenroom_domain::id::PositionId;
 use greenroom_domain::intake::{ApplicationQuestion, no_page};
+use greenroom_domain::language::Language;
 use greenroom_domain::time::Time;
+use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_http::extract::base_url::BaseUrl;
 use greenroom_http::extract::pagination::{Page, Paging, page};
@@ -16,7 +18,9 @@ use greenroom_store::query::{self, Connection};
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use super::notice::ApplicationNotice;
 use super::prose;
+use crate::language;
 
 /// A position that takes applications.
 #[derive(Serialize, ToSchema)]
@@ -26,6 +30,9 @@ pub(crate) struct OpeningResponse {
     url: String,
     organisation: String,
     title: String,
+    /// The language of its page. Null follows the visitor.
+    #[schema(required)]
+    language: Option<Language>,
     location: String,
     /// The workplace's ISO 3166-1 code; may be empty.
     country: String,
@@ -39,6 +46,10 @@ pub(crate) struct OpeningResponse {
     description_html: Option<String>,
     published_at: Time,
     questions: Vec<ApplicationQuestion>,
+    /// The standard notice, in the language of the page. Lists omit it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    notice: Option<ApplicationNotice>,
     /// The organisation's addition to the standard notice.
     privacy_notice: String,
     /// That addition as safe HTML. Lists omit it.
@@ -57,6 +68,8 @@ impl OpeningResponse {
             url: format!("{}/apply/{}", base_url.0, opening.id),
             organisation: opening.organisation,
             title: opening.title,
+            language: opening.language,
+            notice: None,
             location: opening.page.location,
             country: opening.listing.country,
             remote_countries: opening.listing.remote_countries,
@@ -90,10 +103,15 @@ pub(crate) async fn list(
 pub(crate) async fn show(
     State(app): State<SharedApp>,
     base_url: BaseUrl,
+    caller: Caller,
+    headers: HeaderMap,
     Path(id): Path<String>,
 ) -> Result<Json<OpeningResponse>, ApiError> {
     let opening = find(&app, id.parse().map_err(|_| no_page())?).await?;
+    let language = opening.language.unwrap_or(language::of_reader(&app, &caller, &headers).await?);
+    let notice = ApplicationNotice::of(&opening, language);
     let mut response = OpeningResponse::of(opening, &base_url);
+    response.notice = Some(notice);
     response.description_html = Some(prose::render(&response.description).await.html.clone());
     response.privacy_notice_html = Some(prose::render(&response.privacy_notice).await.html.clone());
     Ok(Json(response))

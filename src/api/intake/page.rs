@@ -10,6 +10,7 @@ use greenroom_domain::intake::{
     ApplicationAnswer, ApplicationPage, ApplicationQuestion, IntakeCommand, NOTICE_CHARS_MAX,
     OPTION_CHARS_MAX, OPTIONS_MAX, QUESTION_CHARS_MAX, QUESTIONS_MAX,
 };
+use greenroom_domain::language::Language;
 use greenroom_domain::limit;
 use greenroom_domain::refusal::{FieldError, Refusal};
 use greenroom_domain::schema_version::PLAN_CHANGES;
@@ -79,6 +80,18 @@ pub(crate) struct ApplicationFormResponse {
     #[schema(required)]
     other_name: Option<String>,
     answers: Vec<ApplicationAnswer>,
+    /// The privacy notice that the form showed, if it was recorded.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    notice: Option<String>,
+    /// The words with which they agreed to be considered for other positions.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    agreement: Option<String>,
+    /// The language of both.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    language: Option<Language>,
 }
 
 pub(crate) async fn show(
@@ -133,9 +146,10 @@ pub(crate) async fn forms(
             return Ok(Vec::new());
         }
         let account_name = query::person::by_id(db, person)?.map(|account| account.display_name);
-        let response = |StoredForm { at, name, answers, .. }: StoredForm| {
+        let response = |form: StoredForm| {
+            let StoredForm { at, name, answers, notice, agreement, language, .. } = form;
             let other_name = Some(name).filter(|name| Some(name) != account_name.as_ref());
-            ApplicationFormResponse { at, other_name, answers }
+            ApplicationFormResponse { at, other_name, answers, notice, agreement, language }
         };
         Ok(query::intake::forms(db, position, person)?.into_iter().map(response).collect())
     };

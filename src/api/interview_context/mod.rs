@@ -1,6 +1,7 @@
 //! Shared helpers that load an interview's room, scorecards and appointment with permission checks.
 
 pub(crate) mod appointment;
+pub(crate) mod consents;
 pub(crate) mod quotes;
 pub(crate) mod scorecards;
 pub(crate) mod speech;

@@ -4,23 +4,27 @@ use std::collections::BTreeMap;
 
 use axum::Json;
 use axum::extract::{Path, State};
+use axum::http::HeaderMap;
 use greenroom_auth::cluster_secrets::hash_token;
 use greenroom_domain::command::PrivacyCommand;
 use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::language::{Language, LocaleCommand};
 use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::schema_version::ACCESS;
-use greenroom_domain::time::Time;
+use greenroom_domain::schema_version::{ACCESS, LANGUAGES};
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::Reply;
 use greenroom_http::write::WriteRequest;
 use greenroom_services::app::SharedApp;
+use greenroom_services::app::consent::{self, ConsentText};
 use greenroom_store::query;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::interview_context::consents::{self, ConsentRecord};
 use crate::interview_context::{interview_id, room_for, room_of};
+use crate::language;
 
 /// A candidate's response to the consent statement.
 #[derive(Deserialize, ToSchema)]
@@ -37,6 +41,9 @@ pub(crate) struct ConsentResponse {
     /// Whether the caller is asked for consent.
     asked: bool,
     text: String,
+    /// The language of `text`, if it is known.
+    #[schema(required)]
+    language: Option<Language>,
     /// The SHA-256 of `text`, to be sent back with a response.
     sha256: String,
     /// Each candidate's latest response.
@@ -56,20 +63,11 @@ pub(crate) struct ConsentStatus {
     reversed_on_another_device: Option<bool>,
 }
 
-/// One response, with the statement that was shown.
-#[derive(Serialize, ToSchema)]
-pub(crate) struct ConsentRecord {
-    person_id: PersonId,
-    given: bool,
-    at: Time,
-    text: String,
-    sha256: String,
-}
-
 /// Returns the consent text and the responses: everyone's for interviewers, or else the caller's.
 pub(crate) async fn show(
     State(app): State<SharedApp>,
     caller: Caller,
+    headers: HeaderMap,
     Path(id): Path<String>,
 ) -> Result<Json<ConsentResponse>, ApiError> {
     let (interview, person) = (interview_id(&id)?, caller.person()?);
@@ -77,24 +75,31 @@ pub(crate) async fn show(
     let may = |action| may(person, AccessRequest::Room(action, &room)).is_ok();
     let (sees_all, asked) = (may(RoomPermission::SeeConsents), may(RoomPermission::Consent));
     let only = if sees_all { None } else { Some(person.id) };
-    Ok(Json(consent_view(&app, asked, interview, only).await?))
+    let statement = statement_for(&app, &caller, &headers, interview).await?;
+    Ok(Json(consent_view(&app, statement, asked, interview, only).await?))
 }
 
 /// Records the caller's consent or refusal.
 pub(crate) async fn answer(
     State(app): State<SharedApp>,
     Path(id): Path<String>,
+    headers: HeaderMap,
     write: WriteRequest<ConsentBody>,
 ) -> Result<Reply<ConsentResponse>, ApiError> {
     let (interview, person) = (interview_id(&id)?, write.caller.person()?.id);
     room_for(&app, interview, person, RoomPermission::Consent).await?;
-    let text = app.consent_text.clone();
-    let (given, sha256) = (write.body.given, hash_token(&text));
-    if write.body.sha256 != sha256 {
-        let detail = "this SHA-256 does not match the current consent text; fetch it again and \
-             respond to that";
-        return Err(Refusal::conflict(detail).into());
+    let (given, sha256) = (write.body.given, write.body.sha256.clone());
+    let mut statement = statement_for(&app, &write.caller, &headers, interview).await?;
+    if hash_token(&statement.text) != sha256 {
+        statement = in_any_language(&app, &sha256).await?;
     }
+    if let Some(language) = statement.language
+        && app.has_schema(LANGUAGES).await?
+    {
+        let language = language.code().to_owned();
+        write.staged.after([LocaleCommand::LabelConsent { interview, person, language }.into()]);
+    }
+    let text = statement.text.clone();
     let command = match write.caller.guest_session() {
         Some(session) if app.has_schema(ACCESS).await? => {
             let step =
@@ -104,20 +109,46 @@ pub(crate) async fn answer(
         _ => PrivacyCommand::Consent { interview, person, given, text, sha256 }.into(),
     };
     let done = write.run(&app, async || Ok(command)).await?;
-    Ok(done.reply(Json(consent_view(&app, true, interview, Some(person)).await?)))
+    Ok(done.reply(Json(consent_view(&app, statement, true, interview, Some(person)).await?)))
+}
+
+/// The text in the language of the interview's position, or else in the caller's.
+async fn statement_for(
+    app: &SharedApp,
+    caller: &Caller,
+    headers: &HeaderMap,
+    interview: InterviewId,
+) -> Result<ConsentText, ApiError> {
+    let own = language::of_reader(app, caller, headers).await?;
+    let language = app.replica.read(move |db| query::language::of_interview(db, interview)).await?;
+    Ok(consent::text(app, language.unwrap_or(own)).await?)
+}
+
+/// The current text with this hash. A language can change while the text is on screen.
+async fn in_any_language(app: &SharedApp, sha256: &str) -> Result<ConsentText, ApiError> {
+    for language in Language::ALL {
+        let statement = consent::text(app, language).await?;
+        if hash_token(&statement.text) == sha256 {
+            return Ok(statement);
+        }
+    }
+    let detail = "this SHA-256 does not match the current consent text; fetch it again and \
+         respond to that";
+    Err(Refusal::conflict(detail).into())
 }
 
 /// The consent text with the responses of all candidates, or of `only`.
 async fn consent_view(
     app: &SharedApp,
+    ConsentText { text, language, .. }: ConsentText,
     asked: bool,
     interview: InterviewId,
     only: Option<PersonId>,
 ) -> Result<ConsentResponse, ApiError> {
     let read = move |db: &query::Connection| {
-        let answers = query::privacy::consents(db, interview, only)?;
+        let answers = consents::records(db, interview, only)?;
         let latest: BTreeMap<PersonId, bool> =
-            answers.iter().map(|answer| (answer.person, answer.given)).collect();
+            answers.iter().map(|answer| (answer.person_id, answer.given)).collect();
         let mut now = Vec::new();
         for (person, given) in latest {
             let reversed = query::guest_session::consent_reversed(db, interview, person)?;
@@ -130,16 +161,5 @@ async fn consent_view(
         Ok((answers, now))
     };
     let (answers, now) = app.replica.read(read).await?;
-    let answers = answers
-        .into_iter()
-        .map(|answer| ConsentRecord {
-            person_id: answer.person,
-            given: answer.given,
-            at: answer.at,
-            text: answer.text,
-            sha256: answer.sha256,
-        })
-        .collect();
-    let (text, sha256) = (app.consent_text.clone(), hash_token(&app.consent_text));
-    Ok(ConsentResponse { asked, text, sha256, now, answers })
+    Ok(ConsentResponse { asked, sha256: hash_token(&text), text, language, now, answers })
 }

@@ -7,7 +7,7 @@ use axum::extract::{Path, Query, State};
 use greenroom_cluster::fresh;
 use greenroom_domain::command::{Command, CommandOutcome, InterviewCommand};
 use greenroom_domain::fixed_point::Milli;
-use greenroom_domain::id::{InterviewId, QuestionId};
+use greenroom_domain::id::{InterviewId, PersonId, QuestionId};
 use greenroom_domain::interview::{
     InterviewKind, InterviewPlan, InterviewState, Member, MemberRole, Question,
 };
@@ -18,6 +18,7 @@ use greenroom_domain::person::Person;
 use greenroom_domain::refusal::{FieldError, Refusal};
 use greenroom_domain::text_validation;
 use greenroom_domain::time::Time;
+use greenroom_export::message;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_http::extract::pagination::{Page, Paging, page};
@@ -197,6 +198,11 @@ pub(crate) async fn show(
     Ok(Json(view_for(&app, interview_id(&id)?, caller.person()?).await?))
 }
 
+async fn default_title(app: &SharedApp, owner: PersonId) -> Result<String, ApiError> {
+    let language = app.replica.read(move |db| query::language::of_person(db, owner)).await?;
+    Ok(message!(language, "default-interview-title"))
+}
+
 async fn plan(
     app: &SharedApp,
     person: &Person,
@@ -244,7 +250,7 @@ async fn plan(
         .filter(is_not_blank)
         .or_else(|| kit.as_ref().filter(|_| is_practice).map(|kit| kit.title.clone()))
         .or_else(|| role.clone().filter(is_not_blank))
-        .unwrap_or_else(|| "Interview".to_owned());
+        .unwrap_or(default_title(app, person.id).await?);
     // In a practice the owner answers, in a live interview the owner asks.
     let part = if is_practice { MemberRole::Candidate } else { MemberRole::Interviewer };
     let has_questions = !questions.is_empty();

@@ -2,10 +2,11 @@
 
 use axum::Json;
 use axum::extract::State;
-use greenroom_domain::command::{AccountCommand, CommandOutcome, CvCommand};
+use greenroom_domain::command::{AccountCommand, Command, CommandOutcome, CvCommand};
 use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::language::{Language, LocaleCommand};
 use greenroom_domain::limit;
-use greenroom_domain::person::CandidateContext;
+use greenroom_domain::person::{CandidateContext, Person};
 use greenroom_domain::practice::Purpose;
 use greenroom_domain::refusal::{FieldError, Refusal};
 use greenroom_domain::text_validation;
@@ -21,13 +22,31 @@ use utoipa::ToSchema;
 
 use crate::auth::sign_in;
 use crate::auth::sign_in::AccountResponse;
-use crate::rename_limit;
+use crate::{language, rename_limit};
 
-/// Changes to the caller's account.
+/// Changes to the caller's account. Omitted fields are unchanged.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct MeBody {
-    display_name: String,
+    #[schema(nullable = false)]
+    display_name: Option<String>,
+    /// The language of pages and emails. Null follows the browser.
+    #[serde(default, deserialize_with = "language::given")]
+    #[schema(value_type = Option<Language>)]
+    language: Option<Option<String>>,
+    /// The language of emails while none is chosen.
+    #[schema(value_type = Option<Language>)]
+    browser_language: Option<String>,
+}
+
+/// The caller's account after a change.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct MeChangeResponse {
+    #[serde(flatten)]
+    account: AccountResponse,
+    /// Null follows the browser.
+    #[schema(required)]
+    language: Option<Language>,
 }
 
 /// The CV, job description and settings for practice. Omitted fields are reset.
@@ -69,6 +88,13 @@ pub(crate) struct MeResponse {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     time_zone: Option<String>,
+    /// The language that the caller chose. Null follows the browser.
+    #[schema(required)]
+    language: Option<Language>,
+    /// The language of emails while none is chosen. Omitted below schema version 31.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    browser_language: Option<Language>,
     /// In a guest session, the only interview that it opens.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -103,6 +129,11 @@ pub(crate) async fn show(
     };
     let (identity, purpose, totp, time_zone, (may_coach, has_groups)) =
         app.replica.read(read).await?;
+    let read = move |db: &query::Connection| {
+        let browser = query::language::of_browser(db, id)?.unwrap_or_default();
+        Ok((query::language::chosen_by(db, id)?, query::language::known(db)?.then_some(browser)))
+    };
+    let (language, browser_language) = app.replica.read(read).await?;
     let reviewer = app.chat.as_ref().filter(|llm| llm.reads);
     Ok(Json(MeResponse {
         account: sign_in::view(person),
@@ -115,6 +146,8 @@ pub(crate) async fn show(
         model_answers: app.chat.is_some(),
         careful_reader: reviewer.map(|llm| llm.model.clone()),
         time_zone,
+        language,
+        browser_language,
         interview: caller.guest_interview(),
     }))
 }
@@ -122,24 +155,60 @@ pub(crate) async fn show(
 pub(crate) async fn change(
     State(app): State<SharedApp>,
     write: WriteRequest<MeBody>,
-) -> Result<Reply<AccountResponse>, ApiError> {
+) -> Result<Reply<MeChangeResponse>, ApiError> {
     let account = write.caller.person()?;
     let person = account.id;
-    let name = text_validation::name("display_name", &write.body.display_name)?;
-    if name == account.display_name && rename_limit::applies(&app, person).await? {
-        return Ok(Reply::new(sign_in::view(account)));
+    let mut commands = language_commands(person, &write.body)?;
+    let name = write.body.display_name.as_deref();
+    if name.is_none() && commands.is_empty() {
+        return Err(Refusal::field("display_name", "is required unless a language is sent").into());
     }
-    let (email, role, disabled) = (None, None, None);
+    let mut display_name =
+        name.map(|name| text_validation::name("display_name", name)).transpose()?;
+    if display_name.as_ref() == Some(&account.display_name)
+        && rename_limit::applies(&app, person).await?
+    {
+        display_name = None;
+    }
+    let is_rename = display_name.is_some();
+    if is_rename {
+        let (email, role, disabled) = (None, None, None);
+        commands
+            .push(AccountCommand::Update { person, display_name, email, role, disabled }.into());
+    }
+    let Some(main) = commands.pop() else { return Ok(Reply::new(changed(&app, account).await?)) };
     let command = async || {
-        rename_limit::count(&app, person).await?;
-        Ok(AccountCommand::Update { person, display_name: Some(name), email, role, disabled }
-            .into())
+        if is_rename {
+            rename_limit::count(&app, person).await?;
+        }
+        write.staged.after(commands);
+        Ok(main)
     };
     let done = write.run(&app, command).await?;
-    match &done.outcome {
-        CommandOutcome::Person { person } => Ok(done.reply(Json(sign_in::view(person)))),
-        _ => Err(Refusal::not_found("person").into()),
+    let account: &Person = match &done.outcome {
+        CommandOutcome::Person { person } => person,
+        _ => account,
+    };
+    Ok(done.reply(Json(changed(&app, account).await?)))
+}
+
+fn language_commands(person: PersonId, body: &MeBody) -> Result<Vec<Command>, FieldError> {
+    let mut commands = Vec::new();
+    if let Some(code) = &body.language {
+        code.as_deref().map(|code| language::parse("language", code)).transpose()?;
+        commands.push(LocaleCommand::Choose { person, language: code.clone() }.into());
     }
+    if let Some(code) = &body.browser_language {
+        language::parse("browser_language", code)?;
+        commands.push(LocaleCommand::ReportBrowser { person, language: code.clone() }.into());
+    }
+    Ok(commands)
+}
+
+async fn changed(app: &SharedApp, account: &Person) -> Result<MeChangeResponse, ApiError> {
+    let id = account.id;
+    let language = app.replica.read(move |db| query::language::chosen_by(db, id)).await?;
+    Ok(MeChangeResponse { account: sign_in::view(account), language })
 }
 
 pub(crate) async fn context(

@@ -1,12 +1,13 @@
 //! Routes for signing in, a person's own account, and managing people.
 
 use greenroom_domain::permission::Permission::{ManageHiring, ManagePeople, Person, Public, Visit};
-use greenroom_http::router::query::{CURSOR, LIMIT, PAGED, SEARCH, STALE, flag};
+use greenroom_http::router::query::{CURSOR, LIMIT, PAGED, SEARCH, STALE, flag, text};
 use greenroom_http::router::{Route, delete, get, patch, post, put};
 
 use crate::auth::{account_security, invite, oidc, setup, sign_in};
 use crate::mail::{password_reset, time_zone};
 use crate::me::{account, parsed_cv};
+use crate::page_language;
 use crate::people::{accounts, api_tokens, privacy, search};
 
 pub(super) fn table() -> Vec<Route> {
@@ -65,6 +66,11 @@ fn own_account() -> Vec<Route> {
     vec![
         get("/api/v1/me", Visit, account::show).summary("Get your account"),
         patch("/api/v1/me", Person, account::change).summary("Update your account"),
+        get("/api/v1/language", Public, page_language::show)
+            .summary("Get the language in which to show a page")
+            .query(&[text("page", "Its path. Send the part after `#` in `X-Link-Token`")])
+            .allow_before_setup()
+            .node_local(),
         get("/api/v1/me/context", Person, account::context).summary("Get your practice settings"),
         put("/api/v1/me/context", Person, account::set_context)
             .summary("Update your practice settings"),

@@ -6,9 +6,9 @@ use greenroom_http::router::{Route, delete, get, post, put};
 use serde_json::json;
 
 use crate::admin::{
-    audit, backups, calibrations, certificate, cluster, config_warnings, damaged_files, doctor,
-    ended_links, features, health, legacy_import, metrics_history, offsite, overview, purpose,
-    rate_limits, retention, signing_keys, stats, upgrade,
+    audit, backups, calibrations, certificate, cluster, config_warnings, consent_texts,
+    damaged_files, doctor, ended_links, features, health, legacy_import, metrics_history, offsite,
+    overview, purpose, rate_limits, retention, signing_keys, stats, upgrade,
 };
 use crate::hiring::notification_log;
 use crate::mail::server;
@@ -229,6 +229,11 @@ fn records() -> Vec<Route> {
         get("/api/v1/admin/retention", Operate, retention::show).summary("Get the retention rules"),
         put("/api/v1/admin/retention", Operate, retention::replace)
             .summary("Update the retention rules")
+            .in_person(),
+        get("/api/v1/admin/consent-texts", Operate, consent_texts::list)
+            .summary("List the consent text of each language"),
+        put("/api/v1/admin/consent-texts/{language}", Operate, consent_texts::replace)
+            .summary("Update the consent text of a language")
             .in_person(),
         get("/api/v1/admin/holds", Operate, retention::holds)
             .summary("List legal holds")

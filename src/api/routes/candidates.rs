@@ -126,7 +126,10 @@ fn intake() -> Vec<Route> {
             .unkeyed("it writes nothing"),
         post("/api/v1/applications/confirm", Public, applications::confirm)
             .summary("Send an application")
-            .query(&[text("time_zone", "For emails (IANA)")]),
+            .query(&[
+                text("time_zone", "For emails (IANA)"),
+                text("notice", "The `sha256` of the notice that the form showed"),
+            ]),
     ]
 }
 

@@ -13,10 +13,10 @@ pub(super) const CONSENT_TEXT: Setting = Setting {
     default: None,
     example: "I agree that what I say here is kept and analysed.",
     brief: "Consent text shown to candidates in a live interview",
-    long: "Without it, Greenroom uses a default text. Each decision is stored with the exact text \
-         shown and its SHA-256. If a candidate declines, nothing that they say or answer is \
-         stored from then on, only the interviewers' notes. In a cluster the leader serves the \
-         text, so set it on every node.",
+    long: "It replaces the built-in text in every language for which an admin has not written \
+         one. Each decision is stored with the exact text shown and its SHA-256. If a candidate \
+         declines, nothing that they say or answer is stored from then on, only the interviewers' \
+         notes. In a cluster the leader serves the text, so set it on every node.",
     set: |settings, value| {
         let text = value.text()?;
         if text.trim().is_empty() || text.len() > limit::CONSENT_TEXT_BYTES_MAX {

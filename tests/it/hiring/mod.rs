@@ -17,6 +17,7 @@ mod kit_code;
 mod kit_essential;
 mod kit_quota;
 mod kits;
+mod languages;
 pub(crate) mod leaks;
 mod mail;
 mod notebook;

@@ -8,12 +8,14 @@ use std::collections::BTreeMap;
 use greenroom_domain::command::{Command, PipelineCommand, PositionCommand};
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::kit::Kit;
+use greenroom_domain::language::{Language, LocaleCommand};
 use greenroom_domain::limit;
 use greenroom_domain::person::{Person, Role};
 use greenroom_domain::position::{Position, Round};
 use greenroom_domain::refusal::{FieldError, Refusal};
 use greenroom_domain::schema_version::{RECRUITING, too_low};
 use greenroom_domain::text_validation::{optional_prose, without_direction_marks, wrong};
+use greenroom_export::message;
 use greenroom_http::error::ApiError;
 use greenroom_http::write::WriteRequest;
 use greenroom_services::app::SharedApp;
@@ -29,6 +31,7 @@ use super::rounds::{PositionRound, set_formats};
 use crate::interview_context::appointment::pinned;
 use crate::interview_context::spoken_language;
 use crate::kits::catalog;
+use crate::language;
 
 /// A position.
 #[derive(Clone, Deserialize, ToSchema)]
@@ -67,6 +70,11 @@ pub(crate) struct PositionBody {
     /// omitted, it stays as it is.
     #[serde(default)]
     spoken_language: Option<String>,
+    /// The language of its candidates' pages and emails. Null follows each candidate. If omitted,
+    /// it stays as it is.
+    #[serde(default, deserialize_with = "language::given")]
+    #[schema(value_type = Option<Language>)]
+    language: Option<Option<String>>,
     /// Kit ids by round id, for rounds that do not use `kit_id`. If omitted, they stay as they are.
     #[serde(default)]
     round_kits: Option<BTreeMap<String, String>>,
@@ -92,9 +100,10 @@ pub(super) async fn save(
         Some(requested) => Some(find_kit(app, viewer, before, "kit_id", requested).await?),
         None => None,
     };
+    let (language, set_language) = requested_language(app, id, body).await?;
     let rounds = match &body.rounds {
         Some(rounds) => rounds.iter().map(PositionRound::plan).collect(),
-        None => vec![only_round(kit.as_ref())],
+        None => vec![only_round(kit.as_ref(), language)],
     };
     let PositionBody { restricted, deciders_only, .. } = *body;
     let (team, deciders) = (body.team.clone(), body.deciders.clone());
@@ -132,12 +141,26 @@ pub(super) async fn save(
     }
     extra.extend(spoken_language::for_position(app, id, body.spoken_language.as_deref()).await?);
     extra.extend(set_formats(app, &position, body.rounds.as_deref().unwrap_or_default()).await?);
+    extra.extend(set_language);
     // Checked here, because an older schema version may apply a batch in parts.
     if !extra.is_empty() && level < RECRUITING {
         return Err(Refusal::conflict(too_low(RECRUITING, level)).into());
     }
     write.staged.after(extra.into_iter().chain(set_access));
     Ok(PositionCommand::Save { position, kit: kit.map(pinned) }.into())
+}
+
+/// The language that the position will have, and the command that stores it if it is another one.
+async fn requested_language(
+    app: &SharedApp,
+    position: PositionId,
+    body: &PositionBody,
+) -> Result<(Language, Option<Command>), ApiError> {
+    let stored = app.replica.read(move |db| query::language::of_position(db, position)).await?;
+    let Some(code) = &body.language else { return Ok((stored.unwrap_or_default(), None)) };
+    let requested = code.as_deref().map(|code| language::parse("language", code)).transpose()?;
+    let step = LocaleCommand::SetPosition { position, language: code.clone() };
+    Ok((requested.unwrap_or_default(), (requested != stored).then(|| step.into())))
 }
 
 /// Returns the command that replaces a kit by its newest version wherever the position uses it.
@@ -254,12 +277,12 @@ fn set_round_kits(
 }
 
 /// The default round, which covers the whole kit.
-fn only_round(kit: Option<&Kit>) -> Round {
+fn only_round(kit: Option<&Kit>, language: Language) -> Round {
     let questions = kit.iter().flat_map(|kit| &kit.questions);
     let minutes: u32 = questions.filter_map(|item| item.minutes).sum();
     Round {
         id: "interview".to_owned(),
-        title: "Interview".to_owned(),
+        title: message!(language, "default-interview-title"),
         minutes: if minutes == 0 { 60 } else { minutes.div_ceil(5) * 5 },
         competencies: kit
             .iter()

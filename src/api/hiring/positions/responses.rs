@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::interview::InterviewState;
+use greenroom_domain::language::Language;
 use greenroom_domain::person::Role;
 use greenroom_domain::pipeline::PipelineStage;
 use greenroom_domain::scorecard::HiringDecision;
@@ -37,6 +38,9 @@ pub(crate) struct PositionSummary {
     #[schema(required)]
     pub(super) retention_days: Option<u32>,
     pub(super) asks_demographics: bool,
+    /// The language of its candidates' pages and emails. Null follows each candidate.
+    #[schema(required)]
+    pub(super) language: Option<Language>,
     pub(super) created_at: Time,
     #[schema(required)]
     pub(super) closed_at: Option<Time>,

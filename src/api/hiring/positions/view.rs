@@ -45,6 +45,7 @@ pub(super) fn summary(
         deciders: position.deciders.clone(),
         retention_days: position.retention_days,
         asks_demographics: position.asks_demographics,
+        language: query::language::of_position(db, position.id)?,
         created_at: *created_at,
         closed_at: *closed_at,
         candidates: counts.iter().map(|(_, count)| count).sum(),

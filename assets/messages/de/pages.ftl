@@ -1,0 +1,21 @@
+### What the server writes into pages, and the texts that candidates agree to.
+
+page-description = Vorstellungsgespräche planen, führen und üben.
+page-needs-javascript = Greenroom benötigt JavaScript, das in diesem Browser deaktiviert ist.
+page-careers-title = Offene Stellen
+page-careers-description = Offene Stellen bei { $organisation }
+page-drill-title = Wiederherstellungstest
+page-drill-text = Dies ist eine Testkopie: Sie versendet keine E-Mails und kontaktiert niemanden.
+
+default-interview-title = Vorstellungsgespräch
+
+consent-text = Ich willige ein, dass meine mündlichen und schriftlichen Äußerungen in diesem Gespräch als Text gespeichert und auf dem eigenen Server dieser Organisation ausgewertet werden, damit die Interviewer meine Antworten beurteilen können. Wenn ich ablehne, werden nur die Notizen der Interviewer, Chatnachrichten und Code gespeichert. Ich kann meine Entscheidung jederzeit ändern.
+
+notice-stores = { $organisation } speichert Ihren Namen, Ihre E-Mail-Adresse, Ihre Telefonnummer, Ihren Lebenslauf und Ihre Antworten, um Ihre Bewerbung zu prüfen. Vor dem Absenden wird nichts gespeichert, und niemand wird automatisch abgelehnt.
+notice-retention = { $days ->
+    [one] Ihre Bewerbung wird einen Tag nach Abschluss des Auswahlverfahrens gelöscht.
+   *[other] Ihre Bewerbung wird { $days } Tage nach Abschluss des Auswahlverfahrens gelöscht.
+}
+notice-rights = Sie können von { $organisation } eine Kopie Ihrer Daten sowie deren Berichtigung oder Löschung verlangen.
+notice-other-positions = Ich möchte auch für andere Stellen berücksichtigt werden
+notice-other-positions-about = Werden Sie in ein anderes Auswahlverfahren aufgenommen, bleiben Ihr Lebenslauf und Ihre Kontaktdaten so lange gespeichert wie die Bewerbungen auf diese Stelle.

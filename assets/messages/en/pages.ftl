@@ -1,0 +1,21 @@
+### What the server writes into pages, and the texts that candidates agree to.
+
+page-description = Practise interviews and see the reasons behind every score.
+page-needs-javascript = Greenroom needs JavaScript, which is turned off in this browser.
+page-careers-title = Open positions
+page-careers-description = Open positions at { $organisation }
+page-drill-title = Restore drill
+page-drill-text = This is a test copy: it sends no email and contacts nobody.
+
+default-interview-title = Interview
+
+consent-text = I agree that what I say and write in this interview is kept as text and analysed on this organisation's own machine, so that the interviewers can assess my answers. If I decline, only the interviewers' notes, chat messages and code are kept. I can change my mind any time.
+
+notice-stores = { $organisation } stores your name, email address, phone number, CV and answers to consider your application. Nothing is stored until you send it, and nobody is rejected automatically.
+notice-retention = { $days ->
+    [one] Your application is deleted one day after the position closes.
+   *[other] Your application is deleted { $days } days after the position closes.
+}
+notice-rights = You can ask { $organisation } for a copy of your data, or to correct or delete it.
+notice-other-positions = Also consider me for other positions
+notice-other-positions-about = If you are added to one, your CV and contact details are kept as long as its applications.
