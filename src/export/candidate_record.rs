@@ -148,6 +148,7 @@ fn section(out: &mut String, interview: &Value) {
         }
         out.push_str("</div>\n");
     }
+    out.extend(list(&interview["consents"]).iter().map(consent));
     for one in list(&interview["contested"]) {
         out.push_str(&format!(
             "<p>The candidate contests “{}”: {}</p>\n",
@@ -158,6 +159,14 @@ fn section(out: &mut String, interview: &Value) {
     let (conversation, written) = (conversation(interview), written(interview));
     out.push_str(&as_html(&sections(&conversation, &outline(interview), &written), 3));
     out.push_str("</section>\n");
+}
+
+/// A response to the consent text, with the text that was shown.
+fn consent(response: &Value) -> String {
+    let verb = if response["given"] == true { "given" } else { "not given" };
+    let [at, language, shown] =
+        ["at", "language", "text"].map(|field| safe(&text(&response[field])));
+    format!("<p>Consent {verb} on {at}: <q lang=\"{language}\">{shown}</q></p>\n")
 }
 
 /// An interview's notes and transcript. It has neither until its scorecards are open.
@@ -208,6 +217,7 @@ mod tests {
                         {"competency": "care", "rating": 3, "evidence": "E"}]}],
                 }],
                 "decisions": [{"outcome": "offer", "display_name": "Max", "reason": "W"}],
+                "consents": [{"given": true, "at": "2027", "language": "de", "text": "Ja <b>"}],
             }, {"open": false, "why": "missing"}],
         });
         let rows = rows(&record);
@@ -217,6 +227,7 @@ mod tests {
         assert_eq!(rows[2][11], "offer");
         let page = page(&record);
         assert!(page.contains("&lt;b&gt;Noor") && !page.contains("<b>"), "{page}");
+        assert!(page.contains("Consent given on 2027: <q lang=\"de\">Ja &lt;b&gt;</q>"), "{page}");
         assert!(page.contains("Not open yet: missing."));
     }
 }

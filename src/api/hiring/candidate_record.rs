@@ -33,6 +33,7 @@ use utoipa::ToSchema;
 
 use super::appointment_view::PositionReference;
 use super::positions::{existing, position_id};
+use crate::interview_context::consents::{self, ConsentRecord};
 use crate::interview_context::quotes;
 use crate::interview_context::scorecards::{self, ScorecardResponse, kit_of, names};
 use crate::interview_context::speech::{self, SpokenAnswer};
@@ -116,6 +117,9 @@ pub(crate) struct RecordInterview {
     /// The runs, oldest first, as the members' browsers reported them.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     runs: Vec<NamedRun>,
+    /// The candidate's responses to the consent text, oldest first.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    consents: Vec<ConsentRecord>,
 }
 
 /// The kit version that an interview used.
@@ -184,7 +188,7 @@ pub(crate) async fn show(
         let Some(candidate) = query::person::by_id(db, person)?.filter(|_| has_applied) else {
             return Ok(None);
         };
-        let mut interviews = Vec::new();
+        let mut interviews: Vec<RecordInterview> = Vec::new();
         for round_interview in query::position::round_interviews_of(db, position.id, person)? {
             let round = position.round(round_interview.round.as_deref().unwrap_or_default());
             interviews.extend(interview(
@@ -194,6 +198,9 @@ pub(crate) async fn show(
                 &round_interview,
                 round.map(|item| &item.title),
             )?);
+        }
+        for one in interviews.iter_mut().filter(|one| one.open) {
+            one.consents = consents::records(db, one.interview_id, Some(person))?;
         }
         interviews.iter_mut().for_each(|interview| interview.complete_links(&base_url));
         Ok(Some(CandidateRecordResponse {
@@ -255,6 +262,7 @@ fn interview(
         chat: Vec::new(),
         code: Vec::new(),
         runs: Vec::new(),
+        consents: Vec::new(),
     };
     if view.open {
         view = with_conversation(app, db, &room, with_assessment(app, db, &room, view)?)?;
