@@ -16,7 +16,7 @@ use utoipa::ToSchema;
 
 use crate::command_policy::Policy;
 use crate::id::{InterviewId, PersonId, PositionId};
-use crate::schema_version::{BOOKING, SCREENING};
+use crate::schema_version::{BOOKING, LANGUAGES, SCREENING};
 
 /// The event of an admin's invitation to create an account.
 pub const ACCOUNT_INVITATION: &str = "account.invitation";
@@ -102,6 +102,17 @@ pub enum MailCommand {
         /// The stored text that the editor saw. The command is refused if that has changed.
         replaces: Option<TemplateText>,
     },
+    /// Edits a template in a language other than English, or resets it.
+    SetTranslation {
+        /// The template.
+        template: EmailTemplate,
+        /// The language's code. A node can store one that only a later release knows.
+        language: String,
+        /// Its new text; `None` to delete the stored one.
+        text: Option<TemplateText>,
+        /// The stored text that the editor saw. The command is refused if that has changed.
+        replaces: Option<TemplateText>,
+    },
     /// Records that an admin stands behind a person's pending invitation or reset link.
     ApproveInvitation {
         /// The account.
@@ -150,6 +161,7 @@ impl MailCommand {
             Self::SetServer { .. } | Self::SetTemplate { .. } | Self::ApproveInvitation { .. } => {
                 Policy::since(BOOKING).interactive()
             }
+            Self::SetTranslation { .. } => Policy::since(LANGUAGES).interactive(),
             Self::ForgotPassword { .. } | Self::ResetPassword { .. } => Policy::since(BOOKING),
             // As with decision emails, an API token cannot write to candidates.
             Self::AddBookingNote { .. } => Policy::since(SCREENING).interactive(),

@@ -5,7 +5,7 @@
 //! **Invariant:** the feed contains no names, because anyone with its URL can read it.
 
 mod file;
-mod time_zone;
+pub(crate) mod time_zone;
 
 use calcard::icalendar::{
     ICalendarEntry as Entry, ICalendarMethod as Method, ICalendarParameter as Parameter,
@@ -14,8 +14,11 @@ use calcard::icalendar::{
 };
 use file::{CalendarFile, Kind, Part, Property, mailto, name, text};
 use greenroom_domain::id::InterviewId;
+use greenroom_domain::language::Language;
 use greenroom_domain::time::Time;
 use time_zone::CalendarZone;
+
+use crate::{message, messages};
 
 const MINUTE_MS: i64 = 60 * 1_000;
 
@@ -132,15 +135,24 @@ pub fn feed(events: &[FeedEvent<'_>]) -> String {
 /// The same for a calendar from which `omitted` interviews were left out: its name and description
 /// say so.
 pub fn partial_feed(events: &[FeedEvent<'_>], omitted: usize) -> String {
+    feed_in(Language::English, events, omitted)
+}
+
+/// The same in its reader's language.
+pub fn feed_in(language: Language, events: &[FeedEvent<'_>], omitted: usize) -> String {
     // `PUBLISH` would need an organiser in every event (RFC 5546, 3.2.1).
     let mut file = CalendarFile::new(None);
     let head = file.head();
     // Each pair is the standard property and its older vendor equivalent.
-    let title = if omitted == 0 { "Interviews" } else { "Interviews (incomplete)" };
-    head.add_property(Property::Name, title);
-    head.add_property(Property::Other("X-WR-CALNAME".to_owned()), title);
+    let title = if omitted == 0 {
+        message!(language, "calendar-feed")
+    } else {
+        message!(language, "calendar-feed-incomplete")
+    };
+    head.add_property(Property::Name, text(&title));
+    head.add_property(Property::Other("X-WR-CALNAME".to_owned()), text(&title));
     if omitted > 0 {
-        let note = format!("This calendar is incomplete. {omitted} more are listed in Greenroom.");
+        let note = message!(language, "calendar-feed-omitted", omitted);
         head.add_property(Property::Description, text(&note));
         head.add_property(Property::Other("X-WR-CALDESC".to_owned()), text(&note));
     }
@@ -155,7 +167,7 @@ pub fn partial_feed(events: &[FeedEvent<'_>], omitted: usize) -> String {
         let mut event = event(one.uid, one.sequence, one.stamp);
         event.add_property(Property::Dtstart, time_zone::in_utc(one.starts));
         event.add_property(Property::Dtend, time_zone::in_utc(end(one.starts, one.minutes)));
-        event.add_property(Property::Summary, "Interview");
+        event.add_property(Property::Summary, text(&message!(language, "calendar-interview")));
         event.add_property(Property::Location, text(one.url));
         event.add_property(Property::Url, text(one.url));
         file.add(event, Vec::new());
@@ -169,9 +181,9 @@ pub fn is_zone(name: &str) -> bool {
     time_zone::find(name).is_some_and(|zone| zone.iana_name() == Some(name))
 }
 
-/// A time in words: `Thursday, 14 January 2027, 10:00 (Europe/Berlin, UTC+1)`.
+/// A time in English: `Thursday, 14 January 2027, 10:00 (Europe/Berlin, UTC+1)`.
 pub fn in_zone(time: Time, zone: &str) -> String {
-    time_zone::in_words(time, zone)
+    messages::time_in_zone(Language::English, time, zone)
 }
 
 /// The properties that every event starts with.

@@ -13,6 +13,7 @@ mod feedback;
 mod html;
 pub mod icalendar;
 mod markdown;
+pub mod messages;
 pub mod outline;
 pub mod personal_data;
 pub mod spreadsheet;

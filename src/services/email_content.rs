@@ -1,22 +1,28 @@
 //! What an email says: a message, a few details and one button. Both its parts are made from this.
 
-mod defaults;
 mod html;
+mod template_language;
 
-pub use defaults::default_text;
 use greenroom_domain::appointment::format::InterviewFormat;
 use greenroom_domain::id::PositionId;
-use greenroom_domain::mail::{EmailTemplate, QueuedEmail, TemplateText, TemplateValues};
+use greenroom_domain::language::Language;
+use greenroom_domain::mail::{
+    EmailTemplate, QueuedEmail, TemplateText, TemplateValues, first_name,
+};
 use greenroom_domain::person::Person;
 use greenroom_domain::text_validation::in_one_line;
+use greenroom_export::{message, messages};
 use greenroom_store::Fault;
 use greenroom_store::query::{self, Connection};
+pub use template_language::TemplateLanguage;
 
 use crate::app::App;
 
 /// The content of an email. Every field is plain text.
 #[derive(Clone, Debug, Default)]
 pub struct EmailContent {
+    /// The language of its labels.
+    pub language: Language,
     /// The subject line.
     pub subject: String,
     /// The message, with an empty line between paragraphs.
@@ -46,6 +52,8 @@ pub struct EmailContext {
     pub queued: QueuedEmail,
     /// Its recipient.
     pub to: Person,
+    /// The language in which they are addressed.
+    pub language: Language,
     /// The names and titles for the ids in `queued`.
     pub values: TemplateValues,
 }
@@ -64,9 +72,14 @@ pub fn organisation(db: &Connection) -> Result<String, Fault> {
     Ok(query::cluster::identity(db)?.and_then(|item| item.organisation).unwrap_or_default())
 }
 
-/// The current text of a template.
-pub fn template_text(db: &Connection, template: EmailTemplate) -> Result<TemplateText, Fault> {
-    Ok(query::mail::template(db, template)?.unwrap_or_else(|| default_text(template)))
+/// A text after a greeting with the reader's whole name.
+pub(crate) fn greet(language: Language, name: &str, text: &str) -> String {
+    message!(language, "format-greeting", name, familiar = name) + "\n\n" + text
+}
+
+/// The same with their first name, in languages where that is polite.
+pub(crate) fn greet_by_first_name(language: Language, name: &str, text: &str) -> String {
+    message!(language, "format-greeting", name, familiar = first_name(name)) + "\n\n" + text
 }
 
 /// The organisation's name, and the titles of a position and of its round with this id.
@@ -85,34 +98,52 @@ pub fn titles(
 }
 
 /// What emails call a format. Video has no name, because such a round's place may be a room.
-pub(crate) fn format_name(format: InterviewFormat) -> &'static str {
+pub(crate) fn format_name(language: Language, format: InterviewFormat) -> String {
     match format {
-        InterviewFormat::Video => "",
-        InterviewFormat::Phone => "Phone call",
-        InterviewFormat::OnSite => "In person",
+        InterviewFormat::Video => String::new(),
+        InterviewFormat::Phone => message!(language, "email-format-phone"),
+        InterviewFormat::OnSite => message!(language, "email-format-on-site"),
+    }
+}
+
+impl EmailContext {
+    /// The message of a template for this recipient.
+    pub(crate) fn template(
+        &self,
+        db: &Connection,
+        template: EmailTemplate,
+    ) -> Result<EmailContent, Fault> {
+        let language = TemplateLanguage::of(db, self.queued.position, self.language)?;
+        EmailContent::from_template(db, language, template, &self.values)
     }
 }
 
 impl EmailContent {
     /// A message without details or a button.
-    pub fn new(subject: impl Into<String>, body: impl Into<String>) -> EmailContent {
-        EmailContent { subject: subject.into(), body: body.into(), ..Default::default() }
+    pub fn new(
+        language: Language,
+        subject: impl Into<String>,
+        body: impl Into<String>,
+    ) -> EmailContent {
+        EmailContent { language, subject: subject.into(), body: body.into(), ..Default::default() }
     }
 
     /// The message of a template, with the position and the round as details.
     pub fn from_template(
         db: &Connection,
+        language: TemplateLanguage,
         template: EmailTemplate,
         values: &TemplateValues,
     ) -> Result<EmailContent, Fault> {
-        let TemplateText { subject, text } = template_text(db, template)?.fill(values);
-        Ok(EmailContent::new(subject, text).about(values))
+        let TemplateText { subject, text } = language.text(db, template)?.fill(values);
+        Ok(EmailContent::new(language.language(), subject, text).about(values))
     }
 
     /// Adds the position and the round as details.
     pub fn about(self, values: &TemplateValues) -> EmailContent {
-        self.detail("Position", in_one_line(&values.position))
-            .detail("Round", in_one_line(&values.round))
+        let language = self.language;
+        self.detail(message!(language, "email-position"), in_one_line(&values.position))
+            .detail(message!(language, "email-round"), in_one_line(&values.round))
     }
 
     /// Adds what staff wrote for this one email, as the last paragraph of the message.
@@ -154,16 +185,18 @@ impl EmailContent {
         }
         let subject = percent_encode(&format!("Re: {}", in_one_line(&self.subject)));
         let url = format!("mailto:{}?subject={subject}", percent_encode(address));
-        self.button(format!("Reply to {name}"), url)
+        let label = message!(self.language, "email-reply", name);
+        self.button(label, url)
     }
 
     /// The plain-text part.
     pub fn text(&self) -> String {
-        let details = self.details.iter().map(|(label, value)| format!("{label}: {value}"));
+        let label = |text: &str| messages::label(self.language, text);
+        let details = self.details.iter().map(|(name, value)| format!("{} {value}", label(name)));
         let mut blocks = vec![self.body.trim_end().to_owned()];
         blocks.push(details.collect::<Vec<_>>().join("\n"));
         let links = self.button.iter().chain(&self.link);
-        blocks.extend(links.map(|link| format!("{}:\n{}", link.label, link.url)));
+        blocks.extend(links.map(|link| format!("{}\n{}", label(&link.label), link.url)));
         blocks.push(self.note.clone());
         blocks.retain(|block| !block.is_empty());
         blocks.join("\n\n") + "\n"

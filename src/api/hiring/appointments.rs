@@ -15,6 +15,7 @@ use greenroom_domain::pipeline::CandidateStatus;
 use greenroom_domain::refusal::{FieldError, Refusal};
 use greenroom_domain::revision::TaggedRecord;
 use greenroom_domain::text_validation::wrong;
+use greenroom_export::message;
 use greenroom_http::audit::AuditOrigin;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::download::attachment;
@@ -121,9 +122,12 @@ pub(crate) async fn file(
 ) -> Result<Response, ApiError> {
     let viewer = caller.person()?;
     let room = room_for(&app, interview_id(&id)?, viewer, RoomPermission::See).await?;
-    let invitation = of(&app, room.plan.id).await?;
-    let calendar = invitation.calendar(&app, &base_url.0, viewer.id);
-    Ok(attachment("interview.ics", "text/calendar; charset=utf-8", calendar))
+    let (mut invitation, reader) = (of(&app, room.plan.id).await?, viewer.id);
+    invitation.outsider_language =
+        app.replica.read(move |db| query::language::of_person(db, reader)).await?;
+    let calendar = invitation.calendar(&app, &base_url.0, reader);
+    let name = message!(invitation.language_of(reader), "calendar-file-name") + ".ics";
+    Ok(attachment(&name, "text/calendar; charset=utf-8", calendar))
 }
 
 pub(crate) async fn replace(

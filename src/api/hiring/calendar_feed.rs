@@ -13,7 +13,7 @@ use greenroom_domain::id::SessionId;
 use greenroom_domain::interview::InterviewState;
 use greenroom_domain::limit;
 use greenroom_domain::refusal::Refusal;
-use greenroom_export::icalendar::{FeedEvent, partial_feed, uid};
+use greenroom_export::icalendar::{FeedEvent, feed_in, uid};
 use greenroom_http::auth::caller::{Caller, login};
 use greenroom_http::connection::client_ip;
 use greenroom_http::error::ApiError;
@@ -110,9 +110,9 @@ pub(crate) async fn read(
         let mut upcoming = query::appointment::ahead(db, person, after, query::ALL)?;
         let hidden = query::position_access::hidden_memberships(db, person)?;
         upcoming.retain(|(stored, ..)| !hidden.contains(&stored.appointment.interview));
-        Ok(open.then_some(upcoming))
+        Ok(open.then_some((upcoming, query::language::of_person(db, person)?)))
     };
-    let mut found = app.replica.read(read).await?.ok_or_else(not_found)?;
+    let (mut found, language) = app.replica.read(read).await?.ok_or_else(not_found)?;
     app.limiter.succeeded(attempt);
     found.retain(|(_, state, _)| *state != InterviewState::Cancelled);
     let omitted = found.len().saturating_sub(limit::FEED_EVENTS_MAX);
@@ -141,5 +141,5 @@ pub(crate) async fn read(
         })
         .collect();
     let headers = [(header::CONTENT_TYPE, "text/calendar; charset=utf-8")];
-    Ok((headers, partial_feed(&events, omitted)).into_response())
+    Ok((headers, feed_in(language, &events, omitted)).into_response())
 }

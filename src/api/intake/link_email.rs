@@ -7,9 +7,10 @@ use greenroom_auth::cluster_secrets::application_link::ApplicationLink;
 use greenroom_domain::intake::LINK_DAYS;
 use greenroom_domain::limit::pools;
 use greenroom_domain::mail::{EmailTemplate, TemplateValues};
+use greenroom_export::message;
 use greenroom_runtime::pool::Pool;
 use greenroom_services::app::App;
-use greenroom_services::email_content::{EmailContent, base_url};
+use greenroom_services::email_content::{EmailContent, TemplateLanguage, base_url};
 use greenroom_services::notify::emails::send_now;
 use greenroom_store::Fault;
 use greenroom_store::query::Connection;
@@ -33,6 +34,7 @@ pub(super) async fn send(
     opening: Opening,
     link: &ApplicationLink,
 ) -> Result<Sending, Fault> {
+    let language = opening.language.unwrap_or_default();
     // Without the applicant's name: a stranger could put any text there.
     let values = TemplateValues {
         position: opening.title,
@@ -40,13 +42,13 @@ pub(super) async fn send(
         ..TemplateValues::default()
     };
     let read = move |db: &Connection| {
-        EmailContent::from_template(db, EmailTemplate::ApplicationConfirmation, &values)
+        let language = TemplateLanguage::OfPosition(language);
+        EmailContent::from_template(db, language, EmailTemplate::ApplicationConfirmation, &values)
     };
     let url = format!("{}/apply/{}#{}", base_url(app), link.position, link.token(&app.secrets));
-    let content = app.replica.read(read).await?.button("Continue your application", url);
-    let content = content.note(format!(
-        "This link works for {LINK_DAYS} days. If you did not apply, ignore this email."
-    ));
+    let content =
+        app.replica.read(read).await?.button(message!(language, "email-application-continue"), url);
+    let content = content.note(message!(language, "email-application-note", days = LINK_DAYS));
     let send = async {
         let _permit = CONNECTIONS.acquire().await.ok()?;
         Some(send_now(app, ("", link.email.as_str()), content).await)

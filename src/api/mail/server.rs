@@ -107,7 +107,7 @@ pub(crate) async fn test(
     write: WriteRequest<MailServerBody>,
 ) -> Result<Json<ServiceTestResponse>, ApiError> {
     let (settings, notifier) = resolve(&app, &write.body, base_url).await?;
-    let result = send_test_email(&notifier, write.caller.person()?, &settings.base_url).await;
+    let result = send_test_email(&app, &notifier, write.caller.person()?, &settings.base_url).await;
     Ok(Json(ServiceTestResponse::of(ServiceKind::Mail, result)))
 }
 

@@ -1,5 +1,6 @@
 //! Routes for positions, their pipelines and their statistics.
 
+use greenroom_domain::language::Language;
 use greenroom_domain::permission::Permission::{ManageHiring, Person};
 use greenroom_domain::pipeline::PipelineStage;
 use greenroom_export::spreadsheet::XLSX_MEDIA_TYPE;
@@ -12,6 +13,7 @@ use crate::hiring::{agreement, decision_emails, fairness, funnel, position_answe
 use crate::mail::templates;
 use crate::staffing::owner;
 
+const LANGUAGE: Parameter = custom("language", "Defaults to `en`", language_schema);
 const OWNER: &str = "/api/v1/positions/{id}/owner";
 const WITH_PEOPLE: Parameter = flag("people", "`false` leaves `people` empty");
 const FILTER: &[Parameter] = &[
@@ -87,6 +89,7 @@ fn stages() -> Vec<Route> {
             .summary("Export a position's candidates as a spreadsheet")
             .query(FILTER)
             .query(&[text("format", "Defaults to `xlsx`").one_of(&["xlsx", "csv"])])
+            .query(&[LANGUAGE])
             .responds(200, &[XLSX_MEDIA_TYPE, "text/csv"]),
         post("/api/v1/positions/{id}/pipeline/move", ManageHiring, moves::move_to)
             .summary("Move candidates to a round")
@@ -106,9 +109,11 @@ fn stages() -> Vec<Route> {
             .summary("Email candidates about a decision")
             .in_person(),
         get("/api/v1/email-templates", ManageHiring, templates::list)
-            .summary("List the email templates"),
+            .summary("List the email templates")
+            .query(&[LANGUAGE]),
         put("/api/v1/email-templates/{name}", ManageHiring, templates::save)
             .summary("Edit a template")
+            .query(&[LANGUAGE])
             .in_person(),
     ]
 }
@@ -170,4 +175,8 @@ fn statistics() -> Vec<Route> {
 
 fn stage_schema() -> Value {
     json!({"type": "string", "enum": PipelineStage::ALL})
+}
+
+fn language_schema() -> Value {
+    json!({"type": "string", "enum": Language::ALL})
 }

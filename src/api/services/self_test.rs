@@ -11,10 +11,12 @@ use greenroom_clients::notifications::{Notifier, OutgoingEmail, WebhookPayload};
 use greenroom_cluster::fresh;
 use greenroom_domain::person::Person;
 use greenroom_domain::refusal::Refusal;
+use greenroom_export::message;
 use greenroom_http::error::ApiError;
 use greenroom_http::write::WriteRequest;
 use greenroom_services::app::{App, SharedApp};
 use greenroom_services::email_content::{EmailContent, base_url};
+use greenroom_store::query;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -80,7 +82,7 @@ async fn test(app: &App, body: &ServiceTestBody, recipient: Option<&Person>) -> 
         }
         ServiceKind::Mail if !app.post.sends_mail() => return None,
         ServiceKind::Mail => match recipient {
-            Some(person) => send_test_email(&app.post, person, &base_url(app)).await,
+            Some(person) => send_test_email(app, &app.post, person, &base_url(app)).await,
             None => diagnosis::mail(&app.post, TEST_TIMEOUT).await,
         },
         ServiceKind::Llm => diagnosis::llm(app.chat.as_ref()?, TEST_TIMEOUT).await,
@@ -99,14 +101,21 @@ async fn test(app: &App, body: &ServiceTestBody, recipient: Option<&Person>) -> 
 
 /// Sends an email whose button shows whether the links in emails work.
 pub(crate) async fn send_test_email(
+    app: &App,
     notifier: &Notifier,
     to: &Person,
     base_url: &str,
 ) -> TestResult {
-    let body = "Greenroom can send email. You requested this test on the Integrations page.";
-    let content = EmailContent::new("Test email from Greenroom", body)
-        .button("Open Greenroom", format!("{base_url}/services"))
-        .note(format!("Candidates must be able to reach {base_url} to use their links."));
+    let reader = to.id;
+    let language = app
+        .replica
+        .read(move |db| query::language::of_person(db, reader))
+        .await
+        .unwrap_or_default();
+    let body = message!(language, "email-test-body");
+    let content = EmailContent::new(language, message!(language, "email-test-subject"), body)
+        .button(message!(language, "email-open-greenroom"), format!("{base_url}/services"))
+        .note(message!(language, "email-test-note", base_url));
     let email = OutgoingEmail {
         id: fresh(),
         by: "Greenroom",

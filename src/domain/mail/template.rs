@@ -69,6 +69,8 @@ pub struct TemplateValues {
     pub position: String,
     /// The round's title.
     pub round: String,
+    /// What `{round}` stands for outside a position.
+    pub default_round: String,
     /// The name of the person who receives replies.
     pub sender: String,
     /// The candidate's name, for emails to staff.
@@ -191,7 +193,7 @@ impl TemplateValues {
             "name" => &self.name,
             "organisation" => &self.organisation,
             "position" => &self.position,
-            "round" if self.round.is_empty() => "Interview",
+            "round" if self.round.is_empty() => &self.default_round,
             "round" => &self.round,
             "sender" if self.sender.is_empty() => &self.organisation,
             "sender" => &self.sender,

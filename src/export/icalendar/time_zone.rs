@@ -95,26 +95,13 @@ impl Observance {
 }
 
 /// The zone with this name, ignoring case.
-pub(super) fn find(name: &str) -> Option<TimeZone> {
+pub(crate) fn find(name: &str) -> Option<TimeZone> {
     TimeZone::get(name).ok().filter(|zone| !zone.is_unknown())
 }
 
 /// A time in UTC, as calendars write it.
 pub(super) fn in_utc(time: Time) -> String {
     format!("{}Z", format_local(Offset::UTC.to_datetime(moment(time))))
-}
-
-/// Formats a time for people, with its zone; in UTC if the zone is unknown.
-pub(super) fn in_words(time: Time, zone: &str) -> String {
-    let at = moment(time).to_zoned(find(zone).unwrap_or(TimeZone::UTC));
-    let (sign, hours, minutes) = parts(at.offset());
-    let minutes = if minutes == 0 { String::new() } else { format!(":{minutes:02}") };
-    let name = at.time_zone().iana_name().unwrap_or("UTC");
-    let words = at.strftime("%A, %-d %B %Y, %H:%M");
-    match at.offset() {
-        Offset::UTC if name.ends_with("UTC") => format!("{words} (UTC)"),
-        _ => format!("{words} ({name}, UTC{sign}{hours}{minutes})"),
-    }
 }
 
 /// The observances from a year before this time; `None` if no yearly rule describes them.
@@ -170,7 +157,7 @@ fn yearly(all: &[TimeZoneTransition<'_>], first: usize) -> Option<Observance> {
     })
 }
 
-fn moment(time: Time) -> Timestamp {
+pub(crate) fn moment(time: Time) -> Timestamp {
     Timestamp::from_millisecond(time.0).unwrap_or(Timestamp::UNIX_EPOCH)
 }
 
@@ -185,7 +172,7 @@ fn digits(offset: Offset) -> String {
 }
 
 /// Sign, hours and minutes; no zone has had seconds since 1972.
-fn parts(offset: Offset) -> (char, i32, i32) {
+pub(crate) fn parts(offset: Offset) -> (char, i32, i32) {
     let seconds = offset.seconds();
     let sign = if seconds < 0 { '-' } else { '+' };
     (sign, seconds.abs() / 3_600, seconds.abs() / 60 % 60)

@@ -27,10 +27,11 @@ impl EmailContent {
         if !self.note.is_empty() {
             body += &format!("<p style=\"margin:0;{SMALL}\">{}</p>\n", escape(&self.note));
         }
+        let language = self.language.code();
         let title = escape(&self.subject);
         let organisation = escape(organisation);
         format!(
-            "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n\
+            "<!doctype html>\n<html lang=\"{language}\">\n<head>\n<meta charset=\"utf-8\">\n\
              <meta name=\"viewport\" content=\"width=device-width,initial-scale=1\">\n\
              <title>{title}</title>\n</head>\n<body style=\"margin:0;background:#ffffff\">\n\
              {TABLE} align=\"center\" width=\"560\" style=\"width:100%;max-width:560px\">\n\

@@ -3,12 +3,13 @@
 use greenroom_domain::appointment::format::{InterviewFormat, RoundFormat};
 use greenroom_domain::appointment::is_link;
 use greenroom_domain::mail::EmailTemplate;
+use greenroom_export::message;
 use greenroom_store::Fault;
 use greenroom_store::query::{self, Connection};
 
 use crate::app::App;
 use crate::booking;
-use crate::email_content::{EmailContent, EmailContext, Rendered, base_url, format_name};
+use crate::email_content::{EmailContext, Rendered, base_url, format_name};
 use crate::guest_links::LinkAudience;
 
 pub(super) fn render(db: &Connection, app: &App, email: &EmailContext) -> Result<Rendered, Fault> {
@@ -21,19 +22,26 @@ pub(super) fn render(db: &Connection, app: &App, email: &EmailContext) -> Result
     }
     let url =
         format!("{}/{}", base_url(app), booking::path(app, &active.link, LinkAudience::Private));
-    let action = if active.booked.is_some() { "Choose a new time" } else { "Choose a time" };
+    let language = email.language;
+    let action = if active.booked.is_some() {
+        message!(language, "email-booking-choose-again")
+    } else {
+        message!(language, "email-booking-choose")
+    };
     let link = &active.link;
     let note = query::mail::notes::of_link(db, link.person, link.id, link.sent_at)?;
     let RoundFormat { format, address } = active.format(db)?;
     let place = active.offer().place.or(address);
     let place = place.filter(|place| format == InterviewFormat::OnSite && !is_link(place));
-    Ok(Ok(EmailContent::from_template(db, EmailTemplate::BookingLink, &email.values)?
+    Ok(Ok(email
+        .template(db, EmailTemplate::BookingLink)?
         .with_staff_note(note.as_deref(), &email.values)
-        .detail("Duration", format!("{} minutes", active.minutes()))
-        .detail("Format", format_name(format))
-        .detail("Where", place.unwrap_or_default())
+        .detail(
+            message!(language, "email-duration"),
+            message!(language, "email-minutes", minutes = active.minutes()),
+        )
+        .detail(message!(language, "email-format"), format_name(language, format))
+        .detail(message!(language, "email-where"), place.unwrap_or_default())
         .button(action, url)
-        .note(
-            "This link is personal. You can also use it to reschedule or request an adjustment.",
-        )))
+        .note(message!(language, "email-booking-note"))))
 }

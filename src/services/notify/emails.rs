@@ -17,6 +17,7 @@ use greenroom_domain::interview::InterviewState;
 use greenroom_domain::joining::ADDRESS_CONFIRMATION;
 use greenroom_domain::mail::{EmailTemplate, TemplateValues};
 use greenroom_domain::person::{Person, Role};
+use greenroom_export::message;
 use greenroom_store::Fault;
 use greenroom_store::query::appointment::{StoredDelivery, decision_email, invitation};
 use greenroom_store::query::{self, Connection};
@@ -52,7 +53,8 @@ pub(super) async fn prepare(
         if let Ok(email) = &mut rendered
             && query::ended_links::is_replacement(db, to, queued.at)?
         {
-            email.content.body += NEW_LINK;
+            let notice = message!(email.content.language, "email-new-link");
+            email.content.body.extend(["\n\n", notice.as_str()]);
         }
         Ok(rendered)
     };
@@ -119,14 +121,20 @@ fn other(
     let contact = queued.by.map(|by| query::mail::contact(db, Some(by), queued.position));
     let reply_to = contact.transpose()?.flatten().filter(|person| person.id != to.id);
     let candidate = queued.candidate.map(|id| query::person::by_id(db, id)).transpose()?.flatten();
+    let topic = delivery.event.split('.').next().unwrap_or_default();
+    let language = match topic {
+        "application" | "booking" => query::language::of_candidate(db, to.id, queued.position)?,
+        _ => query::language::of_person(db, to.id)?,
+    };
     let values = TemplateValues {
         name: to.display_name.clone(),
         sender: reply_to.as_ref().map(|person| person.display_name.clone()).unwrap_or_default(),
         candidate: candidate.map(|person| person.display_name).unwrap_or_default(),
+        default_round: message!(language, "calendar-interview"),
         ..titles(db, queued.position, queued.round.as_deref())?
     };
-    let context = EmailContext { queued, to, values };
-    let rendered = match delivery.event.split('.').next().unwrap_or_default() {
+    let context = EmailContext { queued, to, language, values };
+    let rendered = match topic {
         "account" | "password" => accounts::render(db, app, &logged, &context)?,
         "application" => Ok(receipt(db, app, &context)?),
         "booking" => super::booking_link::render(db, app, &context)?,
@@ -144,16 +152,14 @@ fn other(
 }
 
 fn receipt(db: &Connection, app: &App, email: &EmailContext) -> Result<EmailContent, Fault> {
-    let receipt =
-        EmailContent::from_template(db, EmailTemplate::ApplicationReceipt, &email.values)?;
+    let receipt = email.template(db, EmailTemplate::ApplicationReceipt)?;
+    let label = message!(email.language, "email-view-position");
     Ok(match email.queued.position {
-        Some(id) => receipt.button("View the position", format!("{}/apply/{id}", base_url(app))),
+        Some(id) => receipt.button(label, format!("{}/apply/{id}", base_url(app))),
         None => receipt,
     })
 }
 
-const NEW_LINK: &str = "\n\nFor technical reasons, the link in our earlier email has stopped \
-    working. Please use the one in this email.";
 const CONFLICT: &str = "this person has a conflict of interest in the position";
 const REPLACED: &str = "replaced by a newer email";
 pub(super) const TOO_LATE: &str = "the interview time passed before the email could be sent";
@@ -237,7 +243,8 @@ fn to_member(
             content = accounts::for_invited_member(db, app, (interview, &to), content)?;
         }
         if let Some(path) = crate::booking::path_for_interview(db, app, interview, to.id)? {
-            content = content.link("Reschedule or withdraw", format!("{base_url}/{path}"));
+            let label = message!(content.language, "email-reschedule");
+            content = content.link(label, format!("{base_url}/{path}"));
         }
     }
     // A reply quotes the email, and with it any link to an account that has more rights.
@@ -305,9 +312,11 @@ fn scorecard_reminder(
         return Ok(Err(Obsolete("the scorecard is no longer outstanding")));
     }
     let url = format!("{}/scorecards/{interview}", base_url(app));
-    let email = notices::overdue_scorecard(&to, &query::interview::named(db, interview)?, &url);
+    let language = query::language::of_person(db, to.id)?;
+    let title = query::interview::named(db, interview)?;
+    let email = notices::overdue_scorecard(language, &to, &title, &url);
     let round = invitation_data_for(db, interview)?.map(|data| data.round).unwrap_or_default();
-    Ok(Ok(plain(db, to, None, email.detail("Round", round))?))
+    Ok(Ok(plain(db, to, None, email.detail(message!(language, "email-round"), round))?))
 }
 
 fn decision(db: &Connection, to: Person, delivery: &StoredDelivery) -> Result<Rendered, Fault> {
@@ -316,7 +325,10 @@ fn decision(db: &Connection, to: Person, delivery: &StoredDelivery) -> Result<Re
     };
     let position = query::mail::by_id(db, delivery.id)?.and_then(|logged| logged.email.position);
     let reply_to = query::mail::contact(db, email.by, position)?;
-    Ok(Ok(plain(db, to, reply_to, EmailContent::new(email.subject, email.text))?))
+    // Staff wrote it from the position's template, whatever the reader's own language is.
+    let language = position.map_or(Ok(None), |id| query::language::of_position(db, id))?;
+    let content = EmailContent::new(language.unwrap_or_default(), email.subject, email.text);
+    Ok(Ok(plain(db, to, reply_to, content)?))
 }
 
 /// An email without a calendar file.
@@ -338,9 +350,8 @@ impl PreparedEmail {
         let reply_to = self.reply_to.as_ref().map(mailbox);
         let html = match (reply_to, self.content.clone()) {
             (Some(reply_to), content) => content.or_reply_to(reply_to),
-            (None, content) if content.button.is_none() && self.to.joined => {
-                content.button("Open Greenroom", base_url(app))
-            }
+            (None, content) if content.button.is_none() && self.to.joined => content
+                .button(message!(self.content.language, "email-open-greenroom"), base_url(app)),
             (None, content) => content,
         };
         let email = OutgoingEmail {

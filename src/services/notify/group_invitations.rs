@@ -10,6 +10,7 @@ use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::joining::{DAY_MS, EMAIL_DAYS, JoiningCommand};
 use greenroom_domain::limit;
 use greenroom_domain::mail::EmailState;
+use greenroom_export::message;
 use greenroom_store::Fault;
 use greenroom_store::query::group_invitation::{self, GroupInvitation};
 use greenroom_store::query::{self, Connection};
@@ -17,7 +18,7 @@ use greenroom_store::query::{self, Connection};
 use super::emails::send_now;
 use super::outbox::is_leader;
 use crate::app::{App, SharedApp};
-use crate::email_content::{EmailContent, base_url, organisation};
+use crate::email_content::{EmailContent, base_url, greet, organisation};
 
 const POLL: Duration = Duration::from_secs(limit::DELIVERY_LOOK_SECONDS);
 
@@ -84,14 +85,22 @@ async fn send(app: &App, invitation: &GroupInvitation) -> Result<(EmailState, bo
         return Ok((EmailState::Skipped, false));
     };
     let token = group_link::token(&app.secrets, group.id, group.link_generation);
-    let body = format!(
-        "Hello {},\n\n{} at {organisation} invites you to practise for job interviews in the group \
-         \"{}\". Your answers stay private until you hand them in.",
-        to.name, coach.display_name, group.name
+    // The recipient has no account, and so no language of their own.
+    let sender = coach.id;
+    let language = app.replica.read(move |db| query::language::of_person(db, sender)).await?;
+    let (coach, group) = (&coach.display_name, &group.name);
+    let body = greet(
+        language,
+        &to.name,
+        &message!(language, "email-group-text", coach, organisation, group),
     );
-    let content = EmailContent::new(format!("Join {}", group.name), body)
-        .button("Join the group", format!("{}/groups/join#{token}", base_url(app)))
-        .note("If you do not want to join, ignore this email.");
+    let content =
+        EmailContent::new(language, message!(language, "email-group-subject", group), body)
+            .button(
+                message!(language, "email-group-button"),
+                format!("{}/groups/join#{token}", base_url(app)),
+            )
+            .note(message!(language, "email-group-note"));
     let Err(error) = send_now(app, (to.name.as_str(), to.email.as_str()), content).await? else {
         return Ok((EmailState::Sent, false));
     };

@@ -16,6 +16,7 @@ use greenroom_domain::appointment::is_link;
 use greenroom_domain::command::Delivery;
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::interview::{InterviewKind, InterviewState, MemberRole};
+use greenroom_domain::language::Language;
 use greenroom_domain::mail::{EmailTemplate, TemplateText};
 use greenroom_domain::person::{Person, Role};
 use greenroom_domain::room::Room;
@@ -28,7 +29,7 @@ use greenroom_store::query::{self, Connection};
 use uuid::{Builder, Uuid};
 
 use crate::app::App;
-use crate::email_content::{EmailContent, titles};
+use crate::email_content::{EmailContent, TemplateLanguage, titles};
 use crate::guest_links::{self, LinkAudience};
 
 /// A rendered email for one recipient.
@@ -78,8 +79,12 @@ pub struct InvitationData {
     can_decline: bool,
     /// Whether it was cancelled because its candidate moved to another round or skipped this one.
     is_outdated: bool,
-    /// The candidate's templates that were edited.
-    edited: Vec<(EmailTemplate, TemplateText)>,
+    /// The templates for each candidate, in their language.
+    templates: Vec<(PersonId, EmailTemplate, TemplateText)>,
+    /// The language of each member.
+    languages: BTreeMap<PersonId, Language>,
+    /// The language of a calendar file for a person who is not a member.
+    pub outsider_language: Language,
     /// The current generation of each member's guest link.
     link_generations: BTreeMap<PersonId, u32>,
     /// What each member was last told. Empty at older schema versions.
@@ -110,9 +115,16 @@ pub fn invitation_data_for(
     }
     let position = appointed.appointment.position;
     let titles = titles(db, position, appointed.appointment.round.as_deref())?;
-    let mut edited = Vec::new();
-    for template in wording::TEMPLATES {
-        edited.extend(query::mail::template(db, template)?.map(|text| (template, text)));
+    let (mut languages, mut templates) = (BTreeMap::new(), Vec::new());
+    for (id, part) in &room.members {
+        let language = query::language::of_member(db, *id, interview, *part)?;
+        languages.insert(*id, language);
+        if *part == MemberRole::Candidate {
+            let language = TemplateLanguage::of(db, position, language)?;
+            for template in wording::TEMPLATES {
+                templates.push((*id, template, language.text(db, template)?));
+            }
+        }
     }
     let mut scheduler = reachable(db, query::mail::scheduler(db, interview)?)?;
     // A reply quotes the candidate's link, so it must not reach a person who has lost access.
@@ -136,7 +148,9 @@ pub fn invitation_data_for(
         stand_in: None,
         can_decline: query::staffing::known(db)?,
         zones,
-        edited,
+        templates,
+        languages,
+        outsider_language: Language::default(),
         link_generations,
         sent_invitations: query::appointment::invitation::of(db, interview)?,
     };
@@ -202,6 +216,11 @@ fn cancellation_id(interview: InterviewId, person: PersonId) -> Uuid {
 }
 
 impl InvitationData {
+    /// The language of one reader's emails and calendar file.
+    pub fn language_of(&self, reader: PersonId) -> Language {
+        self.languages.get(&reader).copied().unwrap_or(self.outsider_language)
+    }
+
     /// Whether the interview was cancelled.
     pub(crate) fn is_cancelled(&self) -> bool {
         self.room.state == InterviewState::Cancelled
@@ -325,6 +344,11 @@ impl InvitationData {
         let sequence = self.stored.sequence + u32::from(is_cancelled);
         let stamp = self.room.finished_at.unwrap_or(self.stored.changed_at);
         let sent = viewer.and_then(|(person, _)| self.sent_invitations.get(&person.id));
+        let (language, part) = match viewer {
+            Some((person, part)) => (self.language_of(person.id), part),
+            None => (self.outsider_language, MemberRole::Observer),
+        };
+        let location = self.event_location(language, link);
         icalendar::invite(&CalendarInvite {
             uid: &icalendar::uid(appointment.interview),
             sequence: sent.map_or(sequence, |sent| sent.sequence),
@@ -332,9 +356,9 @@ impl InvitationData {
             starts: appointment.starts_at,
             minutes: appointment.minutes,
             zone: &appointment.time_zone,
-            title: &self.summary_line(viewer.map_or(MemberRole::Observer, |(_, part)| part)),
-            description: &self.event_description(viewer, link),
-            location: Some(self.event_location(link)),
+            title: &self.summary_line(language, part),
+            description: &self.event_description(language, viewer, link),
+            location: Some(location.as_str()),
             organiser: sender.or_else(|| self.host().map(named)),
             attendees: attendee.into_iter().map(named).collect(),
             cancelled: is_cancelled,

@@ -26,6 +26,13 @@ pub(super) fn apply(
         MailCommand::SetTemplate { template, text, replaces } => {
             set_template(db, envelope, *template, text.as_ref(), replaces.as_ref())
         }
+        MailCommand::SetTranslation { template, language, text, replaces } => set_translation(
+            db,
+            envelope,
+            (*template, language.as_str()),
+            text.as_ref(),
+            replaces.as_ref(),
+        ),
         MailCommand::ApproveInvitation { person, send } => {
             accounts::approve(db, envelope, *person, *send)
         }
@@ -116,8 +123,7 @@ fn set_template(
         return Ok(());
     }
     if stored.as_ref() != replaces {
-        let detail = "this template has changed since you opened it; load it again";
-        return Err(Refusal::conflict(detail).about("base").into());
+        return Err(stale_template().into());
     }
     let name = template.as_str();
     db.execute("DELETE FROM email_template WHERE name = ?1", [name])?;
@@ -125,4 +131,32 @@ fn set_template(
         db.execute("INSERT INTO email_template VALUES (?1, ?2, ?3)", params![name, subject, text])?;
     }
     Ok(audit::record(db, envelope, "mail.template", name)?)
+}
+
+fn set_translation(
+    db: &Connection,
+    envelope: &Envelope,
+    (template, language): (EmailTemplate, &str),
+    text: Option<&TemplateText>,
+    replaces: Option<&TemplateText>,
+) -> ApplyResult<()> {
+    let stored = query::mail::translation(db, template, language)?;
+    if stored.as_ref() == text {
+        return Ok(());
+    }
+    if stored.as_ref() != replaces {
+        return Err(stale_template().into());
+    }
+    let name = template.as_str();
+    let delete = "DELETE FROM email_template_translation WHERE name = ?1 AND language = ?2";
+    db.execute(delete, [name, language])?;
+    if let Some(TemplateText { subject, text }) = text {
+        let insert = "INSERT INTO email_template_translation VALUES (?1, ?2, ?3, ?4)";
+        db.execute(insert, params![name, language, subject, text])?;
+    }
+    Ok(audit::record(db, envelope, "mail.template", &format!("{name} ({language})"))?)
+}
+
+fn stale_template() -> Refusal {
+    Refusal::conflict("this template has changed since you opened it; load it again").about("base")
 }

@@ -100,9 +100,29 @@ pub fn template(db: &Connection, template: EmailTemplate) -> Result<Option<Templ
     if !known(db)? {
         return Ok(None);
     }
-    let text = |row: &Row<'_>| Ok(TemplateText { subject: row.get(0)?, text: row.get(1)? });
     let sql = "SELECT subject, text FROM email_template WHERE name = ?1";
-    Ok(db.prepare_cached(sql)?.query_row([template.as_str()], text).optional()?)
+    Ok(db.prepare_cached(sql)?.query_row([template.as_str()], template_text).optional()?)
+}
+
+/// The text of a template in the language with this code, if it was edited.
+pub fn translation(
+    db: &Connection,
+    template: EmailTemplate,
+    language: &str,
+) -> Result<Option<TemplateText>, Fault> {
+    if !super::language::known(db)? {
+        return Ok(None);
+    }
+    let sql =
+        "SELECT subject, text FROM email_template_translation WHERE name = ?1 AND language = ?2";
+    Ok(db
+        .prepare_cached(sql)?
+        .query_row([template.as_str(), language], template_text)
+        .optional()?)
+}
+
+fn template_text(row: &Row<'_>) -> Result<TemplateText, rusqlite::Error> {
+    Ok(TemplateText { subject: row.get(0)?, text: row.get(1)? })
 }
 
 /// The person who scheduled an interview.

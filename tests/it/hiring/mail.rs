@@ -1,6 +1,7 @@
 //! Setting up email in the browser, templates and account emails, against a mock SMTP server.
 
 mod accounts;
+mod languages;
 mod outbox;
 mod templates;
 
@@ -68,9 +69,18 @@ async fn api_client(org: &Org) -> Api {
 }
 
 /// Schedules a new candidate for a new position. Returns the path of the candidate's account.
-async fn schedule(manager: &Api, panel: &[&Value], (name, email): (&str, &str)) -> String {
+async fn schedule(manager: &Api, panel: &[&Value], candidate: (&str, &str)) -> String {
+    schedule_in(manager, panel, candidate, None).await
+}
+
+async fn schedule_in(
+    manager: &Api,
+    panel: &[&Value],
+    (name, email): (&str, &str),
+    language: Option<&str>,
+) -> String {
     let round = json!({"id": "first", "title": "Screen", "minutes": 30, "interviewers": panel});
-    let body = json!({"title": "Porter", "rounds": [round]});
+    let body = json!({"title": "Porter", "rounds": [round], "language": language});
     let created = manager.post("/api/v1/positions", body).await.ok(201);
     let position = format!("/api/v1/positions/{}", text(&created["id"]));
     let candidates = format!("{position}/candidates");

@@ -3,6 +3,7 @@
 //! **Invariant:** it shows only the decisions and recommendations that the caller may read.
 
 mod imported_columns;
+mod labels;
 mod screening_columns;
 
 use axum::extract::{Path, Query, State};
@@ -11,13 +12,14 @@ use greenroom_domain::application::ProfileScope;
 use greenroom_domain::candidate_profile::CandidateDetails;
 use greenroom_domain::intake::ApplicationQuestionKind::Number;
 use greenroom_domain::interview::{InterviewState, MemberRole};
+use greenroom_domain::language::Language;
 use greenroom_domain::permission::{AccessRequest, CardPermission, may};
 use greenroom_domain::person::Person;
-use greenroom_domain::pipeline::PipelineStage;
 use greenroom_domain::position::Position;
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::scorecard::{HiringDecision, Recommendation};
+use greenroom_domain::scorecard::Recommendation;
 use greenroom_domain::search::fold;
+use greenroom_export::message;
 use greenroom_export::spreadsheet::{Sheet, SheetCell, XLSX_MEDIA_TYPE};
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::download::attachment;
@@ -33,20 +35,15 @@ use super::filter::PipelineQuery;
 use super::{existing, position_id};
 use crate::interview_context::scorecards::names;
 
-const CANDIDATE_COLUMNS: [&str; 8] =
-    ["Name", "Email", "Stage", "Round", "Status reason", "Added (UTC)", "Phone", "Source"];
+/// The number of columns of each round.
+const ROUND_COLUMNS: usize = 6;
 
-/// Repeated for each round.
-const ROUND_COLUMNS: [&str; 6] =
-    ["time (UTC)", "interviewers", "scorecards", "recommendations", "decision", "decision reason"];
-
-/// Repeated rounds and rounds that were removed from the position.
-const LAST_COLUMN: &str = "Other interviews";
-
-/// The file format.
+/// The file format, and the language of its labels.
 #[derive(Deserialize)]
 pub(crate) struct FormatQuery {
     format: Option<String>,
+    #[serde(default)]
+    language: Language,
 }
 
 pub(crate) async fn download(
@@ -64,25 +61,30 @@ pub(crate) async fn download(
         _ => return Err(Refusal::field("format", "must be xlsx or csv").into()),
     };
     let criteria = params.criteria(&app).await?;
-    let name = format!("{}.{extension}", file_stem(&position.title));
+    let language = file.language;
+    let name = format!("{}.{extension}", file_stem(language, &position.title));
     let read = move |db: &Connection| {
-        let mut sheet = Sheet { header: titles(&position), rows: Vec::new() };
+        let mut sheet = Sheet { header: labels::headings(language, &position), rows: Vec::new() };
         let scope = Some(ProfileScope::Position(position.id));
         let (pipeline, filter) = criteria.resolve(db, &position, viewer.id)?;
         let (mut all_details, mut screening) = (Vec::new(), Vec::new());
         for person in pipeline.people(&filter, 0, ALL)? {
             if let Some(application) = query::pipeline::application(db, position.id, person)? {
                 let details = query::candidate_profile::details_in(db, person, scope)?;
-                sheet.rows.push(row(db, &viewer, &position, &application, &details)?);
-                all_details.push(imported_columns::fields(details));
-                screening.push(screening_columns::fields(db, &position, viewer.id, &application)?);
+                sheet.rows.push(row(db, language, &viewer, &position, &application, &details)?);
+                all_details.push(imported_columns::fields(language, details));
+                let answers =
+                    screening_columns::fields(db, language, &position, viewer.id, &application)?;
+                screening.push(answers);
             }
         }
-        imported_columns::append(&mut sheet, Vec::new(), all_details, "imported");
+        let suffix = message!(language, "export-imported");
+        imported_columns::append(&mut sheet, language, Vec::new(), all_details, &suffix);
         let (first, questions) =
             (sheet.header.len(), query::intake::page(db, position.id)?.page.questions);
         let titles = questions.iter().map(|question| question.text.clone()).collect();
-        imported_columns::append(&mut sheet, titles, screening, "answer");
+        let suffix = message!(language, "export-answer");
+        imported_columns::append(&mut sheet, language, titles, screening, &suffix);
         let kinds = (first..).zip(questions).filter(|(_, question)| question.kind == Number);
         let numbers: Vec<usize> = kinds.map(|(column, _)| column).collect();
         match extension {
@@ -97,56 +99,51 @@ pub(crate) async fn download(
 }
 
 /// Only ASCII letters and digits of the title, which need no escaping in a header.
-fn file_stem(title: &str) -> String {
+fn file_stem(language: Language, title: &str) -> String {
     let title = fold(title);
     let words = title.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
-    words.chain(["candidates"]).collect::<Vec<_>>().join("-")
-}
-
-fn titles(position: &Position) -> Vec<String> {
-    let mut titles = CANDIDATE_COLUMNS.map(str::to_owned).to_vec();
-    for round in &position.rounds {
-        titles.extend(ROUND_COLUMNS.map(|column| format!("{}: {column}", round.title)));
-    }
-    titles.push(LAST_COLUMN.to_owned());
-    titles
+    let last = message!(language, "export-file-name");
+    words.chain([last.as_str()]).collect::<Vec<_>>().join("-")
 }
 
 fn row(
     db: &Connection,
+    language: Language,
     viewer: &Person,
     position: &Position,
     application: &Application,
     details: &CandidateDetails,
 ) -> Result<Vec<SheetCell>, Fault> {
     let text = |text: &str| SheetCell::Text(text.to_owned());
+    let removed = message!(language, "export-removed-round");
     let title = |round: Option<&str>| match round {
-        Some(id) => position.round(id).map_or("Removed round", |round| round.title.as_str()),
+        Some(id) => position.round(id).map_or(removed.as_str(), |round| round.title.as_str()),
         None => "",
     };
     let placement = application.placement_for(viewer.id, &position.rounds);
+    let reason = application.status_for(viewer.id).map_or("", |status| status.reason.as_str());
     let mut cells = vec![
         text(&application.display_name),
         text(&application.email),
-        text(stage_label(placement.stage)),
+        text(&labels::stage(language, placement.stage)),
         text(title(placement.round.as_deref())),
-        text(application.status_for(viewer.id).map_or("", |status| status.reason.as_str())),
+        text(&labels::reason(language, reason)),
         SheetCell::Time(application.added_at),
         text(details.phone.as_deref().unwrap_or_default()),
-        text(details.source.as_deref().unwrap_or_default()),
+        text(&labels::source(language, details.source.as_deref().unwrap_or_default())),
     ];
     let mut interviews: Vec<&ApplicationInterview> = application.interviews.iter().collect();
     interviews.retain(|item| item.sitting.state != InterviewState::Cancelled);
     for round in &position.rounds {
         match interviews.iter().rposition(|item| item.sitting.round.as_ref() == Some(&round.id)) {
-            Some(n) => cells.extend(interview_cells(db, viewer, interviews.remove(n))?),
-            None => cells.extend(ROUND_COLUMNS.map(|_| text(""))),
+            Some(n) => cells.extend(interview_cells(db, language, viewer, interviews.remove(n))?),
+            None => cells.extend([""; ROUND_COLUMNS].map(text)),
         }
     }
     let mut others = Vec::new();
     for item in interviews {
         let mut parts: Vec<_> =
-            interview_cells(db, viewer, item)?.iter().map(SheetCell::text).collect();
+            interview_cells(db, language, viewer, item)?.iter().map(SheetCell::text).collect();
         parts.retain(|part| !part.is_empty());
         others.push(format!("{}: {}", title(item.sitting.round.as_deref()), parts.join(", ")));
     }
@@ -154,12 +151,13 @@ fn row(
     Ok(cells)
 }
 
-/// The cells of [`ROUND_COLUMNS`].
+/// The cells of one round.
 fn interview_cells(
     db: &Connection,
+    language: Language,
     viewer: &Person,
     item: &ApplicationInterview,
-) -> Result<[SheetCell; ROUND_COLUMNS.len()], Fault> {
+) -> Result<[SheetCell; ROUND_COLUMNS], Fault> {
     let sitting = &item.sitting;
     let (mut panel, mut votes) = (Vec::new(), Vec::new());
     if let Some(room) = query::room::load(db, sitting.interview)? {
@@ -169,6 +167,7 @@ fn interview_cells(
         if may(viewer, AccessRequest::Cards(CardPermission::Read, &room, &progress)).is_ok() {
             for card in query::scorecard::all(db, sitting.interview)? {
                 let Some(vote) = recommendation(&card) else { continue };
+                let vote = labels::recommendation(language, vote);
                 let author = names(db, [card.person])?.into_values();
                 votes.extend(author.map(|name| format!("{name}: {vote}")));
             }
@@ -177,55 +176,25 @@ fn interview_cells(
     panel.sort();
     votes.sort();
     let has_cards = sitting.state == InterviewState::Finished;
-    let cards = has_cards.then(|| format!("{} of {}", sitting.submitted, sitting.due));
+    let cards = has_cards.then(|| {
+        message!(language, "export-submitted", submitted = sitting.submitted, due = sitting.due)
+    });
     let decision = item.decision_for(viewer.id);
     Ok([
         sitting.starts_at.map_or(SheetCell::Text(String::new()), SheetCell::Time),
         SheetCell::Text(panel.join(", ")),
         SheetCell::Text(cards.unwrap_or_default()),
         SheetCell::Text(votes.join(", ")),
-        SheetCell::Text(decision.map_or("", |item| decision_label(item.outcome)).to_owned()),
+        SheetCell::Text(
+            decision.map(|item| labels::decision(language, item.outcome)).unwrap_or_default(),
+        ),
         SheetCell::Text(decision.map(|item| item.reason.clone()).unwrap_or_default()),
     ])
 }
 
 /// The recommendation of a submitted scorecard, after its amendments.
-fn recommendation(card: &StoredCard) -> Option<&'static str> {
+fn recommendation(card: &StoredCard) -> Option<Recommendation> {
     let first = card.counted()?.recommendation;
     let amended = card.amendments.iter().rev().find_map(|later| later.recommendation);
-    Some(match amended.or(first)? {
-        Recommendation::StrongNo => "Strong no",
-        Recommendation::No => "No",
-        Recommendation::Yes => "Yes",
-        Recommendation::StrongYes => "Strong yes",
-    })
-}
-
-fn decision_label(decision: HiringDecision) -> &'static str {
-    match decision {
-        HiringDecision::Advance => "Next round",
-        HiringDecision::Hold => "On hold",
-        HiringDecision::Decline => "Rejected",
-        HiringDecision::Offer => "Offer",
-    }
-}
-
-fn stage_label(stage: PipelineStage) -> &'static str {
-    match stage {
-        PipelineStage::ToSchedule => "To schedule",
-        PipelineStage::Scheduled => "Scheduled",
-        PipelineStage::InProgress => "In progress",
-        PipelineStage::AwaitingScorecards => "Awaiting scorecards",
-        PipelineStage::AwaitingDecision => "Awaiting decision",
-        PipelineStage::Passed => "Passed all rounds",
-        PipelineStage::OnHold => "On hold",
-        PipelineStage::Offer => "Offer",
-        PipelineStage::Rejected => "Rejected",
-        PipelineStage::Withdrawn => "Withdrawn",
-        PipelineStage::NoShow => "No-show",
-        PipelineStage::New => "New",
-        PipelineStage::ChoosingTime => "Choosing a time",
-        PipelineStage::Hired => "Hired",
-        PipelineStage::OfferDeclined => "Offer declined",
-    }
+    amended.or(first)
 }

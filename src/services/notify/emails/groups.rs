@@ -2,17 +2,18 @@
 
 use greenroom_auth::cluster_secrets::address_link;
 use greenroom_domain::joining::{ADDRESS_CONFIRMATION, DAY_MS, EMAIL_DAYS};
+use greenroom_domain::language::Language;
 use greenroom_domain::mail::{ASSIGNMENT_REMINDER, HAND_IN_REVIEWED, QueuedEmail};
 use greenroom_domain::permission::GroupPermission::Practise;
 use greenroom_domain::person::Person;
-use greenroom_export::icalendar;
+use greenroom_export::{message, messages};
 use greenroom_store::Fault;
 use greenroom_store::query::group::{assignment, hand_in};
 use greenroom_store::query::{self, Connection};
 
 use super::plain;
 use crate::app::App;
-use crate::email_content::{EmailContent, Rendered, base_url, organisation};
+use crate::email_content::{EmailContent, Rendered, base_url, greet, organisation};
 use crate::notify::unsent::Unsent::Obsolete;
 
 /// The events that this module renders.
@@ -28,14 +29,16 @@ pub(super) fn render(
     queued: &QueuedEmail,
 ) -> Result<super::Rendered, Fault> {
     let coach = queued.by.map(|id| query::person::by_id(db, id)).transpose()?.flatten();
-    let sender = coach.as_ref().map_or("Your coach", |coach| coach.display_name.as_str());
+    let language = query::language::of_person(db, to.id)?;
+    let unnamed = message!(language, "email-your-coach");
+    let sender = coach.as_ref().map_or(unnamed.as_str(), |coach| coach.display_name.as_str());
     let content = match queued.event.as_str() {
-        ASSIGNMENT_REMINDER => reminder(db, app, (sender, &to), &queued.reference)?,
-        HAND_IN_REVIEWED => review(db, app, (sender, &to), &queued.reference)?,
+        ASSIGNMENT_REMINDER => reminder(db, app, language, (sender, &to), &queued.reference)?,
+        HAND_IN_REVIEWED => review(db, app, language, (sender, &to), &queued.reference)?,
         _ => {
             // A stranger may have typed the name, so it is not even in the header.
             to.display_name.clear();
-            confirmation(db, app, &to)?
+            confirmation(db, app, language, &to)?
         }
     };
     let reply_to = coach.filter(|coach| !coach.disabled && query::mail::has_address(coach));
@@ -45,28 +48,30 @@ pub(super) fn render(
     })
 }
 
-fn confirmation(db: &Connection, app: &App, to: &Person) -> Result<Rendered, Fault> {
+fn confirmation(
+    db: &Connection,
+    app: &App,
+    language: Language,
+    to: &Person,
+) -> Result<Rendered, Fault> {
     if !to.is_unconfirmed() {
         return Ok(Err("the address is already confirmed"));
     }
     let token =
         address_link::token(&app.secrets, to, app.replica.now().plus_ms(EMAIL_DAYS * DAY_MS));
-    let body = format!(
-        "Hello,\n\nThis address was used to join a practice group at {}. Confirm it to get \
-         reminders, to hear when a coach has commented, and to reset a forgotten password.",
-        organisation(db)?
-    );
-    Ok(Ok(EmailContent::new("Confirm your email address", body)
-        .button("Confirm address", format!("{}/groups/join?confirm#{token}", base_url(app)))
-        .note(format!(
-            "This link works for {EMAIL_DAYS} days. If you did not join, ignore this email and do \
-             not forward it."
-        ))))
+    let body = message!(language, "email-address-body", organisation = organisation(db)?);
+    Ok(Ok(EmailContent::new(language, message!(language, "email-address-subject"), body)
+        .button(
+            message!(language, "email-address-button"),
+            format!("{}/groups/join?confirm#{token}", base_url(app)),
+        )
+        .note(message!(language, "email-address-note", days = EMAIL_DAYS))))
 }
 
 fn reminder(
     db: &Connection,
     app: &App,
+    language: Language,
     (sender, to): (&str, &Person),
     reference: &str,
 ) -> Result<Rendered, Fault> {
@@ -78,20 +83,27 @@ fn reminder(
         return Ok(Err("the assignment was handed in, or the group was archived"));
     }
     let zone = query::mail::zones::reported(db, to.id)?.unwrap_or_else(|| "UTC".to_owned());
-    let due = work.due_at.map(|at| icalendar::in_zone(at, &zone)).unwrap_or_default();
+    let due = work.due_at.map(|at| messages::time_in_zone(language, at, &zone)).unwrap_or_default();
     let is_late = work.due_at.is_some_and(|at| at < app.replica.now());
-    let late = if is_late { " The due date has passed, but you still can." } else { "" };
-    let (name, title) = (&to.display_name, &work.title);
-    let body = format!("Hello {name},\n\n{sender} reminds you to hand in \"{title}\".{late}");
-    Ok(Ok(EmailContent::new(format!("Reminder: {title}"), body)
-        .detail("Group", group.name)
-        .detail("Due", due)
-        .button("Open the assignment", format!("{}/practise", base_url(app)))))
+    let title = &work.title;
+    let mut text = message!(language, "email-assignment-text", sender, title);
+    if is_late {
+        text = format!("{text} {}", message!(language, "email-assignment-late"));
+    }
+    let body = greet(language, &to.display_name, &text);
+    Ok(Ok(EmailContent::new(language, message!(language, "email-reminder-subject", title), body)
+        .detail(message!(language, "email-group"), group.name)
+        .detail(message!(language, "email-due"), due)
+        .button(
+            message!(language, "email-assignment-button"),
+            format!("{}/practise", base_url(app)),
+        )))
 }
 
 fn review(
     db: &Connection,
     app: &App,
+    language: Language,
     (sender, to): (&str, &Person),
     reference: &str,
 ) -> Result<Rendered, Fault> {
@@ -101,8 +113,11 @@ fn review(
         return Ok(Err(GONE));
     };
     let (name, title) = (&to.display_name, &work.title);
-    let body = format!("Hello {name},\n\n{sender} has reviewed your answers for \"{title}\".");
-    Ok(Ok(EmailContent::new(format!("Reviewed: {title}"), body)
-        .detail("Group", group.name)
-        .button("See the review", format!("{}/reports/{id}", base_url(app)))))
+    let body = greet(language, name, &message!(language, "email-review-text", sender, title));
+    Ok(Ok(EmailContent::new(language, message!(language, "email-review-subject", title), body)
+        .detail(message!(language, "email-group"), group.name)
+        .button(
+            message!(language, "email-review-button"),
+            format!("{}/reports/{id}", base_url(app)),
+        )))
 }

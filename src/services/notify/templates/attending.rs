@@ -3,7 +3,9 @@
 use greenroom_domain::appointment::format::InterviewFormat;
 use greenroom_domain::id::PersonId;
 use greenroom_domain::interview::MemberRole;
+use greenroom_domain::language::Language;
 use greenroom_domain::person::Person;
+use greenroom_export::message;
 
 use super::{InvitationData, JoinLink};
 use crate::email_content::format_name;
@@ -18,50 +20,64 @@ impl InvitationData {
     /// Who calls which number.
     fn call(&self, reader: PersonId, part: MemberRole) -> Option<String> {
         let caller = self.caller()?;
-        let (name, candidate) = (&caller.display_name, self.names(MemberRole::Candidate, None));
-        let on = self.phones.get(&reader).map(|phone| format!(" on {phone}")).unwrap_or_default();
-        Some(match part {
-            MemberRole::Candidate => format!("{name} will call you{on}."),
-            _ if caller.id == reader => format!("Please call {candidate}{on}."),
-            _ => format!("{name} will call {candidate}{on}."),
+        let (language, is_caller) = (self.language_of(reader), caller.id == reader);
+        let name = &caller.display_name;
+        let candidate = self.names(language, MemberRole::Candidate, None);
+        Some(match (part, self.phones.get(&reader)) {
+            (MemberRole::Candidate, Some(phone)) => {
+                message!(language, "email-call-you-on", name, phone)
+            }
+            (MemberRole::Candidate, None) => message!(language, "email-call-you", name),
+            (_, Some(phone)) if is_caller => {
+                message!(language, "email-call-please-on", candidate, phone)
+            }
+            (_, None) if is_caller => message!(language, "email-call-please", candidate),
+            (_, Some(phone)) => message!(language, "email-call-other-on", name, candidate, phone),
+            (_, None) => message!(language, "email-call-other", name, candidate),
         })
     }
 
     /// The label and text of an email's detail on the format. The text is empty for video.
-    pub(super) fn format_detail(&self, reader: PersonId, part: MemberRole) -> (&str, String) {
+    pub(super) fn format_detail(&self, reader: PersonId, part: MemberRole) -> (String, String) {
+        let language = self.language_of(reader);
         let Some(call) = self.call(reader, part) else {
-            return ("Format", format_name(self.format).to_owned());
+            return (message!(language, "email-format"), format_name(language, self.format));
         };
-        let missing = match part {
-            _ if self.phones.contains_key(&reader) => "",
-            MemberRole::Candidate => " Please reply with your phone number.",
-            _ if self.room.plan.owner == reader => " Ask the hiring team for the number.",
-            _ => "",
+        let text = match part {
+            _ if self.phones.contains_key(&reader) => call,
+            MemberRole::Candidate => {
+                format!("{call} {}", message!(language, "email-call-send-number"))
+            }
+            _ if self.room.plan.owner == reader => {
+                format!("{call} {}", message!(language, "email-call-ask-number"))
+            }
+            _ => call,
         };
-        ("By phone", call + missing)
+        (message!(language, "email-by-phone"), text)
     }
 
     /// The label of an email's button. Staff have their questions and notes there in any format.
-    pub(super) fn button_label(&self, part: MemberRole) -> &'static str {
+    pub(super) fn button_label(&self, language: Language, part: MemberRole) -> String {
         if part == MemberRole::Candidate && self.format != InterviewFormat::Video {
-            "View the details"
+            message!(language, "email-view-details")
         } else {
-            "Open the interview"
+            message!(language, "email-open-interview")
         }
     }
 
     pub(super) fn event_description(
         &self,
+        language: Language,
         reader: Option<(&Person, MemberRole)>,
         link: &JoinLink,
     ) -> String {
         let words = match (self.format, link.is_personal) {
             (InterviewFormat::Video, true) => {
-                "Join with your personal link. You do not need an account. Please do not share it:"
+                message!(language, "calendar-join-personal")
             }
-            (InterviewFormat::Video, false) => "Join the interview here:",
-            (_, true) => "View the details with your personal link. Please do not share it:",
-            (_, false) => "View the details here:",
+            (InterviewFormat::Video, false) => message!(language, "calendar-join"),
+            (_, true) => message!(language, "calendar-details-personal"),
+            (_, false) => message!(language, "calendar-details"),
         };
         let reader = reader.filter(|_| !self.room.state.is_over());
         match reader.and_then(|(person, part)| self.call(person.id, part)) {
@@ -70,11 +86,11 @@ impl InvitationData {
         }
     }
 
-    pub(super) fn event_location<'a>(&'a self, link: &'a JoinLink) -> &'a str {
+    pub(super) fn event_location(&self, language: Language, link: &JoinLink) -> String {
         match (&self.stored.appointment.place, self.format) {
-            (Some(place), _) => place.as_str(),
-            (None, InterviewFormat::Video) => link.url.as_str(),
-            (None, format) => format_name(format),
+            (Some(place), _) => place.clone(),
+            (None, InterviewFormat::Video) => link.url.clone(),
+            (None, format) => format_name(language, format),
         }
     }
 }

@@ -2,15 +2,16 @@
 
 use greenroom_domain::appointment::invitation::Invitation;
 use greenroom_domain::id::InterviewId;
-use greenroom_domain::mail::first_name;
+use greenroom_domain::language::Language;
 use greenroom_domain::person::Person;
 use greenroom_domain::text_validation::in_one_line;
 use greenroom_export::icalendar::{self, CalendarInvite};
+use greenroom_export::{message, messages};
 use greenroom_store::Fault;
-use greenroom_store::query::Connection;
 use greenroom_store::query::mail::zones;
+use greenroom_store::query::{self, Connection};
 
-use crate::email_content::EmailContent;
+use crate::email_content::{EmailContent, greet_by_first_name};
 
 /// The cancellation, with its calendar file, for a person who was removed from an interview that
 /// goes ahead, or whose interview was erased. It names no other person, and not the interview.
@@ -23,12 +24,15 @@ pub(crate) fn cancellation_notice(
 ) -> Result<(EmailContent, String), Fault> {
     let details = &invitation.details;
     let zone = zones::of(db, to.id, details.part)?;
-    let when = icalendar::in_zone(details.starts_at, zone.as_ref().unwrap_or(&details.time_zone));
+    let zone = zone.as_ref().unwrap_or(&details.time_zone);
+    let language = query::language::of_member(db, to.id, interview, details.part)?;
+    let when = &messages::time_in_zone(language, details.starts_at, zone);
     let message = if still_scheduled {
-        format!("You are no longer taking part in the interview on {when}.")
+        message!(language, "email-notice-removed-text", when)
     } else {
-        format!("The interview on {when} has been cancelled.")
+        message!(language, "email-notice-cancelled-text", when)
     };
+    let title = message!(language, "calendar-interview");
     let event = CalendarInvite {
         uid: &icalendar::uid(interview),
         sequence: invitation.sequence,
@@ -36,7 +40,7 @@ pub(crate) fn cancellation_notice(
         starts: details.starts_at,
         minutes: details.minutes,
         zone: &details.time_zone,
-        title: "Interview",
+        title: &title,
         description: &message,
         location: None,
         organiser: Some((organisation.to_owned(), sender.to_owned())),
@@ -45,19 +49,21 @@ pub(crate) fn cancellation_notice(
     };
     let file =
         if still_scheduled { icalendar::uninvite(&event) } else { icalendar::invite(&event) };
-    let subject = format!("Cancelled: Interview on {when}");
-    let body = format!("Hello {},\n\n{message}", first_name(&to.display_name));
-    Ok((EmailContent::new(subject, body), file))
+    let subject = message!(language, "email-notice-subject", when);
+    let body = greet_by_first_name(language, &to.display_name, &message);
+    Ok((EmailContent::new(language, subject, body), file))
 }
 
 /// The reminder of an overdue scorecard.
-pub(crate) fn overdue_scorecard(to: &Person, interview: &str, url: &str) -> EmailContent {
+pub(crate) fn overdue_scorecard(
+    language: Language,
+    to: &Person,
+    interview: &str,
+    url: &str,
+) -> EmailContent {
     let interview = in_one_line(interview);
-    let body = format!(
-        "Hello {},\n\nYour scorecard for “{interview}” is outstanding. Please complete it while \
-         the interview is fresh in your mind.",
-        first_name(&to.display_name)
-    );
-    EmailContent::new(format!("Reminder: Your scorecard for {interview}"), body)
-        .button("Complete your scorecard", url)
+    let text = message!(language, "email-scorecard-text", interview = &interview);
+    let body = greet_by_first_name(language, &to.display_name, &text);
+    EmailContent::new(language, message!(language, "email-scorecard-subject", interview), body)
+        .button(message!(language, "email-scorecard-button"), url)
 }

@@ -71,7 +71,9 @@ fn invitation_data() -> InvitationData {
         is_outdated: false,
         zones: BTreeMap::new(),
         can_decline: true,
-        edited: Vec::new(),
+        templates: Vec::new(),
+        languages: BTreeMap::new(),
+        outsider_language: Language::English,
         link_generations: BTreeMap::new(),
         sent_invitations: BTreeMap::new(),
     }

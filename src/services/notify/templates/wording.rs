@@ -2,12 +2,13 @@
 
 use greenroom_domain::id::PersonId;
 use greenroom_domain::interview::{InterviewKind, MemberRole};
-use greenroom_domain::mail::{EmailTemplate, TemplateText, TemplateValues, first_name};
+use greenroom_domain::language::Language;
+use greenroom_domain::mail::{EmailTemplate, TemplateText, TemplateValues};
 use greenroom_domain::person::Person;
-use greenroom_export::icalendar;
+use greenroom_export::{message, messages};
 
 use super::{InvitationData, JoinLink, Purpose};
-use crate::email_content::{EmailContent, default_text};
+use crate::email_content::{EmailContent, greet_by_first_name};
 
 /// The templates that this module uses.
 pub(super) const TEMPLATES: [EmailTemplate; 4] = [
@@ -17,15 +18,6 @@ pub(super) const TEMPLATES: [EmailTemplate; 4] = [
     EmailTemplate::Cancellation,
 ];
 
-const PREPARATION: &str = "Open the link beforehand to see what information is kept, or to request \
-    extra time or other adjustments. For anything else, reply to this email.";
-const DECLINING: &str = "If you cannot attend, decline on the Today page in Greenroom. Declining \
-    in your calendar does not tell the hiring team.";
-/// Without it, a candidate who moves forward reads the cancellation as a rejection.
-const PLAN_CHANGED: &str = "The plan for your interviews has changed, so this one is no longer \
-    needed. We will contact you about your next step.";
-const PERSONAL_LINK: &str = "You need no account. The link is personal, so please do not share it.";
-
 impl InvitationData {
     pub(super) fn write(
         &self,
@@ -34,56 +26,79 @@ impl InvitationData {
         link: &JoinLink,
         purpose: Purpose,
     ) -> EmailContent {
-        let values = TemplateValues { name: person.display_name.clone(), ..self.values() };
+        let language = self.language_of(person.id);
+        let values = TemplateValues {
+            name: person.display_name.clone(),
+            default_round: message!(language, "calendar-interview"),
+            ..self.values()
+        };
         let is_candidate = part == MemberRole::Candidate;
         let TemplateText { subject, text } =
             if is_candidate && self.room.plan.kind == InterviewKind::Live {
-                self.candidate_text(purpose).fill(&values)
+                self.candidate_text(person.id, purpose).fill(&values)
             } else {
                 self.staff_text(person, part, purpose)
             };
         let appointment = &self.stored.appointment;
-        let content = EmailContent::new(subject, text);
+        let content = EmailContent::new(language, subject, text);
         let content = if appointment.position.is_some() { content.about(&values) } else { content };
         let zone = self.zones.get(&person.id).unwrap_or(&appointment.time_zone);
-        let when = icalendar::in_zone(appointment.starts_at, zone);
-        let content = content.detail("When", when);
+        let when = messages::time_in_zone(language, appointment.starts_at, zone);
+        let content = content.detail(message!(language, "email-when"), when);
         if self.is_cancelled() {
             let note = self.cancellation_note.as_deref().filter(|_| is_candidate);
             let content = content.with_staff_note(note, &values);
             let explains = is_candidate && self.is_outdated;
-            return if explains { content.note(PLAN_CHANGED) } else { content };
+            return if explains {
+                content.note(message!(language, "email-plan-changed"))
+            } else {
+                content
+            };
         }
-        let panel =
-            if part == MemberRole::Interviewer { "Other interviewers" } else { "Interviewers" };
+        let panel = if part == MemberRole::Interviewer {
+            message!(language, "email-other-interviewers")
+        } else {
+            message!(language, "email-interviewers")
+        };
         let notes = [
-            link.is_personal.then_some(PERSONAL_LINK),
-            is_candidate.then_some(PREPARATION),
-            (part == MemberRole::Interviewer && self.can_decline).then_some(DECLINING),
+            link.is_personal.then(|| message!(language, "email-personal-link")),
+            is_candidate.then(|| message!(language, "email-preparation")),
+            (part == MemberRole::Interviewer && self.can_decline)
+                .then(|| message!(language, "email-declining")),
         ];
         let (label, format) = self.format_detail(person.id, part);
         content
-            .detail("Duration", format!("{} minutes", appointment.minutes))
-            .detail(panel, self.names(MemberRole::Interviewer, Some(person.id)))
+            .detail(
+                message!(language, "email-duration"),
+                message!(language, "email-minutes", minutes = appointment.minutes),
+            )
+            .detail(panel, self.names(language, MemberRole::Interviewer, Some(person.id)))
             .detail(label, format)
-            .detail("Where", appointment.place.clone().unwrap_or_default())
-            .button(self.button_label(part), &link.url)
+            .detail(
+                message!(language, "email-where"),
+                appointment.place.clone().unwrap_or_default(),
+            )
+            .button(self.button_label(language, part), &link.url)
             .note(notes.into_iter().flatten().collect::<Vec<_>>().join(" "))
     }
 
     /// The title for subject lines and calendar events.
-    pub(super) fn summary_line(&self, part: MemberRole) -> String {
+    pub(super) fn summary_line(&self, language: Language, part: MemberRole) -> String {
         let with = match part {
             MemberRole::Candidate => self.organisation.clone(),
             MemberRole::Interviewer | MemberRole::Observer => {
-                self.names(MemberRole::Candidate, None)
+                self.names(language, MemberRole::Candidate, None)
             }
         };
         let title = self.values().interview();
         if self.room.plan.kind == InterviewKind::Practice {
-            return format!("Practice: {title}");
+            return message!(language, "calendar-title-practice", title);
         }
-        if with.is_empty() { title } else { format!("Interview with {with}: {title}") }
+        match part {
+            _ if with.is_empty() => title,
+            MemberRole::Candidate => message!(language, "calendar-title-candidate", with, title),
+            _ => message!(language, "calendar-title-staff", with, title),
+        }
     }
 
     fn values(&self) -> TemplateValues {
@@ -96,47 +111,59 @@ impl InvitationData {
         }
     }
 
-    fn candidate_text(&self, purpose: Purpose) -> TemplateText {
+    fn candidate_text(&self, to: PersonId, purpose: Purpose) -> TemplateText {
         let template = match purpose {
             _ if self.is_cancelled() => EmailTemplate::Cancellation,
             Purpose::Invitation => EmailTemplate::Invitation,
             Purpose::Update => EmailTemplate::Update,
             Purpose::Reminder => EmailTemplate::Reminder,
         };
-        let edited = self.edited.iter().find(|(name, _)| *name == template);
-        edited.map_or_else(|| default_text(template), |(_, text)| text.clone())
-    }
-
-    fn staff_text(&self, to: &Person, part: MemberRole, purpose: Purpose) -> TemplateText {
-        let candidates = self.names(MemberRole::Candidate, None);
-        let invitation = match part {
-            _ if candidates.is_empty() => "You have been added to an interview.".to_owned(),
-            MemberRole::Candidate => "Your practice is scheduled.".to_owned(),
-            MemberRole::Interviewer => format!("You are scheduled to interview {candidates}."),
-            MemberRole::Observer => {
-                format!("You are invited to observe the interview with {candidates}.")
-            }
-        };
-        let (prefix, message) = match purpose {
-            _ if self.is_cancelled() => ("Cancelled: ", "This interview has been cancelled."),
-            Purpose::Invitation => ("", invitation.as_str()),
-            Purpose::Update => (
-                "Updated: ",
-                "Your interview has been updated. These details replace any earlier invitation.",
-            ),
-            Purpose::Reminder => ("Reminder: ", "Your interview is coming up."),
-        };
-        TemplateText {
-            subject: format!("{prefix}{}", self.summary_line(part)),
-            text: format!("Hello {},\n\n{message}", first_name(&to.display_name)),
+        match self.templates.iter().find(|(person, name, _)| (*person, *name) == (to, template)) {
+            Some((.., text)) => text.clone(),
+            None => messages::default_template(self.language_of(to), template),
         }
     }
 
+    fn staff_text(&self, to: &Person, part: MemberRole, purpose: Purpose) -> TemplateText {
+        let language = self.language_of(to.id);
+        let candidates = self.names(language, MemberRole::Candidate, None);
+        let invitation = match part {
+            _ if candidates.is_empty() => message!(language, "email-added-text"),
+            MemberRole::Candidate => message!(language, "email-practice-text"),
+            MemberRole::Interviewer => message!(language, "email-interviewer-text", candidates),
+            MemberRole::Observer => {
+                message!(language, "email-observer-text", candidates)
+            }
+        };
+        let title = self.summary_line(language, part);
+        let (subject, text) = match purpose {
+            _ if self.is_cancelled() => (
+                message!(language, "email-cancelled-subject", title),
+                message!(language, "email-cancelled-text"),
+            ),
+            Purpose::Invitation => (title, invitation),
+            Purpose::Update => (
+                message!(language, "email-updated-subject", title),
+                message!(language, "email-updated-text"),
+            ),
+            Purpose::Reminder => (
+                message!(language, "email-reminder-subject", title),
+                message!(language, "email-upcoming-text"),
+            ),
+        };
+        TemplateText { subject, text: greet_by_first_name(language, &to.display_name, &text) }
+    }
+
     /// The names of the members with this part, except the recipient.
-    pub(super) fn names(&self, part: MemberRole, recipient: Option<PersonId>) -> String {
+    pub(super) fn names(
+        &self,
+        language: Language,
+        part: MemberRole,
+        recipient: Option<PersonId>,
+    ) -> String {
         let matching =
             self.people.iter().filter(|(item, is)| *is == part && Some(item.id) != recipient);
         let names: Vec<&str> = matching.map(|(person, _)| person.display_name.as_str()).collect();
-        names.join(", ")
+        messages::list(language, &names)
     }
 }

@@ -1,8 +1,10 @@
 //! Edited templates, and users' text in emails.
 
+use greenroom_domain::language::Language;
 use greenroom_domain::mail::{EmailTemplate, TemplateValues, first_name};
 use greenroom_domain::text_validation::in_one_line;
-use greenroom_services::email_content::{EmailContent, default_text};
+use greenroom_export::messages::default_template;
+use greenroom_services::email_content::EmailContent;
 use serde_json::json;
 
 use super::{email, schedule, token, turn_on};
@@ -81,8 +83,10 @@ fn first_name_falls_back_to_the_whole_name() {
 #[test]
 fn default_templates_are_valid_and_random_text_never_becomes_markup() {
     for template in EmailTemplate::ALL {
-        let text = default_text(template);
-        assert_eq!(template.validate(&text.subject, &text.text).unwrap(), text);
+        for language in Language::ALL {
+            let text = default_template(language, template);
+            assert_eq!(template.validate(&text.subject, &text.text).unwrap(), text);
+        }
         assert_eq!(json!(template), template.as_str());
     }
     let pieces =
@@ -97,7 +101,8 @@ fn default_templates_are_valid_and_random_text_never_becomes_markup() {
         let filled =
             text.fill(&TemplateValues { name: "{name}{round}".into(), ..Default::default() });
         assert_eq!(filled.text, text.text.replace("{name}", "{name}{round}"));
-        let content = EmailContent::new(filled.subject, filled.text).detail(random(), random());
+        let content = EmailContent::new(Language::French, filled.subject, filled.text)
+            .detail(random(), random());
         let html = content.note(random()).or_reply_to((&random(), &random())).html(&random());
         assert!(!html.contains("<x") && !html.contains("\"x"), "{html}");
     }

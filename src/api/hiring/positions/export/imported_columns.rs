@@ -3,19 +3,19 @@
 use std::collections::BTreeMap;
 
 use greenroom_domain::candidate_profile::{CandidateDetails, FIELDS_MAX};
+use greenroom_domain::language::Language;
+use greenroom_export::message;
 use greenroom_export::spreadsheet::{Sheet, SheetCell};
 
 /// Two of the widest imports. Each candidate can have labels of their own, and every column costs
 /// a cell in each row.
 const COLUMNS_MAX: usize = 2 * FIELDS_MAX;
 
-/// Holds the fields beyond [`COLUMNS_MAX`], with their labels.
-const OVERFLOW_COLUMN: &str = "Other fields";
-
 /// Appends the `fixed` columns, then one for each other label that occurs. `fields` has the labels
 /// and values of each row. A title that is taken gets the `suffix`.
 pub(super) fn append(
     sheet: &mut Sheet,
+    language: Language,
     fixed: Vec<String>,
     fields: Vec<impl IntoIterator<Item = (String, String)>>,
     suffix: &str,
@@ -33,7 +33,7 @@ pub(super) fn append(
         for (mut label, mut value) in fields {
             if columns.len() >= COLUMNS_MAX && !columns.contains_key(&label) {
                 value = format!("{label}: {value}");
-                label = OVERFLOW_COLUMN.to_owned();
+                label = message!(language, "export-other-fields");
             }
             let column = *columns.entry(label).or_insert_with_key(|label| add(header, label));
             row.resize(header.len(), blank.clone());
@@ -47,11 +47,14 @@ pub(super) fn append(
     }
 }
 
-pub(super) fn fields(details: CandidateDetails) -> impl Iterator<Item = (String, String)> {
+pub(super) fn fields(
+    language: Language,
+    details: CandidateDetails,
+) -> impl Iterator<Item = (String, String)> {
     // Exhaustive, so that a new field is not forgotten. The phone and source have fixed columns.
     let CandidateDetails { phone: _, source: _, location, links, other } = details;
-    let location = location.map(|location| ("Location".to_owned(), location));
-    let links = links.into_iter().map(|link| ("Links".to_owned(), link));
+    let location = location.map(|location| (message!(language, "export-location"), location));
+    let links = links.into_iter().map(move |link| (message!(language, "export-links"), link));
     let other = other.into_iter().map(|field| (field.label, field.value));
     location.into_iter().chain(links).chain(other)
 }

@@ -1,0 +1,151 @@
+### The parts of emails that cannot be edited. A message whose id ends in "-text" follows the greeting.
+
+## Details. A label's words have room for about 14 letters.
+
+email-position = Stelle
+email-round = Runde
+email-when = Termin
+email-where = Ort
+email-duration = Dauer
+email-minutes = { $minutes } Minuten
+email-interviewers = Interviewer
+email-other-interviewers = Gemeinsam mit
+email-candidate = Gespräch mit
+email-to-replace = Ersatz für
+email-format = Gesprächsart
+email-format-phone = Telefonat
+email-format-on-site = Vor Ort
+email-by-phone = Per Telefon
+email-group = Gruppe
+email-due = Abgabe bis
+
+## Any email
+
+email-reply = { $name } antworten
+email-open-greenroom = Greenroom öffnen
+email-new-link = Aus technischen Gründen funktioniert der Link aus unserer früheren E-Mail nicht mehr. Bitte verwenden Sie den Link in dieser E-Mail.
+email-reminder-subject = Erinnerung: { $title }
+
+## Applying and booking
+
+email-application-continue = Bewerbung fortsetzen
+email-application-note = Dieser Link ist { $days } Tage gültig. Falls Sie sich nicht beworben haben, können Sie diese E-Mail ignorieren.
+email-view-position = Stellenanzeige ansehen
+email-booking-choose = Termin wählen
+email-booking-choose-again = Neuen Termin wählen
+email-booking-note = Dieser Link ist nur für Sie bestimmt. Sie können damit auch den Termin verschieben oder um einen Nachteilsausgleich bitten.
+email-reschedule = Termin verschieben oder Bewerbung zurückziehen
+
+## Interviews
+
+email-open-interview = Zum Gespräch
+email-view-details = Details ansehen
+email-personal-link = Sie benötigen kein Konto. Der Link ist nur für Sie bestimmt, bitte geben Sie ihn nicht weiter.
+email-preparation = Über den Link sehen Sie vorab, welche Daten gespeichert werden, und können um mehr Zeit oder einen anderen Nachteilsausgleich bitten. Bei weiteren Fragen antworten Sie gern auf diese E-Mail.
+email-declining = Falls Sie verhindert sind, sagen Sie Ihre Teilnahme bitte in Greenroom auf der Seite „Heute“ ab. Wenn Sie nur im Kalender ablehnen, erfährt das Recruiting-Team nichts davon.
+email-plan-changed = Der Ablauf Ihrer Gespräche hat sich geändert, daher ist dieser Termin nicht mehr nötig. Wir melden uns zum nächsten Schritt bei Ihnen.
+email-call-you = { $name } ruft Sie an.
+email-call-you-on = { $name } ruft Sie unter { $phone } an.
+email-call-please = Bitte rufen Sie { $candidate } an.
+email-call-please-on = Bitte rufen Sie { $candidate } unter { $phone } an.
+email-call-other = { $name } ruft { $candidate } an.
+email-call-other-on = { $name } ruft { $candidate } unter { $phone } an.
+email-call-send-number = Bitte nennen Sie uns Ihre Telefonnummer als Antwort auf diese E-Mail.
+email-call-ask-number = Die Nummer erhalten Sie beim Recruiting-Team.
+email-added-text = Sie wurden zu einem Gespräch hinzugefügt.
+email-practice-text = Ihre Übung ist geplant.
+email-interviewer-text = Sie sind für das Gespräch mit { $candidates } eingeplant.
+email-observer-text = Sie sind eingeladen, das Gespräch mit { $candidates } zu beobachten.
+email-updated-subject = Geändert: { $title }
+email-updated-text = zu Ihrem Gespräch gibt es eine Änderung. Die folgenden Angaben ersetzen alle früheren Einladungen.
+email-upcoming-text = Ihr Gespräch findet demnächst statt.
+email-cancelled-subject = Entfällt: { $title }
+email-cancelled-text = der folgende Gesprächstermin entfällt.
+email-notice-subject = Entfällt: Gespräch am { $when }
+email-notice-removed-text = Sie sind für das Gespräch am { $when } nicht mehr eingeplant.
+email-notice-cancelled-text = Ihr Gespräch am { $when } entfällt.
+email-scorecard-subject = Erinnerung: Ihr Bewertungsbogen für { $interview }
+email-scorecard-text = Ihr Bewertungsbogen für „{ $interview }“ steht noch aus. Bitte füllen Sie ihn aus, solange Ihre Eindrücke frisch sind.
+email-scorecard-button = Bewertungsbogen ausfüllen
+
+## Accounts
+
+email-account-accept = Einladung annehmen
+email-account-note = Dieser Link ist ab der Einladung 7 Tage gültig und nur einmal verwendbar.
+email-account-needs-password = Sie benötigen zunächst ein Passwort. Öffnen Sie Ihre Einladung zu Greenroom oder bitten Sie die Administration um eine Einladung.
+email-account-first-time = Beim ersten Öffnen legen Sie ein Passwort fest. Bitte leiten Sie diese E-Mail nicht weiter.
+email-sign-on-subject = Ihre Anmeldung bei Greenroom
+email-sign-on-text = wir haben die Anfrage erhalten, Ihr Passwort zurückzusetzen. Ihr Konto bei { $organisation } hat jedoch keines. Bitte melden Sie sich per Single Sign-on an.
+email-sign-on-button = Anmelden
+email-reset-button = Neues Passwort festlegen
+email-reset-hour = Dieser Link ist eine Stunde gültig und nur einmal verwendbar.
+email-reset-week = Dieser Link ist 7 Tage gültig und nur einmal verwendbar.
+email-reset-unexpected = Falls Sie ihn nicht angefordert haben, können Sie diese E-Mail ignorieren: Ihr Passwort bleibt unverändert.
+email-test-subject = Test-E-Mail von Greenroom
+email-test-body = Greenroom kann E-Mails versenden. Sie haben diesen Test auf der Seite „Integrationen“ angefordert.
+email-test-note = Bewerbende müssen { $base_url } erreichen können, damit ihre Links funktionieren.
+
+## Groups
+
+email-group-subject = Einladung zur Gruppe „{ $group }“
+email-group-text = { $coach } von { $organisation } lädt Sie ein, in der Gruppe „{ $group }“ für Vorstellungsgespräche zu üben. Ihre Antworten bleiben privat, bis Sie sie abgeben.
+email-group-button = Der Gruppe beitreten
+email-group-note = Falls Sie nicht beitreten möchten, können Sie diese E-Mail ignorieren.
+email-address-subject = Bitte bestätigen Sie Ihre E-Mail-Adresse
+email-address-body =
+    Guten Tag,
+
+    diese Adresse wurde beim Beitritt zu einer Übungsgruppe von { $organisation } angegeben. Wenn Sie sie bestätigen, erhalten Sie Erinnerungen, erfahren von Kommentaren Ihres Coachs und können ein vergessenes Passwort zurücksetzen.
+email-address-button = Adresse bestätigen
+email-address-note = Dieser Link ist { $days } Tage gültig. Falls Sie nicht beigetreten sind, ignorieren Sie diese E-Mail und leiten Sie sie nicht weiter.
+email-your-coach = Ihr Coach
+email-assignment-text = { $sender } erinnert Sie an die Abgabe von „{ $title }“.
+email-assignment-late = Die Frist ist abgelaufen, die Abgabe ist aber noch möglich.
+email-assignment-button = Aufgabe öffnen
+email-review-subject = Rückmeldung: { $title }
+email-review-text = { $sender } hat Ihre Antworten zu „{ $title }“ durchgesehen.
+email-review-button = Rückmeldung ansehen
+
+## Screening
+
+email-mention-subject = { $author } bittet um Ihre Einschätzung zu { $candidate }
+email-mention-text = { $author } bittet um Ihre Einschätzung zur Bewerbung von { $candidate } auf die Stelle „{ $title }“. Bitte lesen Sie den Kommentar und den Lebenslauf und antworten Sie mit Ja oder Nein.
+email-mention-button = Lesen und antworten
+email-applicants-subject = Neue Bewerbungen: { $title }
+email-applicants-text =
+    { $count ->
+        [one] für die Stelle „{ $title }“ wartet eine neue Bewerbung auf Ihre Sichtung.
+       *[other] für die Stelle „{ $title }“ warten { $count } neue Bewerbungen auf Ihre Sichtung.
+    }
+email-applicants-button = Bewerbungen sichten
+email-applicants-note = Solange Bewerbungen warten, erhalten Sie höchstens eine solche E-Mail pro Tag.
+
+## Urgent tasks
+
+task-open = Aufgaben öffnen
+task-adjustment-subject = { $name } bittet um einen Nachteilsausgleich
+task-adjustment-text = bitte lesen Sie die Anfrage und veranlassen Sie das Nötige vor dem Gespräch. Aus Datenschutzgründen enthält diese E-Mail keine Einzelheiten.
+task-bounce-subject = Eine E-Mail an { $name } wurde nicht zugestellt
+task-bounce-text = die E-Mail ist nicht angekommen. Bitte prüfen Sie die Adresse oder nehmen Sie auf anderem Weg Kontakt auf.
+task-changed-subject = Bitte informieren Sie { $name } über eine Änderung am Gespräch
+task-changed-text = der E-Mail-Versand war ausgeschaltet. Daher wurden weder diese Person noch die Interviewer informiert.
+task-no-time-subject = Für { $name } passt keiner der Termine
+task-no-time-text = die Person wartet auf weitere Terminvorschläge von Ihnen.
+task-withdrawal-subject = { $name } hat die Bewerbung zurückgezogen
+task-withdrawal-text = alle anstehenden Gespräche zu dieser Bewerbung entfallen.
+task-message-subject = { $name } hat vor dem Gespräch eine Nachricht gesendet
+task-message-text = die Person hat im Chat des Gesprächs geschrieben und wartet möglicherweise auf Antwort. Aus Datenschutzgründen enthält diese E-Mail die Nachricht nicht.
+task-message-button = Nachricht lesen
+task-declined-subject = { $name } kann an einem Gespräch nicht teilnehmen
+task-declined-text = bitte wählen Sie eine Vertretung. In Ihren Aufgaben sehen Sie, wer Zeit hat. Die Person, die sich beworben hat, wurde nicht informiert und behält Termin und Link.
+task-replace-button = Vertretung wählen
+task-vacancy-subject = Für ein Gespräch wird eine Vertretung benötigt
+task-vacancy-text = eine eingeplante Person steht nicht mehr zur Verfügung. In Ihren Aufgaben sehen Sie, welche Gespräche betroffen sind und wer Zeit hat. Die Bewerbenden behalten Termin und Link.
+task-unstaffed-subject = Keine Buchung möglich: Es fehlen Interviewer
+task-unstaffed-text = bitte fügen Sie dieser Runde Interviewer hinzu. Danach bieten die versendeten Buchungslinks wieder Termine an.
+task-calendar-subject = Ihr Kalender kann nicht gelesen werden
+task-calendar-text = Bewerbenden werden möglicherweise Termine angeboten, zu denen Sie keine Zeit haben. Nach einem Tag werden keine Termine mit Ihnen mehr angeboten. Bitte prüfen Sie den Link zu Ihrem Kalender.
+task-calendar-button = Kalender prüfen
+task-hours-subject = Bitte legen Sie Ihre Gesprächszeiten fest
+task-hours-text = eine Person wurde eingeladen, einen Gesprächstermin zu wählen. Sie kann erst bei Ihnen buchen, wenn Ihre wöchentlichen Zeiten festgelegt sind.
+task-hours-button = Zeiten festlegen

@@ -1,0 +1,53 @@
+## Headings of a position's spreadsheet
+
+export-file-name = bewerbungen
+export-name = Name
+export-email = E-Mail
+export-stage = Status
+export-round = Runde
+export-status-reason = Grund für den Status
+export-added = Hinzugefügt (UTC)
+export-phone = Telefon
+export-source = Quelle
+export-round-time = { $round }: Termin (UTC)
+export-round-interviewers = { $round }: Interviewer
+export-round-scorecards = { $round }: Bewertungsbögen
+export-round-recommendations = { $round }: Empfehlungen
+export-round-decision = { $round }: Entscheidung
+export-round-reason = { $round }: Begründung
+export-other-interviews = Weitere Gespräche
+export-location = Ort
+export-links = Links
+export-other-fields = Weitere Felder
+export-kept = Vorgemerkt
+
+## In brackets after a heading that occurs twice
+
+export-imported = importiert
+export-answer = Antwort
+
+## Cells
+
+export-removed-round = Entfernte Runde
+export-position-closed = Stelle geschlossen
+export-application-page = Bewerbungsseite
+export-cv-upload = Lebenslauf hochgeladen
+export-submitted = { $submitted } von { $due }
+export-strong-no = Klares Nein
+export-strong-yes = Klares Ja
+export-next-round = Nächste Runde
+export-on-hold = Zurückgestellt
+export-rejected = Absage
+export-offer = Angebot
+export-to-schedule = Zu planen
+export-scheduled = Geplant
+export-in-progress = Läuft
+export-awaiting-scorecards = Bewertungen ausstehend
+export-awaiting-decision = Entscheidung ausstehend
+export-passed = Alle Runden bestanden
+export-withdrawn = Zurückgezogen
+export-no-show = Nicht erschienen
+export-new = Neu
+export-choosing-time = Wählt einen Termin
+export-hired = Eingestellt
+export-offer-declined = Angebot abgelehnt

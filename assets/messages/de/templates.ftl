@@ -1,0 +1,87 @@
+## The default email templates. Each variable becomes a placeholder in the template editor.
+
+template-application-confirmation-subject = Bitte schließen Sie Ihre Bewerbung ab: { $position }
+template-application-confirmation-text =
+    Guten Tag,
+
+    es fehlt nur noch ein Schritt: Fügen Sie Ihren Lebenslauf hinzu, um Ihre Bewerbung an { $organisation } zu senden.
+template-application-receipt-subject = Ihre Bewerbung ist eingegangen: { $position }
+template-application-receipt-text =
+    Guten Tag { $name },
+
+    vielen Dank für Ihre Bewerbung bei { $organisation }. Wir prüfen Ihre Unterlagen sorgfältig und melden uns anschließend bei Ihnen.
+template-booking-link-subject = Wählen Sie Ihren Gesprächstermin bei { $organisation }: { $interview }
+template-booking-link-text =
+    Guten Tag { $name },
+
+    wir laden Sie herzlich zu einem Vorstellungsgespräch bei { $organisation } ein. Bitte wählen Sie einen Termin, der Ihnen passt.
+template-invitation-subject = Vorstellungsgespräch bei { $organisation }: { $interview }
+template-invitation-text =
+    Guten Tag { $name },
+
+    hiermit erhalten Sie die Einladung zu Ihrem Vorstellungsgespräch bei { $organisation }. Wir freuen uns auf Sie.
+template-update-subject = Änderung zu Ihrem Gespräch bei { $organisation }: { $interview }
+template-update-text =
+    Guten Tag { $name },
+
+    zu Ihrem Vorstellungsgespräch gibt es eine Änderung. Die folgenden Angaben ersetzen alle früheren Einladungen.
+template-reminder-subject = Erinnerung an Ihr Gespräch bei { $organisation }: { $interview }
+template-reminder-text =
+    Guten Tag { $name },
+
+    gern erinnern wir Sie an Ihr bevorstehendes Vorstellungsgespräch.
+template-cancellation-subject = Ihr Termin bei { $organisation } entfällt: { $interview }
+template-cancellation-text =
+    Guten Tag { $name },
+
+    der folgende Gesprächstermin entfällt. Bei Fragen antworten Sie gern auf diese E-Mail.
+template-next-round-subject = Ihre nächste Runde bei { $organisation }: { $position }
+template-next-round-text =
+    Guten Tag { $name },
+
+    wir haben gute Nachrichten: Gern laden wir Sie zur nächsten Runde für die Stelle „{ $position }“ ein. Wir melden uns bei Ihnen, um einen Termin zu vereinbaren.
+
+    Mit freundlichen Grüßen
+    { $sender }
+    { $organisation }
+template-on-hold-subject = Zwischenstand zu Ihrer Bewerbung bei { $organisation }: { $position }
+template-on-hold-text =
+    Guten Tag { $name },
+
+    die Prüfung Ihrer Bewerbung auf die Stelle „{ $position }“ nimmt noch etwas Zeit in Anspruch. Wir melden uns, sobald wir eine Entscheidung getroffen haben. Vielen Dank für Ihre Geduld.
+
+    Mit freundlichen Grüßen
+    { $sender }
+    { $organisation }
+template-offer-subject = Zusage von { $organisation }: { $position }
+template-offer-text =
+    Guten Tag { $name },
+
+    herzlichen Glückwunsch! Wir möchten Ihnen die Stelle „{ $position }“ bei { $organisation } anbieten.
+
+    Es war uns eine Freude, Sie kennenzulernen, und wir hoffen, Sie bald in unserem Team zu begrüßen. Mit den Einzelheiten melden wir uns in Kürze.
+
+    Mit freundlichen Grüßen
+    { $sender }
+    { $organisation }
+template-rejection-subject = Ihre Bewerbung bei { $organisation }: { $position }
+template-rejection-text =
+    Guten Tag { $name },
+
+    vielen Dank für Ihr Interesse an der Stelle „{ $position }“ bei { $organisation }.
+
+    Nach sorgfältiger Prüfung müssen wir Ihnen leider mitteilen, dass wir Ihre Bewerbung nicht weiter berücksichtigen können. Wir wissen Ihre Zeit und Mühe zu schätzen und wünschen Ihnen für Ihren weiteren Berufsweg alles Gute.
+
+    Mit freundlichen Grüßen
+    { $sender }
+    { $organisation }
+template-account-invitation-subject = Ihre Einladung zu Greenroom von { $organisation }
+template-account-invitation-text =
+    Guten Tag { $name },
+
+    { $sender } hat Sie zu Greenroom eingeladen, der Plattform für Vorstellungsgespräche bei { $organisation }. Bitte legen Sie zunächst ein Passwort fest.
+template-password-reset-subject = Ihr Greenroom-Passwort zurücksetzen
+template-password-reset-text =
+    Guten Tag { $name },
+
+    wir haben die Anfrage erhalten, das Passwort Ihres Kontos bei { $organisation } zurückzusetzen.

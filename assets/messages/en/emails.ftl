@@ -1,0 +1,155 @@
+### The parts of emails that cannot be edited. A message whose id ends in "-text" follows the greeting.
+
+## Details. A label's words have room for about 14 letters.
+
+email-position = Position
+email-round = Round
+email-when = When
+email-where = Where
+email-duration = Duration
+email-minutes = { $minutes } minutes
+email-interviewers = Interviewers
+email-other-interviewers = Other interviewers
+email-candidate = Candidate
+email-to-replace = To replace
+email-format = Format
+email-format-phone = Phone call
+email-format-on-site = In person
+email-by-phone = By phone
+email-group = Group
+email-due = Due
+
+## Any email
+
+email-reply = Reply to { $name }
+email-open-greenroom = Open Greenroom
+email-new-link = For technical reasons, the link in our earlier email has stopped working. Please use the one in this email.
+email-reminder-subject = Reminder: { $title }
+
+## Applying and booking
+
+email-application-continue = Continue your application
+email-application-note = This link works for { $days } days. If you did not apply, ignore this email.
+email-view-position = View the position
+email-booking-choose = Choose a time
+email-booking-choose-again = Choose a new time
+email-booking-note = This link is personal. You can also use it to reschedule or request an adjustment.
+email-reschedule = Reschedule or withdraw
+
+## Interviews
+
+email-open-interview = Open the interview
+email-view-details = View the details
+email-personal-link = You need no account. The link is personal, so please do not share it.
+email-preparation = Open the link beforehand to see what information is kept, or to request extra time or other adjustments. For anything else, reply to this email.
+email-declining = If you cannot attend, decline on the Today page in Greenroom. Declining in your calendar does not tell the hiring team.
+# Without it, a candidate who moves forward reads the cancellation as a rejection.
+email-plan-changed = The plan for your interviews has changed, so this one is no longer needed. We will contact you about your next step.
+email-call-you = { $name } will call you.
+email-call-you-on = { $name } will call you on { $phone }.
+email-call-please = Please call { $candidate }.
+email-call-please-on = Please call { $candidate } on { $phone }.
+email-call-other = { $name } will call { $candidate }.
+email-call-other-on = { $name } will call { $candidate } on { $phone }.
+email-call-send-number = Please reply with your phone number.
+email-call-ask-number = Ask the hiring team for the number.
+email-added-text = You have been added to an interview.
+email-practice-text = Your practice is scheduled.
+email-interviewer-text = You are scheduled to interview { $candidates }.
+email-observer-text = You are invited to observe the interview with { $candidates }.
+email-updated-subject = Updated: { $title }
+email-updated-text = Your interview has been updated. These details replace any earlier invitation.
+email-upcoming-text = Your interview is coming up.
+email-cancelled-subject = Cancelled: { $title }
+email-cancelled-text = This interview has been cancelled.
+email-notice-subject = Cancelled: Interview on { $when }
+# Also stands alone in the calendar file.
+email-notice-removed-text = You are no longer taking part in the interview on { $when }.
+# Also stands alone in the calendar file.
+email-notice-cancelled-text = The interview on { $when } has been cancelled.
+email-scorecard-subject = Reminder: Your scorecard for { $interview }
+email-scorecard-text = Your scorecard for “{ $interview }” is outstanding. Please complete it while the interview is fresh in your mind.
+email-scorecard-button = Complete your scorecard
+
+## Accounts
+
+email-account-accept = Accept invitation
+email-account-note = This link works once, within 7 days of your invitation.
+email-account-needs-password = You need a password first. Open your invitation to Greenroom, or ask an admin to send you one.
+email-account-first-time = The first time, you will choose a password. Please do not forward this email.
+email-sign-on-subject = Sign in to Greenroom
+email-sign-on-text = We received a request to reset your password, but your account at { $organisation } has none. Please sign in with single sign-on.
+email-sign-on-button = Sign in
+email-reset-button = Choose a new password
+email-reset-hour = This link works once, within an hour.
+email-reset-week = This link works once, within 7 days.
+email-reset-unexpected = If you did not expect it, ignore this email: your password has not changed.
+email-test-subject = Test email from Greenroom
+email-test-body = Greenroom can send email. You requested this test on the Integrations page.
+email-test-note = Candidates must be able to reach { $base_url } to use their links.
+
+## Groups
+
+email-group-subject = Join { $group }
+email-group-text = { $coach } at { $organisation } invites you to practise for job interviews in the group "{ $group }". Your answers stay private until you hand them in.
+email-group-button = Join the group
+email-group-note = If you do not want to join, ignore this email.
+email-address-subject = Confirm your email address
+email-address-body =
+    Hello,
+
+    This address was used to join a practice group at { $organisation }. Confirm it to get reminders, to hear when a coach has commented, and to reset a forgotten password.
+email-address-button = Confirm address
+email-address-note = This link works for { $days } days. If you did not join, ignore this email and do not forward it.
+# The value of $sender after the coach was erased.
+email-your-coach = Your coach
+email-assignment-text = { $sender } reminds you to hand in "{ $title }".
+email-assignment-late = The due date has passed, but you still can.
+email-assignment-button = Open the assignment
+email-review-subject = Reviewed: { $title }
+email-review-text = { $sender } has reviewed your answers for "{ $title }".
+email-review-button = See the review
+
+## Screening
+
+email-mention-subject = { $author } asks you about { $candidate }
+email-mention-text = { $author } asks for your opinion on { $candidate }, a candidate for { $title }. Read the comment and the CV, and answer yes or no.
+email-mention-button = Read and reply
+email-applicants-subject = New applications: { $title }
+email-applicants-text =
+    { $count ->
+        [one] A new applicant is waiting for your review for { $title }.
+       *[other] { $count } new applicants are waiting for your review for { $title }.
+    }
+email-applicants-button = Review applicants
+email-applicants-note = While applicants are waiting, you get at most one such email a day.
+
+## Urgent tasks
+
+task-open = Open your tasks
+task-adjustment-subject = { $name } requested an adjustment
+task-adjustment-text = Please read the request and arrange it before the interview. For the candidate's privacy, the details are not in this email.
+task-bounce-subject = An email to { $name } was not delivered
+task-bounce-text = They have not received it. Please check their email address, or contact them in another way.
+task-changed-subject = Tell { $name } about a change to their interview
+task-changed-text = Email was off at the time, so neither they nor the interviewers have been told.
+task-no-time-subject = None of the times works for { $name }
+task-no-time-text = The candidate is waiting for you to offer other interview times.
+task-withdrawal-subject = { $name } withdrew their application
+task-withdrawal-text = Any upcoming interviews for this position are cancelled.
+task-message-subject = { $name } sent a message before their interview
+task-message-text = The candidate wrote in the interview's chat, and may be waiting for a reply. For their privacy, the message is not in this email.
+task-message-button = Read the message
+task-declined-subject = { $name } declined an interview
+task-declined-text = Please choose a colleague to take their place. Your tasks show who is free. The candidate has not been told, and keeps their time and link.
+task-replace-button = Choose a replacement
+task-vacancy-subject = An interview needs another interviewer
+task-vacancy-text = One of its interviewers is no longer available. Your tasks list every interview that this affects, and who is free. Candidates keep their time and link.
+task-unstaffed-subject = Candidates cannot book: no interviewer is left
+task-unstaffed-text = Please add an interviewer to this round. The booking links that were sent then offer times again.
+task-calendar-subject = Your calendar cannot be read
+task-calendar-text = Candidates may be offered times at which you are busy. After a day they are offered none with you. Please check the link to your calendar.
+task-calendar-button = Check your calendar
+task-hours-subject = Set your interview hours
+task-hours-text = A candidate was invited to choose an interview time, and cannot book you until you set your weekly hours.
+task-hours-button = Set your hours

@@ -1,0 +1,88 @@
+## The default email templates. Each variable becomes a placeholder in the template editor.
+
+template-application-confirmation-subject = Complete your application for { $position }
+template-application-confirmation-text =
+    Hello,
+
+    One step is left: add your CV to send your application to { $organisation }.
+template-application-receipt-subject = We received your application for { $position }
+template-application-receipt-text =
+    Hello { $first_name },
+
+    Thank you for applying to { $organisation }. We have your application, and will write to you once we have read it.
+template-booking-link-subject = Choose a time with { $organisation }: { $interview }
+template-booking-link-text =
+    Hello { $first_name },
+
+    { $organisation } would like to invite you to an interview. Please choose a time that suits you.
+template-invitation-subject = Interview with { $organisation }: { $interview }
+template-invitation-text =
+    Hello { $first_name },
+
+    { $organisation } has invited you to an interview. We look forward to meeting you.
+template-update-subject = Updated: Interview with { $organisation }: { $interview }
+template-update-text =
+    Hello { $first_name },
+
+    Your interview has been updated. These details replace any earlier invitation.
+template-reminder-subject = Reminder: Interview with { $organisation }: { $interview }
+template-reminder-text =
+    Hello { $first_name },
+
+    Your interview is coming up.
+template-cancellation-subject = Cancelled: Interview with { $organisation }: { $interview }
+template-cancellation-text =
+    Hello { $first_name },
+
+    This interview has been cancelled. If you have any questions, please reply to this email.
+template-next-round-subject = Your next round with { $organisation }: { $position }
+template-next-round-text =
+    Hello { $first_name },
+
+    Good news: we would like to invite you to the next round for the { $position } position. We will be in touch to arrange a time.
+
+    Kind regards,
+    { $sender }
+    { $organisation }
+template-on-hold-subject = Still under review: { $position } at { $organisation }
+template-on-hold-text =
+    Hello { $first_name },
+
+    Your application for the { $position } position is still under review. We will write again as soon as we have decided. Thank you for your patience.
+
+    Kind regards,
+    { $sender }
+    { $organisation }
+template-offer-subject = An offer from { $organisation }: { $position }
+template-offer-text =
+    Hello { $first_name },
+
+    Congratulations! We would like to offer you the position of { $position } at { $organisation }.
+
+    We enjoyed meeting you, and hope that you will join us. We will be in touch shortly with the details.
+
+    Kind regards,
+    { $sender }
+    { $organisation }
+template-rejection-subject = Your application to { $organisation }: { $position }
+# It gives no reason for the decision.
+template-rejection-text =
+    Hello { $first_name },
+
+    Thank you for your interest in the { $position } position at { $organisation }.
+
+    After careful consideration, we have decided not to move forward with your application. We appreciate the time you put into it, and wish you every success in your search.
+
+    Kind regards,
+    { $sender }
+    { $organisation }
+template-account-invitation-subject = Join { $organisation } on Greenroom
+template-account-invitation-text =
+    Hello { $first_name },
+
+    { $sender } has invited you to Greenroom, which { $organisation } uses for interviews. Choose a password to get started.
+template-password-reset-subject = Reset your Greenroom password
+template-password-reset-text =
+    Hello { $first_name },
+
+    We received a request to reset the password of your account at { $organisation }.

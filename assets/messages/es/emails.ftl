@@ -1,0 +1,151 @@
+### The parts of emails that cannot be edited. A message whose id ends in "-text" follows the greeting.
+
+## Details. A label's words have room for about 14 letters.
+
+email-position = Puesto
+email-round = Ronda
+email-when = Fecha
+email-where = Lugar
+email-duration = Duración
+email-minutes = { $minutes } minutos
+email-interviewers = A cargo de
+email-other-interviewers = Junto con
+email-candidate = Candidatura
+email-to-replace = Sustituir a
+email-format = Modalidad
+email-format-phone = Por teléfono
+email-format-on-site = Presencial
+email-by-phone = Por teléfono
+email-group = Grupo
+email-due = Fecha límite
+
+## Any email
+
+email-reply = Responder a { $name }
+email-open-greenroom = Abrir Greenroom
+email-new-link = Por motivos técnicos, el enlace de nuestro correo anterior ha dejado de funcionar. Por favor, utilice el de este mensaje.
+email-reminder-subject = Recordatorio: { $title }
+
+## Applying and booking
+
+email-application-continue = Continuar con la candidatura
+email-application-note = Este enlace es válido durante { $days } días. Si no ha solicitado este puesto, puede ignorar este correo.
+email-view-position = Ver la oferta de empleo
+email-booking-choose = Elegir fecha y hora
+email-booking-choose-again = Elegir otra fecha
+email-booking-note = Este enlace es personal. También le permite cambiar la fecha o solicitar una adaptación.
+email-reschedule = Cambiar la fecha o retirar la candidatura
+
+## Interviews
+
+email-open-interview = Acceder a la entrevista
+email-view-details = Ver los detalles
+email-personal-link = No necesita una cuenta. El enlace es personal; por favor, no lo comparta.
+email-preparation = Abra el enlace con antelación para saber qué datos se conservan o para solicitar más tiempo u otra adaptación. Para cualquier otra consulta, responda a este correo.
+email-declining = Si no puede asistir, indíquelo en la página «Hoy» de Greenroom. Si solo rechaza la invitación en su calendario, el equipo de selección no lo sabrá.
+email-plan-changed = El plan de sus entrevistas ha cambiado y esta ya no es necesaria. Nos pondremos en contacto con usted para indicarle el siguiente paso.
+email-call-you = Recibirá una llamada de { $name }.
+email-call-you-on = Recibirá una llamada de { $name } en el { $phone }.
+email-call-please = Por favor, llame a { $candidate }.
+email-call-please-on = Por favor, llame a { $candidate } al { $phone }.
+email-call-other = { $name } llamará a { $candidate }.
+email-call-other-on = { $name } llamará a { $candidate } al { $phone }.
+email-call-send-number = Por favor, responda a este correo con su número de teléfono.
+email-call-ask-number = Pida el número al equipo de selección.
+email-added-text = Está prevista su participación en una entrevista.
+email-practice-text = Su práctica está programada.
+email-interviewer-text = Tiene programada una entrevista con { $candidates }.
+email-observer-text = Le invitamos a observar la entrevista con { $candidates }.
+email-updated-subject = Modificada: { $title }
+email-updated-text = Ha habido cambios en su entrevista. Estos datos sustituyen a los de cualquier invitación anterior.
+email-upcoming-text = Se acerca su entrevista.
+email-cancelled-subject = Cancelada: { $title }
+email-cancelled-text = Esta entrevista se ha cancelado.
+email-notice-subject = Cancelada: entrevista del { $when }
+email-notice-removed-text = Ya no participa en la entrevista del { $when }.
+email-notice-cancelled-text = Se ha cancelado la entrevista del { $when }.
+email-scorecard-subject = Recordatorio: su ficha de evaluación de { $interview }
+email-scorecard-text = Su ficha de evaluación de «{ $interview }» está pendiente. Por favor, complétela mientras tenga reciente la entrevista.
+email-scorecard-button = Completar la ficha de evaluación
+
+## Accounts
+
+email-account-accept = Aceptar la invitación
+email-account-note = Este enlace es de un solo uso y caduca a los 7 días de la invitación.
+email-account-needs-password = Primero necesita una contraseña. Abra su invitación a Greenroom o pida a un administrador que le envíe una.
+email-account-first-time = La primera vez tendrá que elegir una contraseña. Por favor, no reenvíe este correo.
+email-sign-on-subject = Inicie sesión en Greenroom
+email-sign-on-text = Hemos recibido una solicitud para restablecer su contraseña, pero su cuenta en { $organisation } no tiene ninguna. Por favor, utilice el inicio de sesión único.
+email-sign-on-button = Iniciar sesión
+email-reset-button = Elegir una contraseña nueva
+email-reset-hour = Este enlace es de un solo uso y caduca en una hora.
+email-reset-week = Este enlace es de un solo uso y caduca en 7 días.
+email-reset-unexpected = Si no lo esperaba, ignore este correo: su contraseña no ha cambiado.
+email-test-subject = Correo de prueba de Greenroom
+email-test-body = Greenroom puede enviar correos. Ha solicitado esta prueba en la página «Integraciones».
+email-test-note = Los candidatos deben poder acceder a { $base_url } para usar sus enlaces.
+
+## Groups
+
+email-group-subject = Únase al grupo «{ $group }»
+email-group-text = { $coach }, de { $organisation }, le invita a practicar entrevistas de trabajo en el grupo «{ $group }». Sus respuestas son privadas hasta que las entregue.
+email-group-button = Unirse al grupo
+email-group-note = Si no desea unirse, ignore este correo.
+email-address-subject = Confirme su dirección de correo
+email-address-body =
+    Buenos días:
+
+    Esta dirección se ha utilizado para unirse a un grupo de práctica de { $organisation }. Confírmela para recibir recordatorios y avisos de nuevos comentarios, y para poder restablecer su contraseña si la olvida.
+email-address-button = Confirmar la dirección
+email-address-note = Este enlace es válido durante { $days } días. Si no se ha unido al grupo, ignore este correo y no lo reenvíe.
+email-your-coach = Su coach
+email-assignment-text = { $sender } le recuerda que tiene pendiente entregar «{ $title }».
+email-assignment-late = El plazo ha vencido, pero todavía puede hacerlo.
+email-assignment-button = Abrir la tarea
+email-review-subject = Tarea revisada: { $title }
+email-review-text = { $sender } ha revisado sus respuestas de «{ $title }».
+email-review-button = Ver la revisión
+
+## Screening
+
+email-mention-subject = { $author } le pide su opinión sobre { $candidate }
+email-mention-text = { $author } le pide su opinión sobre la candidatura de { $candidate } al puesto de { $title }. Lea el comentario y el CV, y responda sí o no.
+email-mention-button = Leer y responder
+email-applicants-subject = Nuevas candidaturas: { $title }
+email-applicants-text =
+    { $count ->
+        [one] Tiene una nueva candidatura por revisar para el puesto de { $title }.
+       *[other] Tiene { $count } nuevas candidaturas por revisar para el puesto de { $title }.
+    }
+email-applicants-button = Revisar candidaturas
+email-applicants-note = Mientras haya candidaturas pendientes, recibirá como máximo un correo de este tipo al día.
+
+## Urgent tasks
+
+task-open = Abrir mis tareas
+task-adjustment-subject = { $name } ha solicitado una adaptación
+task-adjustment-text = Por favor, lea la solicitud y prepare lo necesario antes de la entrevista. Por privacidad, este correo no incluye los detalles.
+task-bounce-subject = No se ha entregado un correo a { $name }
+task-bounce-text = Esta persona no ha recibido el correo. Por favor, compruebe su dirección o contacte con ella por otra vía.
+task-changed-subject = Avise a { $name } de un cambio en su entrevista
+task-changed-text = El envío de correos estaba desactivado, por lo que no se ha avisado ni a esta persona ni a los entrevistadores.
+task-no-time-subject = A { $name } no le viene bien ningún horario
+task-no-time-text = Esta persona espera que le proponga otros horarios para la entrevista.
+task-withdrawal-subject = { $name } ha retirado su candidatura
+task-withdrawal-text = Las entrevistas que tuviera pendientes para este puesto quedan canceladas.
+task-message-subject = { $name } ha enviado un mensaje antes de su entrevista
+task-message-text = Esta persona ha escrito en el chat de la entrevista y puede que espere respuesta. Por privacidad, este correo no incluye el mensaje.
+task-message-button = Leer el mensaje
+task-declined-subject = { $name } no puede asistir a una entrevista
+task-declined-text = Por favor, elija a alguien que ocupe su lugar. En sus tareas verá quién está disponible. No se ha avisado a la persona candidata, que conserva su cita y su enlace.
+task-replace-button = Elegir sustituto
+task-vacancy-subject = Una entrevista necesita otro entrevistador
+task-vacancy-text = Uno de los entrevistadores ya no está disponible. En sus tareas verá las entrevistas afectadas y quién está libre. Los candidatos conservan su cita y su enlace.
+task-unstaffed-subject = No se puede reservar: no queda ningún entrevistador
+task-unstaffed-text = Por favor, añada un entrevistador a esta ronda. Los enlaces de reserva ya enviados volverán a ofrecer horarios.
+task-calendar-subject = No se puede leer su calendario
+task-calendar-text = Puede que se ofrezcan a los candidatos horarios en los que usted no está disponible. Pasado un día, no se ofrecerá ninguno con usted. Por favor, compruebe el enlace a su calendario.
+task-calendar-button = Comprobar el calendario
+task-hours-subject = Indique su horario de entrevistas
+task-hours-text = Se ha invitado a una persona a elegir la fecha de su entrevista, pero no podrá reservar hasta que usted indique su horario semanal.
+task-hours-button = Indicar mi horario

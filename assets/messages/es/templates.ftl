@@ -1,0 +1,87 @@
+## The default email templates. Each variable becomes a placeholder in the template editor.
+
+template-application-confirmation-subject = Complete su candidatura: { $position }
+template-application-confirmation-text =
+    Buenos días:
+
+    Solo falta un paso: añada su CV para enviar su candidatura a { $organisation }.
+template-application-receipt-subject = Hemos recibido su candidatura: { $position }
+template-application-receipt-text =
+    Buenos días, { $name }:
+
+    Gracias por su interés en { $organisation }. Hemos recibido su candidatura y le escribiremos en cuanto la hayamos revisado.
+template-booking-link-subject = Elija la fecha de su entrevista con { $organisation }: { $interview }
+template-booking-link-text =
+    Buenos días, { $name }:
+
+    Nos complace proponerle una entrevista con { $organisation }. Por favor, elija el día y la hora que mejor le vengan.
+template-invitation-subject = Entrevista con { $organisation }: { $interview }
+template-invitation-text =
+    Buenos días, { $name }:
+
+    Le enviamos la invitación a su entrevista con { $organisation }. Será un placer conversar con usted.
+template-update-subject = Cambios en su entrevista con { $organisation }: { $interview }
+template-update-text =
+    Buenos días, { $name }:
+
+    Ha habido cambios en su entrevista. Estos datos sustituyen a los de cualquier invitación anterior.
+template-reminder-subject = Recordatorio de su entrevista con { $organisation }: { $interview }
+template-reminder-text =
+    Buenos días, { $name }:
+
+    Le recordamos que se acerca su entrevista.
+template-cancellation-subject = Cancelación de su entrevista con { $organisation }: { $interview }
+template-cancellation-text =
+    Buenos días, { $name }:
+
+    Esta entrevista se ha cancelado. Si tiene alguna pregunta, puede responder a este correo.
+template-next-round-subject = Su siguiente ronda con { $organisation }: { $position }
+template-next-round-text =
+    Buenos días, { $name }:
+
+    Nos complace comunicarle que su candidatura al puesto de { $position } pasa a la siguiente ronda. Nos pondremos en contacto con usted para acordar una fecha.
+
+    Un cordial saludo,
+    { $sender }
+    { $organisation }
+template-on-hold-subject = Seguimos valorando su candidatura en { $organisation }: { $position }
+template-on-hold-text =
+    Buenos días, { $name }:
+
+    Seguimos valorando su candidatura al puesto de { $position }. Le escribiremos en cuanto hayamos tomado una decisión. Gracias por su paciencia.
+
+    Un cordial saludo,
+    { $sender }
+    { $organisation }
+template-offer-subject = Una oferta de { $organisation }: { $position }
+template-offer-text =
+    Buenos días, { $name }:
+
+    ¡Enhorabuena! Nos gustaría ofrecerle el puesto de { $position } en { $organisation }.
+
+    Ha sido un placer conversar con usted y esperamos que se incorpore a nuestro equipo. En breve le comunicaremos los detalles.
+
+    Un cordial saludo,
+    { $sender }
+    { $organisation }
+template-rejection-subject = Su candidatura en { $organisation }: { $position }
+template-rejection-text =
+    Buenos días, { $name }:
+
+    Gracias por su interés en el puesto de { $position } en { $organisation }.
+
+    Tras valorar detenidamente su candidatura, lamentamos comunicarle que en esta ocasión no continuará en el proceso de selección. Le agradecemos el tiempo que nos ha dedicado y le deseamos mucho éxito en su búsqueda.
+
+    Un cordial saludo,
+    { $sender }
+    { $organisation }
+template-account-invitation-subject = Únase a { $organisation } en Greenroom
+template-account-invitation-text =
+    Buenos días, { $name }:
+
+    { $sender } le envía una invitación a Greenroom, la herramienta que { $organisation } utiliza para sus entrevistas. Elija una contraseña para empezar.
+template-password-reset-subject = Restablezca su contraseña de Greenroom
+template-password-reset-text =
+    Buenos días, { $name }:
+
+    Hemos recibido una solicitud para restablecer la contraseña de su cuenta en { $organisation }.

@@ -1,0 +1,151 @@
+### The parts of emails that cannot be edited. A message whose id ends in "-text" follows the greeting.
+
+## Details. A label's words have room for about 14 letters.
+
+email-position = Poste
+email-round = Étape
+email-when = Date
+email-where = Lieu
+email-duration = Durée
+email-minutes = { $minutes } minutes
+email-interviewers = Mené par
+email-other-interviewers = À vos côtés
+email-candidate = Candidature
+email-to-replace = À remplacer
+email-format = Format
+email-format-phone = Par téléphone
+email-format-on-site = Sur place
+email-by-phone = Par téléphone
+email-group = Groupe
+email-due = Échéance
+
+## Any email
+
+email-reply = Répondre à { $name }
+email-open-greenroom = Ouvrir Greenroom
+email-new-link = Pour des raisons techniques, le lien de notre précédent e-mail ne fonctionne plus. Merci d’utiliser celui de ce message.
+email-reminder-subject = Rappel : { $title }
+
+## Applying and booking
+
+email-application-continue = Poursuivre ma candidature
+email-application-note = Ce lien est valable { $days } jours. Si vous n’avez pas postulé, vous pouvez ignorer cet e-mail.
+email-view-position = Voir l’offre d’emploi
+email-booking-choose = Choisir un créneau
+email-booking-choose-again = Choisir un autre créneau
+email-booking-note = Ce lien vous est personnel. Il vous permet aussi de déplacer l’entretien ou de demander un aménagement.
+email-reschedule = Déplacer l’entretien ou retirer ma candidature
+
+## Interviews
+
+email-open-interview = Accéder à l’entretien
+email-view-details = Voir les détails
+email-personal-link = Aucun compte n’est nécessaire. Ce lien vous est personnel, merci de ne pas le partager.
+email-preparation = Ouvrez le lien à l’avance pour savoir quelles données sont conservées, ou pour demander du temps supplémentaire ou un autre aménagement. Pour toute autre question, répondez à cet e-mail.
+email-declining = En cas d’empêchement, déclinez l’entretien sur la page « Aujourd’hui » de Greenroom. Le décliner dans votre agenda ne prévient pas l’équipe de recrutement.
+email-plan-changed = Le déroulement de vos entretiens a changé et celui-ci n’est plus nécessaire. Nous vous contacterons au sujet de la prochaine étape.
+email-call-you = { $name } vous appellera.
+email-call-you-on = { $name } vous appellera au { $phone }.
+email-call-please = Merci d’appeler { $candidate }.
+email-call-please-on = Merci d’appeler { $candidate } au { $phone }.
+email-call-other = { $name } appellera { $candidate }.
+email-call-other-on = { $name } appellera { $candidate } au { $phone }.
+email-call-send-number = Merci de nous indiquer votre numéro en réponse à cet e-mail.
+email-call-ask-number = Demandez le numéro à l’équipe de recrutement.
+email-added-text = Votre participation à un entretien est prévue.
+email-practice-text = Votre entraînement est planifié.
+email-interviewer-text = Vous mènerez un entretien avec { $candidates }.
+email-observer-text = Nous vous invitons à observer l’entretien avec { $candidates }.
+email-updated-subject = Modifié : { $title }
+email-updated-text = Votre entretien a été modifié. Les informations ci-dessous remplacent toute invitation précédente.
+email-upcoming-text = Votre entretien approche.
+email-cancelled-subject = Annulé : { $title }
+email-cancelled-text = Cet entretien est annulé.
+email-notice-subject = Annulé : entretien du { $when }
+email-notice-removed-text = Vous ne participez plus à l’entretien du { $when }.
+email-notice-cancelled-text = L’entretien du { $when } est annulé.
+email-scorecard-subject = Rappel : votre grille d’évaluation pour { $interview }
+email-scorecard-text = Votre grille d’évaluation pour « { $interview } » est attendue. Merci de la remplir tant que vous avez l’entretien bien en tête.
+email-scorecard-button = Remplir la grille d’évaluation
+
+## Accounts
+
+email-account-accept = Accepter l’invitation
+email-account-note = Ce lien à usage unique est valable 7 jours à compter de votre invitation.
+email-account-needs-password = Il vous faut d’abord un mot de passe. Ouvrez votre invitation à Greenroom ou demandez-en une à un administrateur.
+email-account-first-time = Vous choisirez un mot de passe à la première connexion. Merci de ne pas transférer cet e-mail.
+email-sign-on-subject = Connectez-vous à Greenroom
+email-sign-on-text = Nous avons reçu une demande de réinitialisation de votre mot de passe, mais votre compte chez { $organisation } n’en a pas. Merci d’utiliser l’authentification unique.
+email-sign-on-button = Se connecter
+email-reset-button = Choisir un nouveau mot de passe
+email-reset-hour = Ce lien à usage unique est valable une heure.
+email-reset-week = Ce lien à usage unique est valable 7 jours.
+email-reset-unexpected = Si vous ne l’attendiez pas, ignorez cet e-mail : votre mot de passe n’a pas changé.
+email-test-subject = E-mail de test de Greenroom
+email-test-body = Greenroom peut envoyer des e-mails. Vous avez demandé ce test sur la page « Intégrations ».
+email-test-note = Les candidats doivent pouvoir accéder à { $base_url } pour utiliser leurs liens.
+
+## Groups
+
+email-group-subject = Rejoignez le groupe « { $group } »
+email-group-text = { $coach } ({ $organisation }) vous invite à vous entraîner aux entretiens d’embauche dans le groupe « { $group } ». Vos réponses restent privées tant que vous ne les avez pas remises.
+email-group-button = Rejoindre le groupe
+email-group-note = Si vous ne souhaitez pas rejoindre ce groupe, ignorez cet e-mail.
+email-address-subject = Confirmez votre adresse e-mail
+email-address-body =
+    Bonjour,
+
+    Cette adresse a servi à rejoindre un groupe d’entraînement chez { $organisation }. Confirmez-la pour recevoir les rappels, savoir quand votre coach a laissé un commentaire et pouvoir réinitialiser un mot de passe oublié.
+email-address-button = Confirmer l’adresse
+email-address-note = Ce lien est valable { $days } jours. Si vous n’avez pas rejoint ce groupe, ignorez cet e-mail et ne le transférez pas.
+email-your-coach = Votre coach
+email-assignment-text = { $sender } vous rappelle de remettre « { $title } ».
+email-assignment-late = L’échéance est passée, mais vous pouvez encore le faire.
+email-assignment-button = Ouvrir l’exercice
+email-review-subject = Retour de votre coach : { $title }
+email-review-text = { $sender } a relu vos réponses pour « { $title } ».
+email-review-button = Voir le retour
+
+## Screening
+
+email-mention-subject = { $author } demande votre avis sur { $candidate }
+email-mention-text = { $author } demande votre avis sur { $candidate } pour le poste « { $title } ». Lisez le commentaire et le CV, puis répondez par oui ou par non.
+email-mention-button = Lire et répondre
+email-applicants-subject = Nouvelles candidatures : { $title }
+email-applicants-text =
+    { $count ->
+        [one] Vous avez une nouvelle candidature à examiner pour le poste « { $title } ».
+       *[other] Vous avez { $count } nouvelles candidatures à examiner pour le poste « { $title } ».
+    }
+email-applicants-button = Examiner les candidatures
+email-applicants-note = Tant que des candidatures sont en attente, vous recevez au plus un e-mail de ce type par jour.
+
+## Urgent tasks
+
+task-open = Ouvrir mes tâches
+task-adjustment-subject = { $name } a demandé un aménagement
+task-adjustment-text = Merci de lire la demande et de faire le nécessaire avant l’entretien. Par souci de confidentialité, les détails ne figurent pas dans cet e-mail.
+task-bounce-subject = Un e-mail à { $name } n’a pas été distribué
+task-bounce-text = Cette personne n’a pas reçu l’e-mail. Merci de vérifier son adresse ou de la contacter autrement.
+task-changed-subject = Prévenez { $name } d’un changement concernant son entretien
+task-changed-text = L’envoi d’e-mails était désactivé : ni cette personne ni les évaluateurs n’ont été prévenus.
+task-no-time-subject = Aucun créneau ne convient à { $name }
+task-no-time-text = Cette personne attend que vous lui proposiez d’autres créneaux.
+task-withdrawal-subject = { $name } a retiré sa candidature
+task-withdrawal-text = Ses éventuels entretiens à venir pour ce poste sont annulés.
+task-message-subject = { $name } a envoyé un message avant son entretien
+task-message-text = Cette personne a écrit dans la messagerie de l’entretien et attend peut-être une réponse. Par souci de confidentialité, son message ne figure pas dans cet e-mail.
+task-message-button = Lire le message
+task-declined-subject = { $name } a décliné un entretien
+task-declined-text = Merci de choisir quelqu’un pour prendre sa place. Vos tâches indiquent qui est disponible. La personne qui postule n’a pas été prévenue et conserve son créneau et son lien.
+task-replace-button = Choisir un remplaçant
+task-vacancy-subject = Un évaluateur est à remplacer pour un entretien
+task-vacancy-text = L’un des évaluateurs n’est plus disponible. Vos tâches indiquent les entretiens concernés et les personnes disponibles. Les candidats conservent leur créneau et leur lien.
+task-unstaffed-subject = Réservation impossible : il ne reste aucun évaluateur
+task-unstaffed-text = Merci d’ajouter un évaluateur à cette étape. Les liens de réservation déjà envoyés proposeront alors de nouveau des créneaux.
+task-calendar-subject = Impossible de lire votre agenda
+task-calendar-text = Les candidats risquent de se voir proposer des créneaux où vous n’êtes pas disponible. Au bout d’un jour, aucun créneau avec vous ne sera plus proposé. Merci de vérifier le lien de votre agenda.
+task-calendar-button = Vérifier mon agenda
+task-hours-subject = Indiquez vos disponibilités pour les entretiens
+task-hours-text = Une personne a été invitée à choisir un créneau d’entretien. Elle ne pourra pas réserver avec vous tant que vous n’aurez pas indiqué vos disponibilités hebdomadaires.
+task-hours-button = Indiquer mes disponibilités

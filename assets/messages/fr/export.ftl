@@ -1,0 +1,53 @@
+## Headings of a position's spreadsheet
+
+export-file-name = candidatures
+export-name = Nom
+export-email = E-mail
+export-stage = Statut
+export-round = Étape
+export-status-reason = Motif du statut
+export-added = Date d’ajout (UTC)
+export-phone = Téléphone
+export-source = Source
+export-round-time = { $round } : date (UTC)
+export-round-interviewers = { $round } : évaluateurs
+export-round-scorecards = { $round } : grilles d’évaluation
+export-round-recommendations = { $round } : recommandations
+export-round-decision = { $round } : décision
+export-round-reason = { $round } : motif de la décision
+export-other-interviews = Autres entretiens
+export-location = Lieu
+export-links = Liens
+export-other-fields = Autres champs
+export-kept = À garder en vue
+
+## In brackets after a heading that occurs twice
+
+export-imported = importé
+export-answer = réponse
+
+## Cells
+
+export-removed-round = Étape supprimée
+export-position-closed = Poste clôturé
+export-application-page = Page de candidature
+export-cv-upload = Import de CV
+export-submitted = { $submitted } sur { $due }
+export-strong-no = Non, nettement
+export-strong-yes = Oui, nettement
+export-next-round = Étape suivante
+export-on-hold = En attente
+export-rejected = Refus
+export-offer = Offre
+export-to-schedule = À planifier
+export-scheduled = Planifié
+export-in-progress = En cours
+export-awaiting-scorecards = Grilles attendues
+export-awaiting-decision = Décision attendue
+export-passed = Toutes les étapes réussies
+export-withdrawn = Désistement
+export-no-show = Absence
+export-new = Nouveau
+export-choosing-time = Choix du créneau
+export-hired = Embauche
+export-offer-declined = Offre déclinée
