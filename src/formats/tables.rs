@@ -6,6 +6,7 @@
 pub mod delimited;
 pub mod encoding;
 pub mod people;
+pub(crate) mod words;
 
 use serde::{Deserialize, Serialize};
 

@@ -4,6 +4,7 @@
 
 mod addresses;
 mod columns;
+mod doubts;
 mod external_ids;
 mod header;
 mod headings;
@@ -13,6 +14,7 @@ mod person;
 mod preview;
 mod reader;
 mod values;
+mod vocabulary;
 
 pub use addresses::deliverable;
 pub use external_ids::with_ids;

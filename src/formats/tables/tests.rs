@@ -108,6 +108,53 @@ fn a_guess_comes_with_a_warning_and_loses_no_cell() {
 }
 
 #[test]
+fn headings_are_read_whatever_their_case_accents_and_endings() {
+    for text in [
+        "AD;SOYADI;E-POSTA;CEP TELEFONU\nAl;Ek;a@x.org;555 0101",
+        "Nom du candidat(e);ADRESSE ELECTRONIQUE;Tél. portable\nAl Ek;a@x.org;555 0101",
+        "Bewerbername;E-Mail Betreuer/in;E-Mail Bewerber*in;Tel.-Nr.\nAl Ek;r@x.org;a@x.org;555 0101",
+        "職種,お名前,担当者メール,Ｅｍａｉｌ,携帯番号\n看護師,Al Ek,r@x.org,a@x.org,555 0101",
+    ] {
+        let list = list(text);
+        assert_eq!(summary(&list), "Al Ek <a@x.org>", "{text}");
+        assert_eq!(list.rows[0].phone.as_deref(), Some("555 0101"), "{text}");
+        assert!(list.warnings.is_empty(), "{text}: {:?}", list.warnings);
+    }
+}
+
+#[test]
+fn unknown_headings_get_a_guess_and_a_choice() {
+    for header in ["Swydd,Enw,Cyfenw,E-bost,Ffôn", "Swydd,Enw,Nazwisko,Email,Ffôn"] {
+        let list = list(&format!("{header}\nNyrs,Al,Ek,a@x.org,029 555 0101\nNyrs,Bo,Li,b@x.org,"));
+        assert_eq!(summary(&list), "Al Ek <a@x.org>; Bo Li <b@x.org>", "{header}");
+        assert_eq!(list.rows[0].phone.as_deref(), Some("029 555 0101"));
+        let choice = list.name_choice.unwrap();
+        assert_eq!(choice.options[0].examples, ["Al Ek", "Bo Li"]);
+        assert!(choice.options.iter().any(|option| option.examples == ["Ek", "Li"]));
+    }
+    for first in ["Al Ek,Pending", "Al,fehlt", "Al,A.x.org"] {
+        assert_eq!(summary(&list(&format!("{first}\nBo Li,b@x.org"))), "line 1; Bo Li <b@x.org>");
+    }
+}
+
+#[test]
+fn a_corrected_or_unusual_address_is_reported() {
+    for (written, email) in [
+        ("İDA@MAİL.ORG", "ida@mail.org"),
+        ("ｉｄａ＠mail．org", "ida@mail.org"),
+        ("ida@maıl.org", "ida@maıl.org"),
+        ("id\u{430}@mail.org", "id\u{430}@mail.org"),
+    ] {
+        for text in [format!("Name,Email\nIda,{written}"), format!("Ida，{written}")] {
+            let list = list(&text);
+            assert_eq!(summary(&list), format!("Ida <{email}>"));
+            assert!(list.warnings[0].contains(written), "{text}");
+        }
+    }
+    assert!(list("Ida, IDA@Bücher.example").warnings.is_empty());
+}
+
+#[test]
 fn ids_come_first_or_where_the_heading_says() {
     for text in
         ["u7,i@x.org,Inès Roux", "Last Name;E-Mail;First Name;User ID\nRoux;i@x.org;Inès;u7"]

@@ -7,6 +7,9 @@ use mail_parser::parsers::MessageStream;
 const WRAPPERS: [char; 17] =
     ['<', '>', '(', ')', '[', ']', '"', '\'', '‘', '’', '“', '”', '«', '»', ',', ';', ':'];
 
+/// East Asian keyboards type the second one.
+pub(super) const AT_SIGNS: [char; 2] = ['@', '＠'];
+
 /// A name and an address, either of which may be empty.
 #[derive(Debug, Default)]
 pub(super) struct Mailbox {
@@ -50,18 +53,34 @@ fn unwrapped(text: &str) -> String {
 
 /// Whether a word is meant as an address. Handles such as `@ada` and profile links are not.
 fn is_address(word: &str) -> bool {
-    !word.contains("://") && word.trim_start_matches(WRAPPERS).find('@').is_some_and(|at| at > 0)
+    !word.contains("://")
+        && word.trim_start_matches(WRAPPERS).find(AT_SIGNS).is_some_and(|at| at > 0)
 }
 
 /// The words of a text, also split at list punctuation.
 fn words(text: &str) -> impl Iterator<Item = &str> {
-    let splits = |c: char| c.is_whitespace() || ",;|<>()[]".contains(c);
+    let splits = |c: char| c.is_whitespace() || ",;|<>()[]，；、：＜＞（）「」【】،؛".contains(c);
     text.split(splits).filter(|word| !word.is_empty())
 }
 
 /// Whether a text has an address in it.
 pub(super) fn has_address(text: &str) -> bool {
-    text.contains('@') && words(text).any(is_address)
+    text.contains(AT_SIGNS) && words(text).any(is_address)
+}
+
+/// How `email` is written in a text, if reading it corrected a character.
+pub(super) fn before_correction<'a>(text: &'a str, email: &str) -> Option<&'a str> {
+    let written = words(text).find(|word| is_address(word) && unwrapped(word) == email)?;
+    Email::is_corrected(written).then(|| written.trim_matches(WRAPPERS))
+}
+
+/// A character that is probably a typing error: any but ASCII before the @, and after it a dotless
+/// i or a letter of another script among Latin ones.
+pub(super) fn unusual_character(email: &str) -> Option<char> {
+    let (local, host) = email.split_once('@')?;
+    let latin = host.split('.').filter(|label| label.contains(|c: char| c.is_ascii_alphabetic()));
+    let in_host = latin.flat_map(str::chars).find(|c| *c == 'ı' || *c > '\u{24f}');
+    local.chars().find(|c| !c.is_ascii()).or(in_host)
 }
 
 /// Whether a cell is one address and nothing else.

@@ -1,6 +1,7 @@
 //! Decides what each column of a table contains, by its heading and its values.
 
 mod contacts;
+mod guesses;
 mod names;
 mod table;
 
@@ -12,10 +13,10 @@ use greenroom_domain::limit::NAME_BYTES_MAX;
 use greenroom_domain::text_validation::in_one_line;
 use table::Table;
 
-use super::addresses::{has_address, is_bare_address};
+use super::addresses::{AT_SIGNS, has_address, is_bare_address};
 use super::headings::{ColumnField, Rank};
 use super::preview::{ColumnChoice, ColumnOption};
-use super::values::{is_phone, resembles};
+use super::values::resembles;
 use crate::tables::Row;
 
 /// The values shown with each answer to a choice: enough to see whose they are.
@@ -31,6 +32,8 @@ pub(super) struct Mapping {
     pub(super) question: Option<String>,
     /// The answers to the question or to one of the warnings.
     pub(super) choice: Option<ColumnChoice>,
+    /// The readings of a name that was guessed.
+    pub(super) name_choice: Option<ColumnChoice>,
 }
 
 pub(super) fn row_has_address(row: &Row) -> bool {
@@ -67,6 +70,7 @@ pub(super) fn map(header: Option<&Row>, rows: &[Row]) -> Mapping {
         let option = |&n: &usize| table.option(n, table.map_with_name(Some(n), &names).fields);
         mapping.warnings.push(detail.clone());
         let options = rivals.iter().map(option).collect();
+        mapping.name_choice = None;
         mapping.choice = Some(ColumnChoice { field: Name, options, detail });
     }
     mapping
@@ -102,7 +106,9 @@ impl Table<'_> {
         if rivals.len() > 1 {
             let columns: Vec<usize> = rivals.iter().map(|one| one.index).collect();
             let mut detail = self.first_is_used(&columns, "addresses");
-            if rivals[0].rank.is_some() || self.has_email_heading() {
+            let is_unknown = self.header.is_some() && self.known.iter().all(Option::is_none);
+            if rivals[0].rank.is_some() || self.has_email_heading() || is_unknown {
+                detail += " unless you choose the email column";
                 best.warnings.push(detail.clone());
             } else {
                 detail = self.labels(&columns) + " have addresses; choose the email column";
@@ -161,7 +167,8 @@ impl Table<'_> {
             let is_close = other.rank >= best.rank.min(Some(Rank::Variant))
                 && (other.matches_names || !best.matches_names || other.rank >= best.rank)
                 && (best.rank != Some(Rank::Explicit) || other.rank == best.rank);
-            let is_better = other.matches_names && !best.matches_names;
+            let is_better =
+                !best.matches_names && (other.matches_names || best.rank == Some(Rank::Loose));
             // Only evidence from the names overrules a heading without a question.
             let is_overruled = other.rank > best.rank && !best.matches_names;
             let fits = other.owner == Owner::Listed && (is_close || is_better) || is_overruled;
@@ -174,7 +181,8 @@ impl Table<'_> {
     /// Finds by content what no heading names, and warns of what is incomplete.
     fn complete(&self, mapping: &mut Mapping) {
         let emails: Vec<usize> = self.columns().filter(|n| mapping.fields[*n] == Email).collect();
-        let has_two = |row: &&&Row| emails.iter().any(|n| row.cell(*n).matches('@').count() > 1);
+        let has_two =
+            |row: &&&Row| emails.iter().any(|n| row.cell(*n).matches(AT_SIGNS).count() > 1);
         if let Some(row) = self.rows.iter().filter(|row| row.filled().count() > 1).find(has_two) {
             let warning = format!("line {} has several addresses in one cell", row.line);
             mapping.warnings.push(format!("{warning}; the first one is used"));
@@ -186,18 +194,19 @@ impl Table<'_> {
             is_free && (lists_third_parties || !self.is_third_party[column] || owns_email())
         };
         let unknown: Vec<usize> = self.columns().filter(is_unknown).collect();
-        if self.header.is_none()
-            && let Some(column) = unknown.iter().find(|column| self.mostly(**column, is_phone))
-        {
-            mapping.fields[*column] = Phone;
-        }
-        if !mapping.fields.iter().any(|field| matches!(field, Name | FirstName | LastName)) {
+        self.find_phone(&unknown, mapping);
+        let has = |part| mapping.fields.contains(&Name) || mapping.fields.contains(&part);
+        let (has_first, has_last) = (has(FirstName), has(LastName));
+        if !has_first && !has_last {
             self.find_name(&unknown, mapping);
-        } else if !mapping.fields.iter().any(|field| matches!(field, Name | LastName))
-            && self.headed(LastName).is_empty()
-        {
-            let warning = "no column with last names was recognised; check the names";
-            mapping.warnings.push(warning.to_owned());
+        } else if !self.complete_name(&unknown, mapping) {
+            if !has_last && self.headed(LastName).is_empty() {
+                let warning = "no column with last names was recognised; check the names";
+                mapping.warnings.push(warning.to_owned());
+            } else if !has_first && self.headed(FirstName).is_empty() {
+                let warning = "no column with first names was recognised; check the names";
+                mapping.warnings.push(warning.to_owned());
+            }
         }
     }
 

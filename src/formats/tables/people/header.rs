@@ -4,9 +4,11 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
+use super::addresses::{AT_SIGNS, is_bare_address};
 use super::columns::row_has_address;
 use super::headings::ColumnField::{self, Email, LastName, Name, Other, Phone};
 use super::headings::{Rank, field_of, is_qualifier, is_role, is_third_party};
+use super::values::{is_blank, is_full_name};
 use crate::tables::{COLUMNS_MAX, HEADER_ROWS_MAX, Row};
 
 /// The index of the header row, and the number of fields that it names.
@@ -26,6 +28,30 @@ pub(super) fn find(rows: &[Row]) -> Option<(usize, usize)> {
         is_header.then_some((index, fields.len()))
     });
     rated.min_by_key(|(index, count)| (Reverse(*count), index.abs_diff(first_data)))
+}
+
+/// The index of a header without a known word: a row of labels directly above the first address.
+pub(super) fn by_shape(rows: &[Row]) -> Option<usize> {
+    let index = rows.iter().take(HEADER_ROWS_MAX).position(row_has_address)?.checked_sub(1)?;
+    let (labels, data) = (&rows[index], &rows[index + 1]);
+    let email = labels.cell((0..data.width()).find(|n| is_bare_address(data.cell(*n)))?);
+    let is_number = |cell: &str| !cell.is_empty() && !cell.contains(char::is_alphabetic);
+    let is_lower = |cell: &str| cell.starts_with(char::is_lowercase);
+    let pairs = || (0..data.width()).map(|n| (labels.cell(n), data.cell(n)));
+    // A person may have a mistyped address, or a remark in its place.
+    let is_no_label = is_blank(email)
+        || email.contains(AT_SIGNS)
+        || email.replace(". ", "").trim_end_matches('.').contains('.')
+        || is_lower(email) && !labels.filled().all(is_lower);
+    let has_value = pairs().any(|(label, value)| {
+        label == value && !label.is_empty() || is_number(label) && label.contains(char::is_numeric)
+    });
+    let heads_numbers = pairs().any(|(label, value)| !label.is_empty() && is_number(value));
+    let has_name = pairs().any(|(label, value)| {
+        label.starts_with(char::is_uppercase) && is_full_name(label) && is_full_name(value)
+    });
+    let is_person = is_no_label || has_value || has_name && !heads_numbers;
+    (labels.filled().count() > 1 && !is_person).then_some(index)
 }
 
 /// The headings of the header at `index`, and the rows that they take up.

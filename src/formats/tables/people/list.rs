@@ -49,6 +49,9 @@ pub struct PeopleList {
     pub questions: Vec<FieldError>,
     /// Set if several columns fit the name or the address, even once `columns` is given.
     pub column_choice: Option<ColumnChoice>,
+    /// Set if no heading identifies the name or a part of it, and it can be read in several ways.
+    /// Its options differ only in the columns of the name.
+    pub name_choice: Option<ColumnChoice>,
     /// Set if the sheet hides rows that could be imported.
     pub hidden_rows: Option<HiddenRows>,
 }

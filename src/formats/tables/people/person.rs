@@ -5,8 +5,9 @@ use greenroom_domain::text_validation::{self, in_one_line};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::addresses::{deliverable, has_address, is_bare_address, mailboxes};
+use super::addresses::{AT_SIGNS, deliverable, has_address, is_bare_address, mailboxes};
 use super::headings::ColumnField;
+use super::values::is_east_asian;
 use crate::tables::{Row, delimited};
 
 /// What spreadsheets show in place of a value that they could not compute.
@@ -120,7 +121,7 @@ pub(super) fn from_row(row: &Row, fields: &[ColumnField], labels: &[String]) -> 
     if let Some(column) = email
         && let Some((display_name, first)) = first_mailbox(&address, !name.is_empty())
     {
-        if address.matches('@').count() > 1 {
+        if address.matches(AT_SIGNS).count() > 1 {
             other.push((labels[column].clone(), address));
         }
         (name, address) = (if name.is_empty() { display_name } else { name }, first);
@@ -168,7 +169,6 @@ impl NameParts {
             (true, false) => (full, last),
             (false, false) => (first, last),
         };
-        let is_east_asian = |text: &str| text.chars().all(|c| c >= '\u{3040}');
         if is_east_asian(&first) && is_east_asian(&last) {
             format!("{last}{middle}{first}")
         } else {

@@ -1,7 +1,5 @@
 //! Turns text, a text file or a workbook into a list of people.
 
-use std::collections::HashMap;
-
 use greenroom_domain::text_validation::wrong;
 
 use super::columns::{self, row_has_address};
@@ -9,7 +7,7 @@ use super::headings::{ColumnField, is_editor, is_third_party};
 use super::list::{ListColumn, ListLine, ListOptions, PeopleList};
 use super::person::{self, ListedPerson};
 use super::preview::ColumnChoice;
-use super::values::{are_unrelated, is_full_name, resembles, spells};
+use super::values::{resembles, spells};
 use super::{addresses, header, lines};
 use crate::tables::{
     COLUMNS_MAX, FILE_BYTES_MAX, Row, Sheet, delimited, encoding, quoted_list, sheet_named,
@@ -146,6 +144,7 @@ impl ListReader<'_> {
             }
         }
         list.warn_of_damage();
+        list.warn_of_spelling();
         Ok(list)
     }
 
@@ -177,7 +176,7 @@ fn rating(rows: &[Row], options: &ListOptions) -> (usize, usize, usize) {
 fn header_index(rows: &[Row], options: &ListOptions) -> Option<usize> {
     match options.header {
         Some(line) => rows.iter().position(|row| row.line == line),
-        None => header::find(rows).map(|(index, _)| index),
+        None => header::find(rows).map(|(index, _)| index).or_else(|| header::by_shape(rows)),
     }
 }
 
@@ -185,7 +184,8 @@ impl PeopleList {
     fn read_line(&mut self, line: usize, text: &str, reader: ListReader<'_>) -> Result<(), String> {
         // One line can list any number of people.
         // Outlook repeats each address, so this is only a bound.
-        reader.check_count(text.matches('@').count() / delimited::ROWS_PER_RECORD)?;
+        reader
+            .check_count(text.matches(addresses::AT_SIGNS).count() / delimited::ROWS_PER_RECORD)?;
         let (people, warning) = lines::read(line, text);
         self.rows.extend(people);
         match self.warnings.len() {
@@ -215,6 +215,12 @@ impl PeopleList {
         let body = &rows[span.end..];
         let as_line = |row: &Row| ListLine { line: row.line, text: delimited::row_text(row) };
         self.header = header.map(as_line);
+        if let Some(Row { line, .. }) = header
+            && options.header.is_none()
+            && header::find(rows).is_none()
+        {
+            self.warnings.push(format!("line {line} is read as the header, and is not imported"));
+        }
         for row in above {
             if row_has_address(row) {
                 let person = ListedPerson::new(row.line, &delimited::row_text(row), "", "");
@@ -275,6 +281,7 @@ impl PeopleList {
         options: &ListOptions,
     ) -> (Vec<ColumnField>, Option<ColumnChoice>) {
         let mut mapping = columns::map(header, body);
+        self.name_choice = mapping.name_choice.take();
         if let Some(given) = &options.columns {
             let fields = given.iter().copied().chain(std::iter::repeat(ColumnField::Other));
             let fields = fields.take(mapping.fields.len()).collect();
@@ -290,40 +297,6 @@ impl PeopleList {
         };
         self.columns = mapping.fields.iter().enumerate().map(column).collect();
         (mapping.fields, mapping.choice)
-    }
-
-    /// Warns of the first address that different people have, such as their agency's.
-    fn warn_of_shared_address(&mut self) {
-        let mut owners = HashMap::new();
-        for person in self.rows.iter().filter(|row| row.problem.is_none()) {
-            let ListedPerson { name, email, .. } = *owners.entry(&person.email).or_insert(person);
-            let other = &person.name;
-            let are_two = name != other && is_full_name(name) && is_full_name(other);
-            if are_two && are_unrelated(name, other) && !resembles(email, name) {
-                let doubt = format!("{name} and {other} both have the address {email}");
-                self.warnings.push(format!("{doubt}; check whose it is"));
-                return;
-            }
-        }
-    }
-
-    /// Warns of the first name that an earlier program damaged, and the first incomplete address.
-    fn warn_of_damage(&mut self) {
-        let is_damaged = |name: &str| {
-            name.chars().zip(name.chars().skip(1)).any(|(a, b)| {
-                a == '?' && b.is_alphabetic() || "ÃÅ".contains(a) && ('\u{80}'..'À').contains(&b)
-            })
-        };
-        let valid = || self.rows.iter().filter(|person| person.problem.is_none());
-        let name = valid().find(|person| is_damaged(&person.name)).map(|person| {
-            let ListedPerson { name, line, .. } = person;
-            format!("the name “{name}” on line {line} looks damaged; save the list as XLSX")
-        });
-        let lacks_dot = |email: &str| email.rsplit('@').next().is_some_and(|h| !h.contains('.'));
-        let address = valid().find(|person| lacks_dot(&person.email)).map(|person| {
-            format!("the address “{}” on line {} looks incomplete", person.email, person.line)
-        });
-        self.warnings.extend(name.into_iter().chain(address));
     }
 }
 

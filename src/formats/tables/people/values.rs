@@ -1,8 +1,7 @@
 //! Tells what a cell looks like, and whether two cells are about the same person.
 
-use icu_normalizer::DecomposingNormalizerBorrowed;
-
 use super::addresses::has_address;
+use crate::tables::words::fold;
 
 /// What forms and exports write in place of a missing value.
 const PLACEHOLDERS: &str = "anonymous anonym anonyme anónimo anônimo anonimo anoniem anonimowy \
@@ -17,12 +16,25 @@ pub(super) fn is_blank(cell: &str) -> bool {
 
 /// Whether a cell looks like a phone number. Plain digits need more than the usual id has.
 pub(super) fn is_phone(cell: &str) -> bool {
+    let cell = fold(cell.trim_start_matches('\'')).replace(['‐', '–', '−', 'ー'], "-");
     let digits = cell.chars().filter(char::is_ascii_digit).count();
     let groups: Vec<usize> = cell.split(['-', '.', '/']).map(str::len).collect();
     let is_date = matches!(groups[..], [4, 1..=2, 1..=2] | [1..=2, 1..=2, 2 | 4]);
     let least = if digits == cell.len() { 9 } else { 7 };
-    let is_allowed = |c: char| c.is_ascii_digit() || " \u{a0}+-()./".contains(c);
+    let is_allowed = |c: char| c.is_ascii_digit() || " +-()./".contains(c);
     (least..=15).contains(&digits) && cell.chars().all(is_allowed) && !is_date
+}
+
+/// Whether a number has a country or area code, which tells it from an id or an amount.
+pub(super) fn has_dialling_code(cell: &str) -> bool {
+    let cell = fold(cell.trim_start_matches('\''));
+    let digits = cell.chars().filter(char::is_ascii_digit).count();
+    is_phone(&cell) && cell.starts_with(['+', '0', '(']) && (9..cell.len()).contains(&digits)
+}
+
+/// Whether a text is Chinese, Japanese or Korean, where a full name needs no space.
+pub(super) fn is_east_asian(text: &str) -> bool {
+    text.chars().all(|c| c >= '\u{3000}' || c == ' ')
 }
 
 pub(super) fn is_name(cell: &str) -> bool {
@@ -41,7 +53,7 @@ pub(super) fn is_full_name(cell: &str) -> bool {
 
 /// Whether the part of an address before the @ has a word of a name in it.
 pub(super) fn resembles(address: &str, name: &str) -> bool {
-    let Some((local, _)) = address.split_once('@') else { return false };
+    let Some((local, _)) = address.split_once(['@', '＠']) else { return false };
     let parts = words(local);
     let is_in = |word: &String, part: &String| match word.len() {
         0..2 => false,
@@ -66,10 +78,7 @@ pub(super) fn are_unrelated(one: &str, other: &str) -> bool {
 
 /// The words of a text in lower case, without accents.
 fn words(text: &str) -> Vec<String> {
-    let start = text.chars().take(COMPARED_CHARS_MAX).flat_map(char::to_lowercase);
-    let normalizer = DecomposingNormalizerBorrowed::new_nfd();
-    let is_kept = |c: &char| !('\u{300}'..'\u{370}').contains(c);
-    let plain: String = normalizer.normalize_iter(start).filter(is_kept).collect();
+    let plain = fold(&text.chars().take(COMPARED_CHARS_MAX).collect::<String>());
     let words = plain.split(|c: char| !c.is_alphabetic());
     words.filter(|word| !word.is_empty()).map(str::to_owned).collect()
 }

@@ -71,13 +71,28 @@ impl<'a> Contacts<'a> {
         let rest = table.columns().filter(|column| table.field(*column) != Some(Email));
         let all = headed.chain(rest.filter(|column| table.mostly(*column, has_address)));
         let mut found: Vec<_> = all.take(COMPARED_COLUMNS_MAX).map(|n| self.assess(n)).collect();
-        found.sort_by_key(|one| {
+        found.sort_by_cached_key(|one| {
             let is_explicit = one.rank == Some(Rank::Explicit);
             let is_doubtful = one.owner == Owner::Shared && !is_explicit;
             let evidence = Reverse((one.rank, one.matches_names));
-            (one.owner == Owner::ThirdParty, is_doubtful, evidence)
+            (one.owner == Owner::ThirdParty, is_doubtful, evidence, self.is_unlabelled_other(one))
         });
         found
+    }
+
+    /// Whether addresses resemble other people's names under an unknown heading, or are all at one
+    /// domain, as those of staff are. It only orders columns that fit equally well.
+    fn is_unlabelled_other(&self, email: &EmailColumn) -> (bool, bool) {
+        let table = self.table;
+        let unknown =
+            table.columns().filter(|n| table.known[*n].is_none() && !self.own.contains(n));
+        let mut names = unknown.take(COMPARED_COLUMNS_MAX).filter(|n| table.mostly(*n, is_name));
+        let is_named = names.any(|name| table.relate(email.index, name, resembles));
+        let mut domains = table.values(email.index).map(|cell| cell.rsplit('@').next());
+        let first = domains.next();
+        let has_one_domain = domains.all(|domain| Some(domain) == first);
+        let is_open = !email.matches_names && email.rank <= Some(Rank::Loose);
+        (is_open && self.has_names() && is_named, is_open && has_one_domain)
     }
 
     fn assess(&self, index: usize) -> EmailColumn {

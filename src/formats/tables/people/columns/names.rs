@@ -2,7 +2,6 @@
 
 use std::cmp::Reverse;
 
-use super::Mapping;
 use super::table::{COMPARED_COLUMNS_MAX, Table};
 use crate::tables::Row;
 use crate::tables::people::addresses::has_address;
@@ -10,7 +9,7 @@ use crate::tables::people::headings::ColumnField::{
     self, Email, FirstName, LastName, MiddleName, Name, Other,
 };
 use crate::tables::people::headings::Rank;
-use crate::tables::people::values::{is_full_name, is_name, resembles};
+use crate::tables::people::values::{is_full_name, resembles};
 
 impl Table<'_> {
     /// The columns with a full or a first name, the most likely one first.
@@ -137,56 +136,5 @@ impl Table<'_> {
             same.filter(|n| self.rank(*n) == self.rank(last)).for_each(|n| fields[n] = LastName);
         }
         fields
-    }
-
-    /// Finds the name by content: the text before the address, or else the text after it.
-    pub(super) fn find_name(&self, unknown: &[usize], mapping: &mut Mapping) {
-        let email = mapping.fields.iter().position(|field| *field == Email).unwrap_or(0);
-        let texts = unknown.iter().copied().filter(|column| self.mostly(*column, is_name));
-        let (before, after): (Vec<usize>, Vec<usize>) = texts.partition(|column| *column < email);
-        let columns = if before.is_empty() { after } else { before };
-        let is_phrase = |column: usize| self.mostly(column, |cell| cell.contains(' '));
-        let is_confirmed = |column: &usize| {
-            self.mostly(*column, is_full_name) && self.relate(email, *column, resembles)
-        };
-        let confirmed = self.header.and_then(|_| unknown.iter().copied().find(is_confirmed));
-        // Two last names also look like a full name, but follow a first name.
-        let follows_word = |n: &usize| *n > 0 && columns.contains(&(n - 1)) && !is_phrase(n - 1);
-        let columns = confirmed.filter(|n| !follows_word(n)).map_or(columns.clone(), |n| vec![n]);
-        let (fields, is_certain): (&[ColumnField], bool) = match columns[..] {
-            [] => return,
-            [_] => (&[Name], true),
-            [first, second, ..] if is_phrase(first) && !self.is_in_address(second, email) => {
-                (&[Name], false)
-            }
-            [_, second] => (&[FirstName, LastName], !is_phrase(second) && !self.repeats(second)),
-            [_, _, third, ..] if self.is_in_address(third, email) => {
-                (&[FirstName, MiddleName, LastName], false)
-            }
-            _ => (&[FirstName, LastName], false),
-        };
-        for (column, field) in columns.iter().zip(fields) {
-            mapping.fields[*column] = *field;
-        }
-        // An unknown heading may mean anything.
-        if !is_certain || self.header.is_some() {
-            mapping.warnings.push(self.guessed_name(&columns[..fields.len()]));
-        }
-    }
-
-    /// The warning for a name that was found by content.
-    pub(super) fn guessed_name(&self, columns: &[usize]) -> String {
-        let labels = self.labels(columns);
-        format!("no heading identifies the name, so it is read from {labels}; check the names")
-    }
-
-    /// Whether most addresses contain a column's value, as they often contain a last name.
-    fn is_in_address(&self, column: usize, email: usize) -> bool {
-        let contains = |row: &&&Row| {
-            let local = row.cell(email).split('@').next().unwrap_or_default().to_lowercase();
-            let value = row.cell(column).to_lowercase().replace(' ', "");
-            value.len() > 2 && local.contains(&value)
-        };
-        2 * self.rows.iter().filter(contains).count() > self.rows.len()
     }
 }

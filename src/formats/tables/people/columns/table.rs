@@ -36,7 +36,13 @@ impl<'a> Table<'a> {
     }
 
     fn recognise(&self, column: usize) -> Option<(ColumnField, Rank)> {
-        let (field, rank) = field_of(self.header?.cell(column))?;
+        let header = self.header?;
+        // "Ad" is a first name in Turkish, but a job ad in English.
+        let is_turkish = || header.filled().any(|cell| cell.to_lowercase().starts_with("soyad"));
+        if header.cell(column).eq_ignore_ascii_case("ad") && is_turkish() {
+            return Some((ColumnField::FirstName, Rank::Plain));
+        }
+        let (field, rank) = field_of(header.cell(column))?;
         let is_contradicted = match field {
             // "Candidate" may head a column of numbers, and "User" a column of names.
             Name => self.mostly(column, |cell| !cell.contains(char::is_alphabetic)),
@@ -45,7 +51,7 @@ impl<'a> Table<'a> {
         };
         let is_confirmed = match field {
             _ if rank > Rank::Loose => true,
-            Phone => self.mostly(column, is_phone),
+            Phone => self.mostly(column, is_phone) && !self.is_fax(column),
             _ if field <= LastName => self.mostly(column, is_name),
             _ => self.mostly(column, has_address),
         };
@@ -126,7 +132,17 @@ impl<'a> Table<'a> {
 
     /// Whether values recur as job titles and recruiters do.
     pub(super) fn repeats(&self, column: usize) -> bool {
-        2 * self.values(column).collect::<BTreeSet<_>>().len() <= self.values(column).count()
+        2 * self.distinct(column) <= self.values(column).count()
+    }
+
+    /// The number of different values.
+    pub(super) fn distinct(&self, column: usize) -> usize {
+        self.values(column).collect::<BTreeSet<_>>().len()
+    }
+
+    pub(super) fn is_fax(&self, column: usize) -> bool {
+        let heading = self.heading(column).to_lowercase();
+        ["fax", "faks", "факс", "télécopie", "传真"].iter().any(|word| heading.contains(word))
     }
 }
 

@@ -1,0 +1,141 @@
+//! The words of headings in lists of people. Case, accents and punctuation do not matter.
+
+use super::headings::ColumnField;
+use crate::tables::words::WordList;
+
+/// Whole headings without their spaces. Those of `Other` are never taken for a name, whatever their
+/// cells look like.
+pub(super) static HEADINGS: [(ColumnField, WordList); 9] = [
+    (
+        ColumnField::Name,
+        WordList::new(
+            "name fullname displayname firstlastname firstandlastname namesurname \
+             nameandsurname vollständigername vorundnachname anzeigename nom nomcomplet \
+             nometprénom prénometnom nomprénom prénomnom nombre nombrecompleto nombreyapellidos \
+             nome nomecompleto nomeecognome naam volledigenaam navn namn nimi név imięinazwisko \
+             jménoapříjmení jméno jmeno nume adsoyad adısoyadı фио имя 姓名 氏名 名前 이름 \
+             namevorname vornamename vornamenachname nachnamevorname apellidosynombre \
+             apellidosynombres nombresyapellidos nombreyapellido cognomeenome nominativo \
+             nazwiskoiimię meno isim isimsoyisim піб ім’я ονοματεπώνυμο όνομα الاسم اسم \
+             الاسمالكامل نام שם שםמלא नाम nama namalengkap họvàtên họtên 名字 성명",
+        ),
+    ),
+    (
+        ColumnField::FirstName,
+        WordList::new(
+            "firstname first namefirst fname givenname givennames forename forenames vorname \
+             prénom prenom prénoms nombres primeironome voornaam fornavn förnamn etunimi \
+             keresztnév imię imie křestníjméno prenume adı 名 vornamen rufname utónév \
+             الاسمالأول שםפרטי",
+        ),
+    ),
+    (
+        ColumnField::MiddleName,
+        WordList::new(
+            "middlename middle namemiddle additionalname weiterevornamen zweitervorname \
+             deuxièmeprénom segundonombre tussenvoegsel mellomnavn namenszusatz отчество \
+             побатькові",
+        ),
+    ),
+    (
+        ColumnField::LastName,
+        WordList::new(
+            "lastname last namelast lname surname familyname nachname familienname zuname \
+             nomdefamille apellido apellidos primerapellido segundoapellido apellidopaterno \
+             apellidomaterno cognome sobrenome apelido achternaam etternavn efternavn efternamn \
+             sukunimi vezetéknév nazwisko příjmení prijmeni priezvisko soyad soyadı фамилия 姓 \
+             nomd’usage soyisim прізвище επώνυμο اسمالعائلة الاسمالأخير نامخانوادگی שםמשפחה \
+             姓氏 성",
+        ),
+    ),
+    (
+        ColumnField::Email,
+        WordList::new(
+            "email emails mail emailaddress emailaddresses mailaddress emailid mailid \
+             emailadresse mailadresse adresseemail adressemail adressedemessagerie \
+             adresseélectronique courriel correo correoelectrónico correoelectronico \
+             direccióndecorreoelectrónico indirizzoemail postaelettronica endereçodeemail \
+             emailadres mailadres epost epostadress epostadresse sähköposti adresemail emailcím \
+             eposta почта элпочта электроннаяпочта 邮箱 电子邮件 メール メールアドレス 이메일 \
+             mél epostaadresi пошта البريدالإلكتروني ایمیل אימייל דוא״ל ईमेल 电子邮箱 電子郵件",
+        ),
+    ),
+    (
+        ColumnField::Phone,
+        WordList::new(
+            "phone phonenumber phonenumbers phoneno telephone telephonenumber tel mobile \
+             mobilephone mobilenumber mobileno cell cellphone contactnumber telefon \
+             telefonnummer handy handynummer mobil mobiltelefon téléphone numérodetéléphone tél \
+             portable teléfono telefono móvil celular cellulare telefone telemóvel telefoon \
+             telefoonnummer mobiel puhelin numertelefonu телефон 电话 手机 電話番号 tlf tfno \
+             gsm natel тел",
+        ),
+    ),
+    (
+        ColumnField::Source,
+        WordList::new(
+            "source sources sourcename applicationsource leadsource origin channel quelle \
+             herkunft kanal origine provenance fuente origen fonte origem bron kilde källa \
+             lähde źródło zdroj kaynak источник 来源",
+        ),
+    ),
+    (ColumnField::Id, WordList::new("id userid uid useruid uuid sub user")),
+    (
+        ColumnField::Other,
+        WordList::new(
+            "company organisation organization employer job jobtitle jobname businessname title \
+             position role department team city location country status stage note notes \
+             comment comments tags recruiter owner manager hiringmanager referrer referredby \
+             firma stelle ort entreprise poste ville empresa puesto anrede titel civilité \
+             ciudad",
+        ),
+    ),
+];
+
+/// Words that say whose name or address it is. Alone, they head a column of names.
+pub(super) static SUBJECTS: WordList = WordList::new(
+    "candidate applicant bewerber bewerberin kandidat kandidatin kandidaat candidat candidato \
+     kandydat candidates applicants candidata bewerbers kandidaten kandydata sollicitant \
+     interviewee bewerbende bewerbenden postulante solicitante aspirante aday кандидат \
+     кандидата المرشح المتقدم 応募者 候補者 候选人 应聘者 지원자",
+);
+
+/// Words that add nothing to a heading.
+pub(super) static FILLERS: WordList = WordList::new(
+    "s your what is the of du del des required optional legal value please enter provide ihr \
+     ihre dein deine votre tu su uw je seu de der la do da お ご 您的",
+);
+
+/// Words that give a column to another person.
+pub(super) static THIRD_PARTIES: WordList = WordList::new(
+    "recruiter recruiters sourcer coordinator owner manager managers supervisor interviewer \
+     interviewers reviewer approver assignee assigned referrer referer referring referee \
+     reference references recommender nominator submitter sender creator credited agency agent \
+     vendor consultant headhunter hr hiring assistant emergency kin parent parents guardian \
+     father mother spouse partner mentor advisor adviser tutor teacher sponsor buddy cc \
+     recruiterin ansprechpartner ansprechpartnerin vorgesetzter vorgesetzten referenz \
+     vermittler agentur betreuer empfohlen notfallkontakt personalberater führungskraft \
+     recruteur responsable référent parrain agence urgence reclutador referente agencia \
+     emergencia recrutador gestor responsável selezionatore responsabile leidinggevende \
+     rekruter rekrutera employer sachbearbeiter sachbearbeiterin bearbeiter ansprechperson \
+     gestionnaire conseiller tuteur entrevistador рекрутер рекрутера менеджер менеджера 担当者 \
+     紹介者 推荐人 面试官 负责人 담당자",
+);
+
+/// Words that name one of several addresses or numbers.
+pub(super) static VARIANTS: WordList = WordList::new(
+    "primary personal private work home business other contact preferred secondary alternate \
+     privat geschäftlich dienstlich personnel personnelle professionnel professionnelle",
+);
+
+/// What follows a role in “Bewerber/in”, “Candidat(e)” and “Candidato/a”.
+pub(super) static GENDER_ENDINGS: WordList = WordList::new("in innen r e a as se ka");
+
+/// Parts of words for a phone number. They count only above such numbers.
+pub(super) static PHONE_STEMS: WordList = WordList::new(
+    "telef téléph mobil móvil portable celular handy rufnummer festnetz puhelin телефон τηλέφων \
+     هاتف جوال تلفن טלפון 电话 電話 手机 手機 携帯 전화 휴대폰 연락처",
+);
+
+/// Parts of words for an email address. They count only above addresses.
+pub(super) static EMAIL_STEMS: WordList = WordList::new("eposta почт بريد メール 邮箱 邮件 이메일");
