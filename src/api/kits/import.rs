@@ -2,12 +2,16 @@
 
 use axum::Json;
 use axum::extract::State;
+use axum::http::HeaderMap;
 use greenroom_domain::kit::diff::KitChange;
 use greenroom_domain::refusal::{FieldError, Refusal};
 use greenroom_domain::schema_version::COACHING;
+use greenroom_export::message;
 use greenroom_formats::documents::uploads;
 use greenroom_formats::documents::uploads::kit::{KitFile, ParsedKit};
-use greenroom_formats::kits::file::KitFormat;
+use greenroom_formats::kits::file::{
+    KitColumn, KitColumnField, KitDefaults, KitFormat, KitOptions,
+};
 use greenroom_http::error::ApiError;
 use greenroom_http::write::{JsonOrFile, WriteRequest};
 use greenroom_services::app::SharedApp;
@@ -27,6 +31,8 @@ pub(crate) struct KitFileBody {
     text: Option<String>,
     /// The sheet of a workbook. By default, the one with the most kit headings.
     sheet: Option<String>,
+    /// The field of each column of a table, from left to right. Detected by default.
+    columns: Option<Vec<KitColumnField>>,
 }
 
 /// The kit that a file would import as.
@@ -48,11 +54,14 @@ pub(crate) struct KitPreviewResponse {
     text: Option<String>,
     /// The sheets of a workbook, the one that was read first.
     sheets: Vec<String>,
+    /// How the columns of a table are read. Empty for other files.
+    columns: Vec<KitColumn>,
 }
 
 /// Parses a kit file and returns a preview. Nothing is stored.
 pub(crate) async fn read(
     State(app): State<SharedApp>,
+    headers: HeaderMap,
     write: WriteRequest<JsonOrFile<KitFileBody>>,
 ) -> Result<Json<KitPreviewResponse>, ApiError> {
     let JsonOrFile { fields, file: upload } = &write.body;
@@ -62,9 +71,15 @@ pub(crate) async fn read(
         (None, Some(text)) => (None, text.as_bytes()),
         _ => return Err(Refusal::field("text", "send either a text or a file").into()),
     };
-    let options = KitFile { name, format, sheet: fields.sheet.clone() };
-    let ParsedKit { kit, mut extras, wrong, mut warnings, format, text, sheets } =
-        uploads::run_json(&options, bytes).await??;
+    let language = crate::language::of_reader(&app, &write.caller, &headers).await?;
+    let defaults = KitDefaults {
+        competency: message!(language, "kit-default-competency"),
+        levels: message!(language, "kit-default-levels").lines().map(str::to_owned).collect(),
+    };
+    let options = KitOptions { columns: fields.columns.clone().unwrap_or_default(), defaults };
+    let parser = KitFile { name, format, sheet: fields.sheet.clone(), options };
+    let ParsedKit { kit, mut extras, wrong, mut warnings, format, text, sheets, columns } =
+        uploads::run_json(&parser, bytes).await??;
     if !extras.essential.is_empty() && !app.has_schema(COACHING).await? {
         warnings.push(upgrade_unfinished());
     }
@@ -88,5 +103,6 @@ pub(crate) async fn read(
         format: format.extension(),
         text,
         sheets,
+        columns,
     }))
 }

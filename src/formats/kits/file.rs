@@ -12,20 +12,26 @@ mod tree;
 
 mod cells;
 mod columns;
+mod mapping;
 mod markdown;
+mod prose;
 mod spreadsheet;
 mod toml_parser;
+mod totals;
+mod vocabulary;
 mod yaml_parser;
 
 mod build;
 
+pub use build::KitDefaults;
 use greenroom_domain::kit::code::QuestionCode;
 use greenroom_domain::kit::{Competency, Kit, KitExtras, KitQuestion};
 use greenroom_domain::refusal::{FieldError, Refusal};
+pub use mapping::{KitColumn, KitColumnField};
 use serde::{Deserialize, Serialize};
 use tree::{FileLocation, KitFileError, TreeNode, TreeValue, with_line_feeds};
 
-use crate::tables::{Sheet, delimited};
+use crate::tables::{Sheet, delimited, words};
 
 /// The file size limit. Fifty questions of maximum length take 100 KB, and levels, probes and
 /// spreadsheet overhead take less again.
@@ -71,10 +77,17 @@ impl KitFormat {
             lines.find(|line| !matches!(*line, "" | "---") && !line.starts_with('#')).unwrap_or("");
         let is_key = |c: char| c.is_alphanumeric() || "_-.\"'".contains(c);
         let after_key = first.trim_start_matches(is_key).trim_start();
+        // A list of questions may start with a line such as “Poste : infirmier”.
+        let has_field = || {
+            let keys = text.split(['\n', '\r']).filter_map(|line| line.split_once(':'));
+            keys.map(|(name, _)| words::key(name)).any(|name| build::KIT.contains(&name.as_str()))
+        };
         if first.starts_with('[') || after_key.starts_with('=') && !first.starts_with("sep=") {
             KitFormat::Toml
         } else if ["---", "{"].iter().any(|start| first.starts_with(start))
-            || (after_key == ":" || after_key.starts_with(": ")) && !text.contains("\n1. ")
+            || (after_key == ":" || after_key.starts_with(": "))
+                && !text.contains("\n1. ")
+                && has_field()
         {
             KitFormat::Yaml
         } else {
@@ -140,9 +153,29 @@ pub fn preview(format: KitFormat, text: &str) -> KitPreview {
 
 /// Like [`preview`], with the starter code and the essential points of the questions.
 pub fn preview_with_extras(format: KitFormat, text: &str) -> (KitPreview, KitExtras) {
-    let (kit, extras, found) = match tree(format, text) {
+    let (preview, extras, _) = preview_with_options(format, text, &KitOptions::default());
+    (preview, extras)
+}
+
+/// How to read a kit file.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct KitOptions {
+    /// The fields of a table's first columns. The rest are detected.
+    pub columns: Vec<KitColumnField>,
+    /// What is filled in where the file has nothing.
+    pub defaults: KitDefaults,
+}
+
+/// Like [`preview_with_extras`], with the columns of a table.
+pub fn preview_with_options(
+    format: KitFormat,
+    text: &str,
+    options: &KitOptions,
+) -> (KitPreview, KitExtras, Vec<KitColumn>) {
+    let mut columns = Vec::new();
+    let (kit, extras, found) = match tree(format, text, &options.columns, &mut columns) {
         Ok((root, mut wrong)) => {
-            let (kit, extras, more) = build::kit(root);
+            let (kit, extras, more) = build::kit(root, &options.defaults);
             wrong.extend(more);
             (Some(kit), extras, wrong)
         }
@@ -150,7 +183,7 @@ pub fn preview_with_extras(format: KitFormat, text: &str) -> (KitPreview, KitExt
     };
     let (warnings, wrong) = found.into_iter().partition(|one| one.is_warning);
     let (wrong, warnings) = (first_of(wrong, "errors"), first_of(warnings, "warnings"));
-    (KitPreview { kit, wrong, warnings }, extras)
+    (KitPreview { kit, wrong, warnings }, extras, columns)
 }
 
 fn first_of(mut found: Vec<KitFileError>, noun: &str) -> Vec<FieldError> {
@@ -225,7 +258,12 @@ struct FileQuestion<'a> {
 }
 
 /// Parses a file into a tree and its non-fatal errors.
-fn tree(format: KitFormat, text: &str) -> Result<(TreeNode, Vec<KitFileError>), Vec<KitFileError>> {
+fn tree(
+    format: KitFormat,
+    text: &str,
+    chosen: &[KitColumnField],
+    columns: &mut Vec<KitColumn>,
+) -> Result<(TreeNode, Vec<KitFileError>), Vec<KitFileError>> {
     if text.len() > FILE_BYTES_MAX {
         let most = FILE_BYTES_MAX >> 10;
         let detail = format!("is larger than {most} KiB; check that it is the right file");
@@ -248,7 +286,7 @@ fn tree(format: KitFormat, text: &str) -> Result<(TreeNode, Vec<KitFileError>), 
         KitFormat::Yaml => {
             yaml_parser::read(&with_line_feeds(text)).map_err(|wrong| vec![wrong])?
         }
-        KitFormat::Csv => spreadsheet::read(text).map_err(|wrong| vec![wrong])?,
+        KitFormat::Csv => spreadsheet::read(text, chosen, columns).map_err(|wrong| vec![wrong])?,
     };
     if !matches!(root.value, TreeValue::Table(_)) {
         let detail =

@@ -58,6 +58,33 @@ async fn a_list_loses_its_markers_and_its_headings_become_competencies() {
     }
 }
 
+#[tokio::test]
+async fn a_sheet_in_any_language_is_read_and_its_columns_can_be_chosen() {
+    let author = shared().await.person("interviewer").await.api;
+    let rows = "1;Care;Why nights?;Since when?;5 Min.\n2;Care;Why us?;;7 Min.\n;;Cyfanswm;;12";
+    for (header, guessed) in [
+        ("Nr.;Kompetenzen;Interviewfrage;Nachfragen;Dauer (Min.)", false),
+        ("N°;COMPETENCES;Question;Relances;Durée", false),
+        ("Rhif;Sgil;Cwestiwn;Dilynol;Amser", true),
+    ] {
+        let text = format!("Porter\n{header}\n{rows}");
+        let read = author.post(READ, json!({"text": text})).await.ok(200);
+        let parts = |q: &Value| json!([q["competency"], q["text"], q["probes"][0], q["minutes"]]);
+        let found: Value = read["kit"]["questions"].as_array().unwrap().iter().map(parts).collect();
+        let expected =
+            json!([["care", "Why nights?", "Since when?", 5], ["care", "Why us?", null, 7]]);
+        assert_eq!((found, &read["wrong"]), (expected, &json!([])), "{header}");
+        assert_eq!(read["columns"][2]["guessed"], guessed);
+        assert_eq!(read["warnings"].as_array().unwrap().last().unwrap()["field"], "row 5");
+
+        let body = json!({"text": text, "columns": ["ignore", "ignore", "question", "looks_for"]});
+        let request = author.call(Method::POST, READ).header("accept-language", "de");
+        let read = request.json(&body).send().await.ok(200);
+        assert_eq!(read["kit"]["questions"][0]["looks_for"], json!(["Since when?"]));
+        assert_eq!(read["kit"]["competencies"][0]["name"], "Allgemein");
+    }
+}
+
 #[test]
 fn a_random_list_keeps_every_question_in_order() {
     let mut rng = Rng::new();
@@ -68,7 +95,19 @@ fn a_random_list_keeps_every_question_in_order() {
         for n in 0..6 {
             let question = format!("Why {} {n}?", pick(&["é, ü", "C#", "a; b", "\"x\"", "1. 夜"]));
             list += pick(&["", "\n", "## Care\n", "---\n"]);
-            list += pick(&["- ", "* ", "•\t", "12. ", "(3) ", "- [ ] "]);
+            list += pick(&[
+                "- ",
+                "* ",
+                "•\t",
+                "12. ",
+                "(3) ",
+                "4、",
+                "５．",
+                "⑥",
+                "٧- ",
+                "Frage 8: ",
+                "- [ ] ",
+            ]);
             list += &question;
             list += pick(&["\n", "\r\n", "\n    - And then?\n"]);
             expected.push(question);

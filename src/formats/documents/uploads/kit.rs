@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{UploadParser, json, unreadable, utf8};
 use crate::documents;
-use crate::kits::file::{self, FILE_BYTES_MAX, KitFormat, KitPreview};
+use crate::kits::file::{self, FILE_BYTES_MAX, KitColumn, KitFormat, KitOptions, KitPreview};
 use crate::tables::{self, encoding};
 
 /// A kit as a file or as pasted text.
@@ -19,6 +19,8 @@ pub struct KitFile {
     pub format: Option<KitFormat>,
     /// The sheet of a workbook. By default, the one with the most kit headings.
     pub sheet: Option<String>,
+    /// The columns and the default texts.
+    pub options: KitOptions,
 }
 
 /// What could be read of a kit.
@@ -38,6 +40,8 @@ pub struct ParsedKit {
     pub text: Option<String>,
     /// The sheets of a workbook, the one that was read first.
     pub sheets: Vec<String>,
+    /// The columns of a table.
+    pub columns: Vec<KitColumn>,
 }
 
 /// An uploaded file as text.
@@ -61,11 +65,11 @@ impl UploadParser for KitFile {
         let detected = || KitFormat::detect(self.name.as_deref().unwrap_or_default(), &text);
         let format =
             if sheets.is_empty() { self.format.unwrap_or_else(detected) } else { KitFormat::Csv };
-        let (KitPreview { kit, wrong: errors, mut warnings }, extras) =
-            file::preview_with_extras(format, &text);
+        let (KitPreview { kit, wrong: errors, mut warnings }, extras, columns) =
+            file::preview_with_options(format, &text, &self.options);
         warnings.extend(warning.map(|detail| wrong("the file", detail)));
         let text = (self.name.is_some() && text.len() <= FILE_BYTES_MAX).then_some(text);
-        Ok(json(&ParsedKit { kit, extras, wrong: errors, warnings, format, text, sheets }))
+        Ok(json(&ParsedKit { kit, extras, wrong: errors, warnings, format, text, sheets, columns }))
     }
 }
 

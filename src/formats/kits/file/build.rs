@@ -13,10 +13,12 @@ use greenroom_domain::kit::code::{self, QuestionCode};
 use greenroom_domain::kit::{Competency, Kit, KitExtras, KitQuestion, essential};
 use greenroom_domain::limit;
 
+pub use self::defaults::KitDefaults;
+use super::prose;
 use super::tree::{FileLocation, KitFileError, TreeNode, TreeValue, plain, with_line_feeds};
 
 /// The field names. A string in place of a table sets the first field.
-const KIT: [&str; 8] =
+pub(super) const KIT: [&str; 8] =
     ["title", "id", "version", "role", "description", "practice", "competencies", "questions"];
 const COMPETENCY: [&str; 4] = ["name", "id", "about", "anchors"];
 const QUESTION: [&str; 14] = [
@@ -39,7 +41,7 @@ const QUESTION: [&str; 14] = [
 /// The length limit of a generated id, leaving space for a numeric suffix.
 const GENERATED_ID_CHARS: usize = 56;
 
-pub(super) fn kit(root: TreeNode) -> (Kit, KitExtras, Vec<KitFileError>) {
+pub(super) fn kit(root: TreeNode, defaults: &KitDefaults) -> (Kit, KitExtras, Vec<KitFileError>) {
     let mut builder = KitBuilder::default();
     let [title, id, version, role, description, practice, competencies, questions] =
         builder.fields("", root, KIT);
@@ -66,10 +68,10 @@ pub(super) fn kit(root: TreeNode) -> (Kit, KitExtras, Vec<KitFileError>) {
         kit.id = generate_id(&kit.title);
     }
     if kit.competencies.is_empty() {
-        defaults::competency(&mut kit);
+        defaults.fill_competency(&mut kit);
         builder.competencies_of_questions(&mut kit);
     }
-    defaults::role_and_levels(&mut kit);
+    defaults.fill_role_and_levels(&mut kit);
     builder.ids("competencies", kit.competencies.iter_mut().map(|one| (&mut one.id, &*one.name)));
     builder.ids("questions", kit.questions.iter_mut().map(|one| (&mut one.id, &*one.text)));
     builder.link(&mut kit);
@@ -197,12 +199,8 @@ impl KitBuilder {
     fn parsed<T: FromStr>(&mut self, path: &str, value: TreeValue, expected: &str) -> Option<T> {
         let text = self.text(path, value);
         // Spreadsheets and people write `7.0` and `7 min`.
-        let number = text.trim().trim_end_matches("minutes").trim_end_matches("min").trim_end();
-        let number = match number.split_once(['.', ',']) {
-            Some((whole, "0" | "00")) => whole,
-            _ => number,
-        };
-        let parsed = number.parse().ok();
+        let number = prose::minutes(&text).map(|number| number.to_string());
+        let parsed = number.as_deref().unwrap_or(text.trim()).parse().ok();
         if parsed.is_none() && !text.is_empty() {
             self.wrong(path, format!("must be {expected}, not “{text}”"));
         }

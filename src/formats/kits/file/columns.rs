@@ -4,7 +4,11 @@ use std::cmp::Reverse;
 
 use greenroom_config::did_you_mean;
 
+use super::mapping::{self, KitColumnField};
+use super::prose::{ends_sentence, is_sentence};
 use super::tree::{FileLocation, KitFileError, plain};
+use super::vocabulary::TITLE_STEMS;
+use crate::tables::words::key;
 use crate::tables::{HEADER_ROWS_MAX, Row};
 
 /// The column for competency names, question texts and kit property values.
@@ -62,6 +66,13 @@ pub(super) struct SheetColumn {
     pub(super) heading: String,
     /// The standard heading that it matches, if any.
     pub(super) standard: Option<&'static str>,
+    /// Whether only its values suggest that.
+    pub(super) is_guessed: bool,
+}
+
+/// Whether a sheet says what each row is, as those that we write do. Nothing in it is guessed.
+pub(super) fn has_kinds(columns: &[SheetColumn]) -> bool {
+    columns.iter().any(|column| column.standard == Some("kind"))
 }
 
 /// The parts of a kit's table.
@@ -82,7 +93,30 @@ pub(super) fn find_header(rows: &[Row]) -> Option<(usize, usize)> {
         let is_property = KIT.contains(&plain(row.cell(0)).as_str());
         (!known.is_empty()).then_some((Reverse(known.len()), is_property, index))
     });
-    rated.min().map(|(Reverse(count), _, index)| (index, count))
+    let known = rated.min().map(|(Reverse(count), _, index)| (index, count));
+    known.or_else(|| {
+        let first = first_question(rows)?;
+        // A section's name may come between the header and the first question.
+        Some((rows[..first].iter().rposition(is_table_row)?, 0))
+    })
+}
+
+/// Whether a row has several cells, and is not prose that was split at its commas.
+fn is_table_row(row: &Row) -> bool {
+    row.filled().count() > 1 && !row.cells[1..].iter().all(|cell| cell.starts_with(' '))
+}
+
+/// The index of the first row of a table that has a sentence in a column of sentences.
+fn first_question(rows: &[Row]) -> Option<usize> {
+    (0..rows.len().min(HEADER_ROWS_MAX)).find(|&index| {
+        let row = &rows[index];
+        let asks =
+            |n: usize| is_sentence(row.cell(n)) && mapping::mostly(&rows[index..], n, is_sentence);
+        let is_table = || {
+            2 * rows[index..].iter().filter(|row| is_table_row(row)).count() > rows.len() - index
+        };
+        is_table_row(row) && (0..row.width().min(COLUMNS_MAX)).any(asks) && is_table()
+    })
 }
 
 /// Rates a separator by the header that it yields. Without one, the text is a list of questions, in
@@ -99,36 +133,57 @@ pub(super) fn rating(rows: &[Row]) -> (usize, usize) {
 
 pub(super) fn layout<'a>(
     rows: &'a [Row],
+    chosen: &[KitColumnField],
     wrong: &mut Vec<KitFileError>,
 ) -> Result<SheetLayout<'a>, KitFileError> {
-    let Some((index, _)) = find_header(rows) else { return question_list(rows) };
-    let (header, below) = (&rows[index], &rows[index + 1..]);
+    let no_header = Row { number: 1, ..Row::default() };
+    let (titles, header, below, wide) = if let Some((index, _)) = find_header(rows) {
+        (&rows[..index], &rows[index], &rows[index + 1..], rows[index].width())
+    } else if let Some(index) = first_question(rows) {
+        (&rows[..index], &no_header, &rows[index..], rows.iter().map(Row::width).max().unwrap_or(0))
+    } else {
+        return question_list(rows);
+    };
     let place = FileLocation::row(header.number);
-    let wide = header.width();
     if wide > COLUMNS_MAX {
         let detail =
             format!("has {wide} columns, too many for a kit; check that it is the right sheet");
         return Err(KitFileError::new(place, detail));
     }
-    let mut columns: Vec<SheetColumn> = Vec::new();
-    for n in 0..wide {
+    let values =
+        |n: usize| below.iter().map(move |row| row.cell(n)).filter(|cell| !cell.is_empty());
+    let is_filled = |n: usize| values(n).next().is_some();
+    let column = |n: usize| {
         let heading = header.cell(n).to_owned();
-        let mut values = below.iter().map(|row| row.cell(n)).filter(|cell| !cell.is_empty());
-        let is_filled = values.clone().next().is_some();
         // In other people's sheets, "Type" classifies the questions.
-        let is_foreign = plain(&heading) == "type" && is_filled && !values.any(is_row_kind);
+        let is_foreign = plain(&heading) == "type" && is_filled(n) && !values(n).any(is_row_kind);
         let standard = standard_heading(&heading).filter(|_| !is_foreign);
-        if let Some(same) =
-            columns.iter().find(|column| standard.is_some() && column.standard == standard)
-        {
-            let detail = format!("means the same as “{}”; keep one of them", same.heading);
-            wrong.push(KitFileError::new(place.column(&heading), detail));
-        } else if standard.is_none() && is_filled {
-            wrong.push(unknown(&place, n, &heading));
-        }
-        columns.push(SheetColumn { heading, standard });
+        SheetColumn { heading, standard, is_guessed: false }
+    };
+    let mut columns: Vec<SheetColumn> = (0..wide).map(column).collect();
+    // In another language, a heading that is close to one of ours is no typing error.
+    let is_english = columns.iter().all(|column| column.heading.is_ascii())
+        && columns.iter().any(|column| HEADINGS.contains(&plain(&column.heading).as_str()));
+    if !has_kinds(&columns) {
+        mapping::infer(&mut columns, below);
     }
-    Ok(SheetLayout { titles: &rows[..index], columns, rows: below })
+    mapping::choose(&mut columns, chosen);
+    for (n, SheetColumn { heading, standard, is_guessed }) in columns.iter().enumerate() {
+        let is_same = |column: &&SheetColumn| standard.is_some() && column.standard == *standard;
+        if let Some(same) = columns[..n].iter().find(is_same) {
+            let detail = format!("means the same as “{}”; keep one of them", same.heading);
+            wrong.push(KitFileError::new(place.column(heading), detail));
+        } else if *is_guessed {
+            let detail = format!("has no known heading for column {}; check how it is read", n + 1);
+            wrong.push(KitFileError::warning(place.clone(), detail));
+        } else if standard.is_none()
+            && is_filled(n)
+            && chosen.get(n) != Some(&KitColumnField::Ignore)
+        {
+            wrong.push(unknown(&place, n, heading, is_english));
+        }
+    }
+    Ok(SheetLayout { titles, columns, rows: below })
 }
 
 fn is_row_kind(cell: &str) -> bool {
@@ -141,7 +196,7 @@ fn question_list(rows: &[Row]) -> Result<SheetLayout<'_>, KitFileError> {
     let Some((first, below)) = rows.split_first() else {
         return Err(KitFileError::new(FileLocation::default(), "is empty"));
     };
-    let is_sentence = |row: &Row| row.cell(0).ends_with(['.', '?', '!', '？', '。']);
+    let is_sentence = |row: &Row| ends_sentence(row.cell(0));
     let words = plain(first.cell(0));
     let is_short = words.split(' ').count() <= 5;
     let is_title = !is_sentence(first)
@@ -149,18 +204,23 @@ fn question_list(rows: &[Row]) -> Result<SheetLayout<'_>, KitFileError> {
         && (words.ends_with(':')
             || words.ends_with("questions")
             || words.starts_with("questions ")
+            || TITLE_STEMS.occurs_in(&key(&words)) && below.iter().any(is_sentence)
             || is_short && below.iter().all(is_sentence));
     if first.width() > 1 || !is_title && !words.contains(' ') && !is_sentence(first) {
         let detail = "must contain the column headings, for example “question” and “competency”";
         return Err(KitFileError::new(FileLocation::row(first.number), detail));
     }
     let (titles, rows) = rows.split_at(usize::from(is_title));
-    let columns = vec![SheetColumn { heading: "question".to_owned(), standard: Some(NAME) }];
+    let columns = vec![SheetColumn {
+        heading: "question".to_owned(),
+        standard: Some(NAME),
+        is_guessed: false,
+    }];
     Ok(SheetLayout { titles, columns, rows })
 }
 
 /// A misspelt heading is an error. Any other column is left out with a warning.
-fn unknown(header: &FileLocation, n: usize, heading: &str) -> KitFileError {
+fn unknown(header: &FileLocation, n: usize, heading: &str, is_english: bool) -> KitFileError {
     if heading.is_empty() {
         let detail = format!("has no heading for column {}, which is not imported", n + 1);
         return KitFileError::warning(header.clone(), detail);
@@ -171,7 +231,7 @@ fn unknown(header: &FileLocation, n: usize, heading: &str) -> KitFileError {
         return KitFileError::warning(header.column(heading), detail);
     }
     let known = HEADINGS.into_iter().chain(ALIASES.into_iter().flat_map(|(_, all)| all).copied());
-    match did_you_mean::nearest(&name, known).filter(|meant| *meant != name) {
+    match did_you_mean::nearest(&name, known).filter(|meant| is_english && *meant != name) {
         Some(meant) => {
             let detail = format!("is not a kit column; did you mean “{meant}”?");
             KitFileError::new(header.column(heading), detail)

@@ -4,10 +4,9 @@
 //! It reads lines and not CommonMark, because lists pasted from a word processor are not Markdown.
 
 use super::columns;
+use super::prose::{self, chinese_section, ends_question, ends_sentence};
 use super::tree::{FileLocation, KitFileError, TreeNode, TreeValue, with_line_feeds};
 use crate::tables::Row;
-
-const SENTENCE_ENDS: [char; 5] = ['.', '?', '!', '？', '。'];
 
 struct Question {
     /// `None` if it is no list item, so that every item below it is a probe.
@@ -40,27 +39,28 @@ pub(super) fn read(text: &str) -> (TreeNode, Vec<KitFileError>) {
     let mut previous = 0;
     for (number, line) in (1..).zip(text.lines()).filter(|(_, line)| has_words(line)) {
         let place = FileLocation::line(number);
-        let depth = line.replace('\t', "    ").chars().take_while(|c| *c == ' ').count();
+        let depth =
+            line.replace(['\t', '\u{3000}'], "    ").chars().take_while(|c| *c == ' ').count();
         let indent = item(line).map(|_| depth);
         let words = unformatted(line);
         let is_plain = indent.is_none() && heading(line).is_none();
         let is_wrapped = depth > 0 || words.starts_with(char::is_lowercase);
-        let is_label = !is_plain || is_itemised || words.ends_with(':');
+        let is_label = !is_plain || is_itemised || words.ends_with([':', '：']);
         match questions.last_mut().filter(|last| last.competency == competency) {
             Some(last) if is_plain && is_wrapped && previous + 1 == number => {
                 last.probes.last_mut().unwrap_or(&mut last.text).push_str(&format!(" {words}"));
             }
             // Numbers that are aligned on the right differ by one space.
             Some(last) if indent > last.indent.map(|own| own + 1) => last.probes.push(words),
-            _ if indent.is_none() && is_label && !words.ends_with(SENTENCE_ENDS) => {
-                let name = words.trim_end_matches(':').to_owned();
+            _ if indent.is_none() && is_label && !ends_sentence(&words) => {
+                let name = words.trim_end_matches([':', '：']).trim_end().to_owned();
                 if previous == 0 && !has_sibling(line, &text) {
                     root.push(("title".to_owned(), text_node(&place, name)));
                 } else {
                     competency = name;
                 }
             }
-            _ if is_plain && is_itemised && !words.ends_with('?') => {
+            _ if is_plain && is_itemised && !ends_question(&words) => {
                 warnings.push(KitFileError::warning(place, "is no list item and is not imported"));
             }
             _ => {
@@ -97,22 +97,18 @@ fn text_node(place: &FileLocation, text: String) -> TreeNode {
 /// Whether another heading has this line's level, so that it names a section and not the kit.
 fn has_sibling(line: &str, text: &str) -> bool {
     let level = |line: &str| line.chars().take_while(|c| *c == '#').count();
-    level(line) > 0 && text.lines().filter(|other| level(other) == level(line)).count() > 1
+    chinese_section(line).is_some()
+        || level(line) > 0 && text.lines().filter(|other| level(other) == level(line)).count() > 1
 }
 
 fn heading(line: &str) -> Option<&str> {
-    line.strip_prefix('#')?.trim_start_matches('#').strip_prefix(' ')
+    chinese_section(line)
+        .or_else(|| line.strip_prefix('#')?.trim_start_matches('#').strip_prefix(' '))
 }
 
 /// The text after a bullet or a number.
 fn item(line: &str) -> Option<&str> {
-    let (marker, text) = line.trim_start().split_once([' ', '\t'])?;
-    let is_counter = |counter: &str| {
-        counter.parse::<u16>().is_ok() || matches!(counter.as_bytes(), [b'a'..=b'z'])
-    };
-    let is_item = matches!(marker, "-" | "*" | "+" | "•" | "◦" | "–")
-        || marker.trim_start_matches(['(', 'Q']).strip_suffix(['.', ')']).is_some_and(is_counter);
-    is_item.then_some(text.trim_start())
+    prose::item(line).filter(|_| chinese_section(line).is_none())
 }
 
 /// A line without its markers and bold type.

@@ -10,8 +10,9 @@ use greenroom_domain::kit::essential::EssentialPoints;
 
 use super::cells::{cell_text, exact};
 use super::columns::{self, ESSENTIAL, FOLLOW_UPS, HEADINGS, KIT, NAME, SheetColumn, SheetLayout};
-use super::markdown;
+use super::mapping::{self, KitColumn, KitColumnField};
 use super::tree::{FileLocation, KitFileError, TreeNode, TreeValue, plain};
+use super::{markdown, prose, totals};
 use crate::tables::{Row, delimited};
 
 /// The columns of each row kind, with their field names.
@@ -40,7 +41,12 @@ const LISTS: [&str; 6] = ["looks for", "focus", "probes", FOLLOW_UPS, "red flags
 
 type RowCells = Vec<(&'static str, TreeNode)>;
 
-pub(super) fn read(text: &str) -> Result<(TreeNode, Vec<KitFileError>), KitFileError> {
+/// Reads a table or a list, and adds the columns of a table to `described`.
+pub(super) fn read(
+    text: &str,
+    chosen: &[KitColumnField],
+    described: &mut Vec<KitColumn>,
+) -> Result<(TreeNode, Vec<KitFileError>), KitFileError> {
     let parsed = delimited::read(text, columns::rating);
     let parsed = parsed.map_err(|detail| KitFileError::new(FileLocation::default(), detail))?;
     if markdown::is_list(text, &parsed.rows) {
@@ -50,10 +56,15 @@ pub(super) fn read(text: &str) -> Result<(TreeNode, Vec<KitFileError>), KitFileE
         return Err(KitFileError::new(FileLocation::row(row), detail));
     }
     let mut wrong = Vec::new();
-    let SheetLayout { titles, columns, rows } = columns::layout(&parsed.rows, &mut wrong)?;
+    let SheetLayout { titles, columns, rows } = columns::layout(&parsed.rows, chosen, &mut wrong)?;
+    *described = mapping::describe(&columns, rows);
     let (mut root, mut competencies, mut questions) = (Vec::new(), Vec::new(), Vec::new());
-    for row in rows {
+    for (row, is_total) in rows.iter().zip(totals::find(&columns, rows)) {
         let place = FileLocation::row(row.number);
+        if is_total && !columns::has_kinds(&columns) {
+            wrong.push(KitFileError::warning(place, "is a total and is not imported"));
+            continue;
+        }
         let (kind, mut cells) = cells(row, &columns, &mut wrong);
         let has =
             |wanted: &str| cells.iter().any(|(name, node)| *name == wanted && is_present(node));
@@ -124,7 +135,10 @@ fn cells(row: &Row, columns: &[SheetColumn], wrong: &mut Vec<KitFileError>) -> (
     let mut kind = String::new();
     let mut cells = RowCells::new();
     for (column, cell) in columns.iter().zip(&row.cells) {
-        let text = cell_text(cell);
+        let mut text = cell_text(cell);
+        if column.standard == Some(NAME) && !columns::has_kinds(columns) {
+            text = prose::after_number(&text).unwrap_or(&text).to_owned();
+        }
         let value =
             if text.is_empty() { TreeValue::Nothing } else { TreeValue::Text(text.clone()) };
         match column.standard {
