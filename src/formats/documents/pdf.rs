@@ -15,7 +15,7 @@ use font_changes::Font;
 use pdfboss_core::{Document, Error, ObjRef, Page};
 use pdfboss_text::{ReadingOrder, TextSpan, extract_spans};
 use reading_order::{TextCell, TextRow};
-use right_to_left::{as_read, as_typed, in_order, is_right_to_left};
+use right_to_left::{as_drawn, as_typed, in_order, is_right_to_left};
 
 use super::{ExtractResult, ExtractedText, INSTEAD, is_invisible};
 
@@ -140,6 +140,8 @@ struct TextRun {
     /// too.
     drawn: bool,
     font: Font,
+    /// Whether the text is in reading order, and not in the order of its glyphs.
+    logical: bool,
     text: String,
 }
 
@@ -234,6 +236,7 @@ impl TextRun {
             size: span.size,
             drawn,
             font: Font::of(span, has_bold),
+            logical: span.logical,
             text: typed(span),
         }
     }
@@ -320,6 +323,9 @@ impl TextLine {
         let from_right = runs.iter().any(|run| is_right_to_left(&run.text));
         if from_right {
             runs.sort_by(|a, b| a.x.total_cmp(&b.x));
+            runs.iter_mut()
+                .filter(|run| run.logical)
+                .for_each(|run| run.text = as_drawn(&run.text));
         }
         let (mut text, mut end, mut spaced) = (String::new(), self.from, false);
         let spacing = self.letter_spacing(&runs);
@@ -386,6 +392,5 @@ fn typed(span: &TextSpan) -> String {
     if spaces > 0 {
         text.push(if spaces < TYPED_TAB || text.is_empty() { ' ' } else { '\t' });
     }
-    // Reverse text in logical order, so that reversing its whole line later restores it.
-    if span.logical && is_right_to_left(&text) { as_read(&text) } else { text }
+    text
 }

@@ -1,6 +1,10 @@
 //! Tells a speaker's label, as in `Ada Lovelace: Hello`, from a colon in a sentence.
 
+mod style;
+
 use std::collections::HashMap;
+
+use style::LabelStyle;
 
 use super::markers;
 
@@ -39,16 +43,19 @@ pub(super) struct SpeakerLabels<'a> {
     known: &'a [&'a str],
     /// Whether most rows have no label, so that a colon is more likely part of a sentence.
     is_sparse: bool,
+    /// How the recurring speakers are written, if there are several.
+    usual: Option<LabelStyle>,
 }
 
 impl<'a> SpeakerLabels<'a> {
     /// Counts what precedes a colon in these rows.
     pub(super) fn of(rows: impl Iterator<Item = &'a str>, known: &'a [&'a str]) -> Self {
         let mut total = 0;
-        let counts =
-            count(rows.inspect(|_| total += 1).filter_map(at_colon).map(|(label, _)| label));
+        let mut turns: Vec<_> = rows.inspect(|_| total += 1).filter_map(at_colon).collect();
+        let counts = count(turns.iter().map(|(label, _)| *label));
+        turns.retain(|(label, _)| counts[label] > 1);
         let is_sparse = counts.values().sum::<usize>() * 2 < total;
-        SpeakerLabels { counts, known, is_sparse }
+        SpeakerLabels { counts, known, is_sparse, usual: LabelStyle::of(&turns) }
     }
 
     /// The number of rows that start with this label.
@@ -66,8 +73,10 @@ impl<'a> SpeakerLabels<'a> {
             } else {
                 is_name(label)
             };
+            let is_odd = self.usual.as_ref().is_some_and(|usual| usual.excludes(label, text));
             self.known.contains(label)
-                || (count >= OCCURRENCES_MIN || is_likely) && markers::leading(row).is_none()
+                || (count >= OCCURRENCES_MIN || is_likely && !is_odd)
+                    && markers::leading(row).is_none()
         })
     }
 

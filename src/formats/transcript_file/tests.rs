@@ -225,3 +225,23 @@ fn a_label_inside_a_row_starts_a_turn_and_other_colons_do_not() {
         assert_eq!(turns(text).join("/").replace("0 ", ""), wanted);
     }
 }
+
+#[test]
+fn a_rare_label_is_a_speaker_only_if_it_is_written_like_the_others() {
+    let french = "Zoé Roy : Et vous ?\nLuc Petit : Je relis.\n@\nZoé Roy : Bien.\nLuc Petit : Oui.";
+    let chinese = "王芳：你怎么交班？\n李明：逐项核对。\n@\n王芳：结果呢？\n李明：很好。";
+    for (text, row, speakers) in [
+        (french, "Mon principe : tout noter.", 2),
+        (french, "Résultat : aucune erreur.", 2),
+        (french, "Meine Regel: Erst prüfen.", 2),
+        (french, "Ana Gil : Bonjour.", 3),
+        (french, "Ana : Bonjour.", 3),
+        (french, "iPhone de marc : Vous m’entendez ?", 3),
+        (chinese, "我的做法：先看记录。", 2),
+        (chinese, "欧阳文：你好。", 3),
+    ] {
+        let lines = parse(&text.replace('@', row), &[]).unwrap();
+        let found = labels::count(lines.iter().map(|line| line.speaker.as_str()));
+        assert_eq!(found.len(), speakers, "{row}");
+    }
+}

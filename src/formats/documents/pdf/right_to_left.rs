@@ -46,8 +46,20 @@ pub(super) fn in_order(drawn: &str) -> String {
     text + rest
 }
 
+/// Converts a run from reading order to visual order, so that reversing its line restores it. The
+/// spaces at its ends are already where they are drawn.
+pub(super) fn as_drawn(read: &str) -> String {
+    let inner = read.trim();
+    // A bracket has a replacement text of its own where its glyph is mirrored.
+    if is_right_to_left(inner) || matches!(inner, "(" | ")" | "[" | "]") {
+        read.replacen(inner, &as_read(inner), 1)
+    } else {
+        read.to_owned()
+    }
+}
+
 /// Reverses a right-to-left line. Left-to-right words and numbers keep their order.
-pub(super) fn as_read(drawn: &str) -> String {
+fn as_read(drawn: &str) -> String {
     let turned: Vec<char> = drawn.chars().rev().map(mirrored).collect();
     let kept = |c: char| c.is_alphanumeric() && !turns(c);
     let mut text = String::with_capacity(drawn.len());
@@ -79,5 +91,17 @@ fn mirrored(c: char) -> char {
         '[' => ']',
         ']' => '[',
         c => c,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn runs_in_reading_order_keep_their_spaces_and_brackets() {
+        // From left to right, as Chromium prints them.
+        let runs = [")", "SQL", "(", " ", "ت", "وق", "ل", "ا ", "إدارة"];
+        assert_eq!(in_order(&runs.map(as_drawn).concat()), "إدارة الوقت (SQL)");
     }
 }
