@@ -14,6 +14,7 @@ pub(crate) mod history;
 mod layout;
 mod layout_job;
 mod linkedin;
+mod local_dates;
 pub mod model_training;
 mod name_candidates;
 mod tagger;

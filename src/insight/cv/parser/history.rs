@@ -8,7 +8,7 @@ use greenroom_domain::career::CareerStageKind;
 use super::doubts::{Doubt, Evidence};
 use super::layout::{CvLine, CvPage, Gap};
 use super::layout_job::{LayoutJob, period_of};
-use super::{CareerEntry, MODELS, europass, linkedin, untitled};
+use super::{CareerEntry, MODELS, europass, linkedin, local_dates, untitled};
 use crate::text::{Document, cut};
 
 /// The entries of a CV with what is uncertain about them.
@@ -28,23 +28,40 @@ const HEADER_WORDS_MAX: usize = 16;
 
 pub(crate) fn read(document: &Document) -> History {
     let page = CvPage::read(document);
-    let (scores, pieces) = MODELS.words(&page);
-    let tagged = super::entries(&page, &scores, &pieces);
-    let exported = linkedin::jobs(&page);
-    let jobs = if exported.is_empty() { europass::jobs(&page) } else { exported };
-    let mut all: Vec<_> = jobs.iter().filter_map(|job| job.entry(&page)).collect();
+    let local = local_dates::find(&page);
+    if local.is_empty() {
+        return of_page(&page);
+    }
+    let mut history = of_page(&CvPage::with_dates(document, &local));
+    for (entry, doubts) in history.entries.iter().zip(&mut history.doubts) {
+        let mut guesses = local.iter().filter(|date| date.is_guess);
+        if guesses.any(|date| entry.at.as_ref() == Some(&date.tokens))
+            && !doubts.contains(&Doubt::Dates)
+        {
+            doubts.push(Doubt::Dates);
+        }
+    }
+    History { tagged: super::read(document), ..history }
+}
+
+fn of_page(page: &CvPage<'_>) -> History {
+    let (scores, pieces) = MODELS.words(page);
+    let tagged = super::entries(page, &scores, &pieces);
+    let exported = linkedin::jobs(page);
+    let jobs = if exported.is_empty() { europass::jobs(page) } else { exported };
+    let mut all: Vec<_> = jobs.iter().filter_map(|job| job.entry(page)).collect();
     let is_replaced = |entry: &CareerEntry| match &entry.at {
         Some(at) => jobs.iter().any(|job| at.contains(&page.units[job.period].tokens.start)),
         // Among such jobs, an undated one is a line of a description.
         None => !jobs.is_empty() && entry.kind == CareerStageKind::Work,
     };
-    let evidence = Evidence { page: &page, scores: &scores, entries: &tagged };
+    let evidence = Evidence { page, scores: &scores, entries: &tagged };
     let others = tagged.iter().filter(|entry| !is_replaced(entry));
     all.extend(others.map(|entry| (entry.clone(), evidence.doubts(entry))));
-    untitled::complete(&page, &mut all);
+    untitled::complete(page, &mut all);
     all.sort_by_key(|(entry, _)| entry.place.start);
     let (entries, doubts): (Vec<_>, _) = all.into_iter().unzip();
-    let unread = page.lines.iter().filter(|line| is_unread(&page, line, &entries));
+    let unread = page.lines.iter().filter(|line| is_unread(page, line, &entries));
     let unread = unread.map(|line| page.tokens(&line.units)).collect();
     History { entries, doubts, unread, tagged }
 }

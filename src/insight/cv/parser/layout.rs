@@ -5,6 +5,7 @@ use std::ops::Range;
 
 use greenroom_domain::limit;
 
+use super::local_dates::LocalDate;
 use super::vocabulary;
 pub(super) use super::word_gap::Gap;
 use crate::text::Document;
@@ -112,6 +113,11 @@ fn within(places: &[usize], range: Range<usize>) -> usize {
 
 impl<'a> CvPage<'a> {
     pub(super) fn read(document: &'a Document) -> CvPage<'a> {
+        CvPage::with_dates(document, &[])
+    }
+
+    /// Reads a page on which these dates, in text order, replace any others in their place.
+    pub(super) fn with_dates(document: &'a Document, local: &[LocalDate]) -> CvPage<'a> {
         let text: Vec<char> = document.text.chars().collect();
         let mut page = CvPage {
             document,
@@ -132,6 +138,11 @@ impl<'a> CvPage<'a> {
                     Some((date, end)) => (at..end, Some(CvDate::One(date))),
                     None => (at..at + 1, None),
                 },
+            };
+            let next = local.get(local.partition_point(|date| date.tokens.start < at));
+            let (tokens, time) = match next.filter(|date| date.tokens.start < tokens.end) {
+                Some(date) => (at..date.tokens.end, Some(date.time.clone())),
+                None => (tokens, time),
             };
             at = tokens.end;
             page.push(&text, tokens, time);

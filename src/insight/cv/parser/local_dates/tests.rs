@@ -1,0 +1,58 @@
+//! Periods in other languages, as a CV's owner sees them.
+
+use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
+
+use crate::Engine;
+use crate::cv::parser::Doubt;
+
+fn cv(period: &str) -> String {
+    format!(
+        "Work experience\nWard Manager, Oak Clinic\n{period}\nNurse, Elm Hospital\n\
+         01/2010 - 02/2012\n"
+    )
+}
+
+#[test]
+fn periods_are_read_in_other_languages_and_scripts() {
+    let engine = Engine::built_in();
+    let closed = "juill. 2016 – févr. 2021|desde julio de 2016 hasta febrero de 2021|\
+        2016年7月～2021年2月|平成28年7月〜令和3年2月|2016년 7월 ~ 2021년 2월|\
+        июль 2016 г. — февраль 2021 г.|يوليو ٢٠١٦ - فبراير ٢٠٢١|TEM 2016 - ŞUB 2021";
+    let open = "julio de 2016 - actualmente|07.2016 – nadal|2016年7月至今|07/2016 bis dato|\
+        juillet 2016 à ce jour|Temmuz 2016 - Devam ediyor";
+    for (periods, begun, ended) in [
+        (closed, "2016-07", Some("2021-02")),
+        (open, "2016-07", None),
+        ("rujan 2016 – veljača 2021", "2016", Some("2021")),
+    ] {
+        for period in periods.split('|') {
+            let jobs = engine.reviewed_profile(&cv(period), None).profile.stages;
+            let read = (jobs.len(), jobs[0].begun.as_deref(), jobs[0].ended.as_deref());
+            assert_eq!(read, (2, Some(begun), ended), "{period}");
+        }
+    }
+}
+
+#[test]
+fn an_unknown_end_of_the_newest_job_is_read_as_now_and_marked() {
+    let read = |period| Engine::built_in().reviewed_profile(&cv(period), None);
+    let newest = read("07/2016 - hadi sasa");
+    assert!(newest.profile.goes_on && newest.doubts[0].contains(&Doubt::Dates));
+    assert!(!read("07/2008 - hadi sasa").profile.goes_on);
+    assert!(!read("07/2016 - London").profile.goes_on);
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(79), ..Default::default() })]
+
+    #[test]
+    fn any_mix_of_date_parts_gives_spans_inside_the_text(
+        period in "(2016|2021|٢٠٢١|3|年|月|至今|令和|févr|seit|à|تشرين|[ ./～'\n½\u{301}-]){0,24}",
+    ) {
+        let text = cv(&period);
+        for job in Engine::built_in().reviewed_profile(&text, None).profile.stages {
+            prop_assert!(job.from < job.to && job.to as usize <= text.chars().count());
+        }
+    }
+}
