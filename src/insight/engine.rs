@@ -1,5 +1,6 @@
 //! The scoring engine. Analyses one answer and returns its score, signals, hints and conflicts.
 
+mod language;
 mod profile;
 
 mod parsed_answer;
@@ -15,6 +16,7 @@ use greenroom_domain::career::Career;
 use greenroom_domain::content_check::Rubric;
 use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::limit;
+pub use language::is_foreign;
 pub(crate) use parsed_answer::ParsedAnswer;
 use serde::Deserialize;
 
@@ -304,11 +306,6 @@ impl Engine {
         let names = SIGNAL_NAMES.into_iter().chain(UNMETERED_SIGNAL_NAMES);
         names.map(|name| (name.to_owned(), measured.meter(name))).collect()
     }
-}
-
-/// Whether a text is in another language than English, which is the only one that the models read.
-pub fn is_foreign(engine: &Engine, text: &str) -> bool {
-    language_detection::is_foreign(&super::text::Document::read(engine.call().lexicon(), text))
 }
 
 /// Why the answer cannot be scored, if so. An answer that `is_checked` against a reference may be

@@ -134,6 +134,7 @@ impl AnswerAnalyser {
             let engine = engine.until(stop);
             let mut analysis = engine.analyse(&input);
             engine.drop_unreliable_conflicts(&input, &mut analysis);
+            engine.mark_other_language(&input, &mut analysis);
             analysis.content.take_if(|_| !stores_content);
             if transcribed {
                 unmeasure_fillers(&mut analysis);

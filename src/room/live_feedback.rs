@@ -72,7 +72,8 @@ impl CoachRequest {
             on: self.on,
             meters: frame.to_string(),
             question: self.question,
-            prompt: next_hint(engine, &partial, &self.shown, self.intensity, self.now_ms),
+            prompt: next_hint(engine, &partial, &self.shown, self.intensity, self.now_ms)
+                .filter(|_| !greenroom_insight::is_foreign(engine, partial.text)),
             now_ms: self.now_ms,
         }
     }

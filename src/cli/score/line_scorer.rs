@@ -39,7 +39,10 @@ impl LineScorer {
                 red_flags: input.rubric.red_flags.clone(),
                 ..AnswerContext::default()
             };
-            let mut fields = format!(",\"feedback\":{}", json!(decide(&analysis, &context)));
+            // The feedback is what a practice would show; the rest is the calibration's result.
+            let mut shown = analysis.clone();
+            engine.mark_other_language(input, &mut shown);
+            let mut fields = format!(",\"feedback\":{}", json!(decide(&shown, &context)));
             if let Some(detail) = &context.detail {
                 let mut content = json!(analysis.content.take());
                 add_detail(&mut content, detail);

@@ -6,7 +6,7 @@ use super::lexicon::{WordClass, WordList};
 /// Frequent function words of other languages in Latin script that are not English words or common
 /// abbreviations: German, Dutch, French, Spanish, Portuguese, Italian, Scandinavian, Polish, Czech,
 /// Romanian, Turkish, Indonesian, Vietnamese and Tagalog.
-const FOREIGN: WordList = WordList::of(
+pub(crate) const FOREIGN: WordList = WordList::of(
     "und ich nicht das der ein eine einen mit ist wir habe haben auf für zu von dem sich auch aber \
      wurde hatte dass bei wird sind oder het een ik niet voor dat zijn heb naar je nous les une \
      est et le pour dans avec sur que qui pas du au ai j'ai c'est la de en el los las una por \

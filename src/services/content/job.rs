@@ -84,7 +84,9 @@ impl ContentJob {
 
     /// False for an answer that is empty or not English.
     pub(super) fn has_task(&self) -> bool {
-        self.analysis.content.is_some() && self.engine.content_task(&self.input).is_some()
+        self.analysis.content.is_some()
+            && !greenroom_insight::is_foreign(&self.engine, &self.input.answer)
+            && self.engine.content_task(&self.input).is_some()
     }
 
     /// The LLM's result for a practice answer; `None` if the local model must check it.

@@ -80,6 +80,8 @@ fn text_that_is_not_english_is_reported_as_not_checked() {
     assert_eq!(result["answered"]["label"], Value::Null);
     let hints = result["hints"].as_array().unwrap();
     assert_eq!((hints.len(), &hints[0]["code"]), (1, &json!("content.not_english")));
+    let short = &score(&[], &[factual("TCP ist zuverlässiger.")], 0)[0];
+    assert_eq!(short["feedback"]["next"]["kind"], "language");
 }
 
 #[test]

@@ -25,6 +25,10 @@ pub(super) fn of(
     baseline: Option<Milli>,
 ) -> String {
     let (Some(score), Some(baseline)) = (score, baseline) else {
+        let mut hints = answers.iter().flat_map(|item| &item.analysis.hints);
+        if hints.any(|hint| hint.code == "content.not_english") {
+            return "There is no score, because feedback is for answers in English.".to_owned();
+        }
         return "There was too little text to assess. Next time, answer in a few whole sentences."
             .to_owned();
     };

@@ -54,6 +54,8 @@ fn summary_gives_an_assessment_and_a_next_step() {
     let one = words(vec![item(1, STRONG, &[])]);
     assert!(one.ends_with("content not checked."), "{one}");
     assert!(words(vec![item(1, "No.", &[])]).contains("too little text"));
+    let german = item(1, "Ich habe den Fehler gefunden und das Team informiert.", &[]);
+    assert!(words(vec![german]).contains("answers in English"));
 }
 
 #[test]
