@@ -1,6 +1,9 @@
 //! Text matching for search, which ignores case, accents and typographic variants.
 
+mod spellings;
+
 use icu_normalizer::DecomposingNormalizerBorrowed;
+pub use spellings::spellings;
 
 use super::refusal::FieldError;
 use super::text_validation::wrong;
@@ -70,7 +73,8 @@ fn is_ignored(c: char) -> bool {
 /// A query. It matches a record that contains each of its words, in any order.
 #[derive(Clone, Debug, Default)]
 pub struct SearchQuery {
-    words: Vec<String>,
+    /// The spellings of each word.
+    words: Vec<Vec<String>>,
 }
 
 /// How well a record matches. Better matches sort first.
@@ -93,7 +97,7 @@ impl SearchQuery {
         }
         let folded = fold(text);
         let words = folded.split([' ', ',', ';', '"', '<', '>', '(', ')']);
-        Ok(SearchQuery { words: words.filter(|w| !w.is_empty()).map(str::to_owned).collect() })
+        Ok(SearchQuery { words: words.filter(|w| !w.is_empty()).map(spellings).collect() })
     }
 
     /// Whether it has no words. Such a query matches everything.
@@ -114,6 +118,7 @@ impl SearchQuery {
                 (name.contains(word) || other.contains(word)).then_some(MatchRank::Anywhere)
             }
         };
-        self.words.iter().try_fold(MatchRank::Word, |worst, word| Some(worst.max(rank(word)?)))
+        let best = |word: &[String]| word.iter().filter_map(rank).min();
+        self.words.iter().try_fold(MatchRank::Word, |worst, word| Some(worst.max(best(word)?)))
     }
 }

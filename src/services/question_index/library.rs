@@ -7,7 +7,7 @@ use std::sync::Arc;
 use greenroom_domain::id::{JobAdId, QuestionKey};
 use greenroom_domain::job_ad::JobQuestion;
 use greenroom_domain::questions::{JobPlan, KeptAnswer, SavedKind, SavedQuestion};
-use greenroom_domain::search::fold;
+use greenroom_domain::search::{fold, spellings};
 
 use super::PersonIndex;
 use super::catalog::{self, KitEntry};
@@ -129,14 +129,20 @@ impl Entry {
         self.kits.first().filter(|kit| !kit.is_built_in).map(|kit| kit.kit_id.as_str())
     }
 
-    /// Whether each folded word is in the question, its kit's title, its notes or an answer.
-    pub fn matches(&self, words: &[&str]) -> bool {
-        words.iter().map(|word| without_ending(word)).all(|word| {
+    /// The spellings of a query's folded word, for [`Entry::matches`].
+    pub fn spellings(word: &str) -> Vec<String> {
+        spellings(without_ending(word))
+    }
+
+    /// Whether each word is in the question, its kit's title, its notes or an answer.
+    pub fn matches(&self, words: &[Vec<String>]) -> bool {
+        let has = |word: &str| {
             self.wording.folded.contains(word)
                 || self.kits.iter().any(|kit| kit.folded_title.contains(word))
                 || self.saved.as_ref().is_some_and(|saved| saved.folded_notes.contains(word))
                 || self.attempts().iter().any(|attempt| attempt.words.contains(word))
-        })
+        };
+        words.iter().all(|word| word.iter().any(|spelling| has(spelling)))
     }
 }
 

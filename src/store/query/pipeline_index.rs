@@ -8,7 +8,7 @@ use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::pipeline::PipelineStage;
 use greenroom_domain::position::Position;
 use greenroom_domain::schema_version::{BOOKING, RECRUITING};
-use greenroom_domain::search::fold;
+use greenroom_domain::search::{fold, spellings};
 use rusqlite::types::{FromSql, Value as Cell};
 use rusqlite::{Connection, params_from_iter};
 use serde::Deserialize;
@@ -315,8 +315,11 @@ impl<'a> PipelineView<'a> {
         if !filter.words.is_empty() {
             let mut in_name = Vec::new();
             for word in &filter.words {
-                values.push(Cell::Text(fold(word)));
-                in_name.push(format!("instr(search_text, ?{}) > 0", values.len()));
+                let tests = spellings(&fold(word)).into_iter().map(|spelling| {
+                    values.push(Cell::Text(spelling));
+                    format!("instr(search_text, ?{})", values.len())
+                });
+                in_name.push(format!("({})", tests.collect::<Vec<_>>().join(" OR ")));
             }
             let mut any = in_name.join(" AND ");
             if !self.found.is_empty() {

@@ -13,21 +13,39 @@ async fn find(api: &Api, path: &str, words: &str) -> Value {
     api.get(&format!("/api/v1/{path}q={encoded}")).await.ok(200)
 }
 
+/// Cases that the web app's search passes too.
+fn cases(kind: &str) -> Vec<Vec<String>> {
+    let all: Value = serde_json::from_str(include_str!("../../golden/search.json")).unwrap();
+    serde_json::from_value(all[kind].clone()).unwrap()
+}
+
+#[tokio::test]
+async fn every_search_finds_a_name_by_its_other_spellings() {
+    let org = Org::start().await;
+    let opening = position(&org.admin, None, &[]).await;
+    let pipeline = format!("positions/{}/pipeline?", text(&opening["id"]));
+    for kind in ["same", "different"] {
+        for names in cases(kind) {
+            let mut ids = Vec::new();
+            for name in &names {
+                ids.push(enter(&org.admin, &opening, name, &fresh_email("p")).await);
+            }
+            for path in ["search?", "candidates?", &pipeline] {
+                for name in &names {
+                    let found = find(&org.admin.api, path, name).await;
+                    let found = found.get("items").unwrap_or(&found["candidates"]).to_string();
+                    let count = ids.iter().filter(|id| found.contains(id.as_str())).count();
+                    assert_eq!(count, if kind == "same" { ids.len() } else { 1 }, "{path}{name}");
+                }
+            }
+        }
+    }
+}
+
 #[test]
 fn search_folding_removes_case_and_diacritics() {
-    for (written, typed) in [
-        ("STRAẞE Weiß", "strasse weiss"),
-        ("Đặng Thị Hương", "dang thi huong"),
-        ("İbrahim Yıldız", "ibrahim yildiz"),
-        ("Þóra Guðrún Sæmundsdóttir", "thora gudrun saemundsdottir"),
-        ("D´Arcy Keʻala", "darcy keala"),
-        ("E\u{301}mile", "emile"),
-        (" Anne–Marie\u{A0} Ǿ-Gal·la ", "anne marie o galla"),
-        ("Ｓｏﬁａ\u{200B}", "sofia"),
-        ("ΝΊΚΟΣ Νίκος Пётр", "νικοσ νικοσ петр"),
-        ("مُحَمَّد", "محمد"),
-    ] {
-        assert_eq!(fold(written), typed);
+    for pair in cases("folded") {
+        assert_eq!(fold(&pair[0]), pair[1]);
     }
     assert_ne!(fold("किरण"), fold("करण"), "a vowel sign makes another name");
     for c in ('\0'..='\u{2FFF}').chain('\u{FB00}'..='\u{FFFF}') {

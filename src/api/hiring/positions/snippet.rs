@@ -28,6 +28,7 @@ pub(crate) struct SnippetPart {
 
 /// The passage around the first match. `by_prefix`: whether longer words match too.
 pub(super) fn of(text: &str, words: &[String], by_prefix: bool) -> Vec<SnippetPart> {
+    let words: Vec<String> = words.iter().flat_map(|word| terms::cv_spellings(word)).collect();
     let is_match = |piece: &str| {
         let is_unspaced = piece.starts_with(terms::is_unspaced);
         terms::indexed_words(piece).iter().any(|found| {
@@ -38,7 +39,7 @@ pub(super) fn of(text: &str, words: &[String], by_prefix: bool) -> Vec<SnippetPa
             })
         })
     };
-    let Some((line, at)) = first_match(text, words, is_match) else { return Vec::new() };
+    let Some((line, at)) = first_match(text, &words, is_match) else { return Vec::new() };
     let before = pieces(&line[line.floor_char_boundary(at.saturating_sub(PART_BYTES))..at]);
     let first = before.len();
     let pieces = [before, pieces(&line[at..line.floor_char_boundary(at + PART_BYTES)])].concat();

@@ -61,7 +61,7 @@ pub(crate) async fn show(
     let scope = Scope::of(&app, caller.person()?, asked).await?;
     let folded = fold(&filter.q);
     let words = folded.split(' ').map(|word| word.trim_matches(['"', '“', '”', ',', '.', '?']));
-    let words: Vec<&str> = words.filter(|word| !word.is_empty()).collect();
+    let words: Vec<_> = words.filter(|word| !word.is_empty()).map(Entry::spellings).collect();
     let matches = |entry: &&Entry| {
         (filter.kit.is_empty() || entry.kits.iter().any(|kit| kit.kit_id == filter.kit))
             && entry.matches(&words)

@@ -8,6 +8,7 @@ use std::fmt;
 use std::str::FromStr;
 
 use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::search::spellings;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 
@@ -17,6 +18,9 @@ use crate::query::screening::kept;
 use crate::query::{ALL, time};
 
 const BLOCKS: usize = (SEGMENT_ENTRIES / BLOCK_ENTRIES) as usize;
+
+/// A query with more words is not a name, so its words are not tried in pairs.
+const NAME_WORDS_MAX: usize = 4;
 
 const ENTRIES: &str = "FROM search_entry AS e CROSS JOIN applicant AS a USING (position, person)";
 
@@ -187,11 +191,13 @@ impl CandidateSearch {
         };
         let mut read = 0;
         while let Some(word) = self.words.get(read).filter(|_| matches != EMPTY) {
-            let mut found = lookup(db, segment, &Field::Name.term(word), true)?;
+            let mut found = self.in_names(db, segment, word)?;
             if tier > Tier::Name {
                 let is_prefix = tier == Tier::CvPrefix && terms::is_prefix(word);
-                let in_cv = lookup(db, segment, &Field::Cv.term(word), is_prefix)?;
-                found = combine(found, in_cv, |a, b| a | b);
+                for spelling in terms::cv_spellings(word) {
+                    let in_cv = lookup(db, segment, &Field::Cv.term(&spelling), is_prefix)?;
+                    found = combine(found, in_cv, |a, b| a | b);
+                }
             }
             matches = combine(matches, found, |a, b| a & b);
             if found == EMPTY {
@@ -201,6 +207,35 @@ impl CandidateSearch {
             read += 1;
         }
         Ok(matches)
+    }
+
+    /// The entries of a segment with a word of their name that starts with this one.
+    fn in_names(&self, db: &Connection, segment: i64, word: &str) -> Result<Bitmap, Fault> {
+        let mut all = spellings(word);
+        // An Arabic or Korean name may be stored without the space that the query has.
+        if !word.is_ascii()
+            && !word.contains(terms::is_unspaced)
+            && self.words.len() <= NAME_WORDS_MAX
+        {
+            let others = self.words.iter().filter(|other| *other != word);
+            all.extend(others.flat_map(|other| spellings(&format!("{other}{word}"))));
+        }
+        let mut found = EMPTY;
+        for spelling in &all {
+            let (first, last) = spelling.split_once(' ').unwrap_or(("", spelling));
+            let mut own = lookup(db, segment, &Field::Name.term(last), true)?;
+            if own != EMPTY && !first.is_empty() {
+                let before = lookup(db, segment, &Field::Name.term(first), false)?;
+                own = combine(own, before, |a, b| a & b);
+                // Terms have no order, so two characters alone would also find their reverse.
+                if self.words.len() <= 2 {
+                    let reverse = Field::Name.term(&format!("{last}{first}"));
+                    own = combine(own, lookup(db, segment, &reverse, false)?, |a, b| a & !b);
+                }
+            }
+            found = combine(found, own, |a, b| a | b);
+        }
+        Ok(found)
     }
 }
 

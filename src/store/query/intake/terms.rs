@@ -1,7 +1,7 @@
 //! Splits names, CVs and queries into the terms of the search index. The index stores them, so a
 //! change here needs a migration that clears `search_entry.terms`.
 
-use greenroom_domain::search::fold;
+use greenroom_domain::search::{fold, spellings};
 
 /// The entries in one row of `search_term`: the bits of an integer.
 pub(crate) const BLOCK_ENTRIES: i64 = 64;
@@ -79,6 +79,14 @@ pub fn indexed_words(text: &str) -> Vec<String> {
 /// Whether a query's word also finds the longer words of a CV that start with it.
 pub fn is_prefix(word: &str) -> bool {
     word.len() >= PREFIX_BYTES_MIN
+}
+
+/// The spellings of a query's word that count in a CV. A short one would start unrelated words:
+/// "fuel" must not find "full".
+pub fn cv_spellings(word: &str) -> Vec<String> {
+    let mut all = spellings(word);
+    all.retain(|one| one == word || one.len() > PREFIX_BYTES_MIN && !one.contains(' '));
+    all
 }
 
 /// Whether a character is Thai, Lao, kana or Han.
