@@ -106,6 +106,14 @@ fn other_languages_and_scripts_are_matched_by_their_words() {
 }
 
 #[test]
+fn the_frame_of_a_question_in_another_language_makes_no_sure_match() {
+    let questions = ["Cuénteme una vez en la que tuvo que negociar.", "¿Cómo organiza su semana?"];
+    let lines = talk(&["Cuénteme una vez en la que tuvo que mudarse.", "Me fui a Vigo en 2019."]);
+    let first = &divide(&guide(&questions), &lines, None)[0];
+    assert!(first.weak || first.topic != Question(0));
+}
+
+#[test]
 fn a_match_with_a_close_rival_is_weak() {
     let weak =
         |questions: &[&str]| divide(&guide(questions), &talk(&[GUIDE[1], QUERY]), None)[0].weak;

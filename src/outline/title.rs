@@ -7,9 +7,9 @@ use crate::{Line, turns, words};
 const TITLE_CHARS_MAX: usize = 120;
 /// A question with fewer stems, such as "Why is that?", does not name its subject.
 const SUBJECT_STEMS: usize = 2;
-/// English requests that end without a question mark.
-const REQUESTS: [&str; 7] =
-    ["tell me", "tell us", "me through", "us through", "describe", "give me", "talk to me"];
+/// Requests that end without a question mark.
+const REQUESTS: &str = "tell me|tell us|me through|us through|describe|give me|talk to me|\
+    erzählen sie|beschreiben sie|schildern sie|parlez-|racontez|décrivez|hábleme|cuénteme|describa";
 
 /// The sentence that opens these lines: the first question that names its subject, or else the
 /// first turn from its fullest sentence on. `None` if no interviewer spoke.
@@ -26,7 +26,8 @@ pub fn interviewer_words(lines: &[Line]) -> Option<String> {
 
 pub(crate) fn asks(sentence: &str) -> bool {
     let lower = sentence.to_lowercase();
-    sentence.contains(['?', '？', '؟']) || REQUESTS.iter().any(|request| lower.contains(request))
+    sentence.contains(['?', '？', '؟'])
+        || REQUESTS.split('|').any(|request| lower.contains(request))
 }
 
 fn shorten(sentence: &str) -> String {

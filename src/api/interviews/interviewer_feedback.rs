@@ -67,6 +67,8 @@ pub(crate) struct InterviewerStatsResponse {
     unlawful: Vec<FlaggedQuestion>,
     /// False if the interview was too long to read in full.
     complete: bool,
+    /// If false, question types and flags mean nothing: their rules know only English.
+    english: bool,
     about: &'static str,
 }
 
@@ -334,8 +336,18 @@ fn view(
         }),
         unlawful: figures.unlawful.iter().map(flagged).collect(),
         complete: complete && !figures.is_cut,
+        english: is_english(engine, spoken),
         about: ABOUT,
     }
+}
+
+/// Judges by the starts of turns from the whole interview.
+fn is_english(engine: &Engine, spoken: &[SpokenTurn]) -> bool {
+    const TURNS: usize = 40;
+    const TURN_CHARS: usize = 200;
+    let turns = spoken.iter().step_by(spoken.len() / TURNS + 1);
+    let sample = turns.flat_map(|turn| turn.text.chars().take(TURN_CHARS).chain(['\n']));
+    !greenroom_insight::is_foreign(engine, &sample.collect::<String>())
 }
 
 fn concern(text: &str, found: &UnlawfulQuestion) -> QuestionConcern {
