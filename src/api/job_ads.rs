@@ -8,6 +8,7 @@ use axum::Json;
 use axum::extract::{Path, State};
 use greenroom_cluster::fresh;
 use greenroom_domain::command::{Command, CommandOutcome};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{JobAdId, PersonId};
 use greenroom_domain::job_ad::{AD_BYTES_MAX, ADS_MAX, JobAd, JobAdCommand};
 use greenroom_domain::questions::{JobPlan, QuestionChange};
@@ -187,7 +188,7 @@ fn not_found() -> Refusal {
 pub(crate) fn nothing_to_ask(field: &str) -> Refusal {
     let detail = "no requirements or duties to ask about were found; paste the whole ad, in \
         English, with one list item per line";
-    Refusal::field(field, detail)
+    Refusal::field(field, detail).with_key(ErrorKey::NoRequirements)
 }
 
 async fn saved(app: &SharedApp, person: PersonId, ad: JobAdId) -> Result<SavedJobAd, ApiError> {

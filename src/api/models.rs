@@ -11,6 +11,7 @@ use axum::extract::{Path, State};
 use greenroom_cluster::{NodeModels, Progress};
 use greenroom_config::models::{Deployment, ModelKind, PinnedModel};
 use greenroom_domain::command::AuditedAction;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::refusal::Refusal;
 use greenroom_http::audit::record_audit;
 use greenroom_http::error::ApiError;
@@ -88,6 +89,7 @@ async fn choose(
     let all = PinnedModel::all(kind);
     all.iter().find(|pinned| pinned.size == size).ok_or_else(|| {
         let sizes: Vec<&str> = all.iter().map(|pinned| pinned.size).collect();
-        Refusal::field("size", format!("there is no such size; use {}", sizes.join(" or ")))
+        let detail = format!("there is no such size; use {}", sizes.join(" or "));
+        Refusal::field("size", detail).with_key(ErrorKey::NotAChoice)
     })
 }

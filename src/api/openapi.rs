@@ -187,6 +187,9 @@ fn tag(path: &str) -> &str {
 }
 
 fn problem_schema() -> Value {
+    let key = json!({"type": "string", "description": "A stable name for what is wrong."});
+    let argument = json!({"$ref": "#/components/schemas/ErrorArgument"});
+    let args = json!({"type": "object", "additionalProperties": argument});
     json!({
         "description": "An error, as problem details (RFC 9457). `code` is stable.",
         "type": "object",
@@ -199,10 +202,17 @@ fn problem_schema() -> Value {
             "code": {"type": "string"},
             "request_id": {"type": "string"},
             "retry_after_ms": {"type": "integer"},
+            "key": key,
+            "args": args,
             "errors": {"type": "array", "items": {
                 "type": "object",
                 "required": ["field", "detail"],
-                "properties": {"field": {"type": "string"}, "detail": {"type": "string"}},
+                "properties": {
+                    "field": {"type": "string"},
+                    "detail": {"type": "string"},
+                    "key": key,
+                    "args": args,
+                },
             }},
         },
     })

@@ -5,6 +5,7 @@ mod view;
 
 use axum::Json;
 use axum::extract::{Path, State};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::QuestionId;
 use greenroom_domain::interview::{InterviewKind, MemberRole};
 use greenroom_domain::outline::{OutlineCommand, OutlineCorrection, SectionTopic};
@@ -105,7 +106,8 @@ fn correction(
     body: &OutlineCorrectionBody,
 ) -> Result<OutlineCorrection, Refusal> {
     let (at, line) = outline.find(body.seq).ok_or_else(|| {
-        Refusal::field("seq", "this is not a line of the transcript; reload the outline")
+        let detail = "this is not a line of the transcript; reload the outline";
+        Refusal::field("seq", detail).with_key(ErrorKey::Stale)
     })?;
     let (section, chosen) = (&outline.sections[at], chosen_topic(outline, body)?);
     let (first, topic) = match body.action {
@@ -138,7 +140,8 @@ fn chosen_topic(
             Some(SectionTopic::Question(id))
         }
         (_, None | Some(SectionKind::Question)) => {
-            return Err(Refusal::field("question_id", "choose one of the outline's `questions`"));
+            let detail = "choose one of the outline's `questions`";
+            return Err(Refusal::field("question_id", detail).with_key(ErrorKey::Stale));
         }
         (Some(_), Some(_)) => {
             return Err(Refusal::field("kind", "give either `question_id` or `kind`, not both"));

@@ -13,6 +13,7 @@ use greenroom_domain::command::{
     Command, CommandOutcome, Envelope, ImportedLine, InterviewCommand, TranscriptFileCommand,
     TranscriptImport,
 };
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::PersonId;
 use greenroom_domain::limit;
 use greenroom_domain::permission::RoomPermission;
@@ -100,7 +101,9 @@ pub(crate) async fn show(
     let key = key_of(&app, &caller, &id).await?;
     let speakers_max = limit::RECORDING_SPEAKERS_MAX;
     if query.speakers.is_some_and(|speakers| !(1..=speakers_max).contains(&speakers)) {
-        return Err(Refusal::field("speakers", format!("must be from 1 to {speakers_max}")).into());
+        let detail = format!("must be from 1 to {speakers_max}");
+        let key = ErrorKey::OutOfRange { min: 1, max: speakers_max };
+        return Err(Refusal::field("speakers", detail).with_key(key).into());
     }
     if let Some(import) = app.recording_imports.get(key) {
         if recording_import::check(&app, key, &import.speakers).await?.is_ok() {
@@ -180,7 +183,7 @@ fn command_for(
     if people.len() != draft.sentences.len() || people.iter().all(Option::is_none) {
         let count = draft.sentences.len();
         let detail = format!("must have an entry for each of the {count} lines, and one person");
-        return Err(Refusal::field("people", detail));
+        return Err(Refusal::field("people", detail).with_key(ErrorKey::Stale));
     }
     let mut lines: Vec<ImportedLine> = Vec::new();
     for (sentence, by) in draft.sentences.iter().zip(people) {

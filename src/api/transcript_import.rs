@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use axum::Json;
 use axum::extract::{Path, State};
 use greenroom_domain::command::{ImportedLine, InterviewCommand, TranscriptImport};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::PersonId;
 use greenroom_domain::limit;
 use greenroom_domain::permission::RoomPermission;
@@ -149,7 +150,8 @@ fn speakers_of(lines: &[TranscriptLine]) -> Result<Vec<TranscriptSpeaker>, Refus
             speakers.push(TranscriptSpeaker { label: line.speaker.clone(), lines: 1, sample });
         } else {
             let detail = format!("this file has more than {SPEAKERS_MAX} speakers; {EXPORT_AGAIN}");
-            return Err(Refusal::new(RefusalCode::InputUnreadable, detail));
+            let key = ErrorKey::TooManySpeakers { max: SPEAKERS_MAX };
+            return Err(Refusal::new(RefusalCode::InputUnreadable, detail).with_key(key));
         }
     }
     Ok(speakers)
@@ -165,7 +167,7 @@ fn attributed(lines: &[TranscriptLine], people: &SpeakerMap) -> Result<Vec<Impor
             "has no person for {}; map each label to a member's id, or to null to leave it out",
             unmapped.join(", ")
         );
-        return Err(Refusal::field("speakers", detail));
+        return Err(Refusal::field("speakers", detail).with_key(ErrorKey::Stale));
     }
     let mut imported = Vec::with_capacity(lines.len());
     for line in lines {
@@ -182,7 +184,8 @@ fn attributed(lines: &[TranscriptLine], people: &SpeakerMap) -> Result<Vec<Impor
         }
     }
     if imported.is_empty() {
-        return Err(Refusal::field("speakers", "must map at least one label to a person"));
+        let detail = "must map at least one label to a person";
+        return Err(Refusal::field("speakers", detail).with_key(ErrorKey::SpeakerRequired));
     }
     Ok(imported)
 }

@@ -5,6 +5,7 @@ mod memory;
 
 use argon2::password_hash::{self, phc::PasswordHash};
 use argon2::{Algorithm, Argon2, Params, Version};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::limit::{self, pools};
 use greenroom_domain::refusal::FieldError;
 use greenroom_domain::text_validation::wrong;
@@ -175,25 +176,28 @@ impl Default for Passwords {
 ///
 /// There are no character class rules, because they lead to worse passwords.
 pub fn check_strength(password: &str, email: &str, names: &[&str]) -> Result<(), FieldError> {
-    let refuse = |detail: String| Err(wrong("password", detail));
+    let refuse = |detail: &str, key: ErrorKey| Err(wrong("password", detail).with_key(key));
     let chars = password.chars().count();
     if chars < limit::PASSWORD_CHARS_MIN {
         let min = limit::PASSWORD_CHARS_MIN;
-        return refuse(format!("too short: {chars} characters, at least {min} are needed"));
+        let detail = format!("too short: {chars} characters, at least {min} are needed");
+        return refuse(&detail, ErrorKey::PasswordTooShort { min });
     }
     if password.len() > limit::PASSWORD_BYTES_MAX {
         let (length, max) = (password.len(), limit::PASSWORD_BYTES_MAX);
-        return refuse(format!("too long: {length} bytes where {max} are allowed"));
+        let detail = format!("too long: {length} bytes where {max} are allowed");
+        return refuse(&detail, ErrorKey::over_bytes(password, max));
     }
     if is_repetitive(password) || is_sequential(password) {
         let detail = "repeated or sequential characters are easy to guess; choose another password";
-        return refuse(detail.to_owned());
+        return refuse(detail, ErrorKey::PasswordRepetitive);
     }
     let typed = letters_and_digits(password);
     let stem = stem(password);
     let common = COMMON.contains(&typed.as_str()) || COMMON_AS_TYPED.contains(&typed.as_str());
     if common {
-        return refuse("one of the most common passwords; choose another one".to_owned());
+        let detail = "one of the most common passwords; choose another one";
+        return refuse(detail, ErrorKey::PasswordCommon);
     }
     let host = email.split_once('@').map_or("", |(local, _)| local);
     let own = names.iter().copied().chain([email, host]);
@@ -203,7 +207,8 @@ pub fn check_strength(password: &str, email: &str, names: &[&str]) -> Result<(),
         !known.is_empty() && (known == typed || stem == self::stem(&known) && !stem.is_empty())
     };
     if own.into_iter().any(is_own) {
-        return refuse("must not be your email address or name; choose another one".to_owned());
+        let detail = "must not be your email address or name; choose another one";
+        return refuse(detail, ErrorKey::PasswordPersonal);
     }
     Ok(())
 }

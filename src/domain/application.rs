@@ -4,6 +4,7 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
+use super::error_key::ErrorKey;
 use super::id::{InterviewId, PersonId, PositionId};
 use super::pipeline::CandidateStatus;
 use super::refusal::Refusal;
@@ -164,7 +165,7 @@ pub fn held(what: &str, change: &str) -> Refusal {
     let detail = format!(
         "a legal hold covers this {what}, so it cannot be {change} until an admin releases the hold"
     );
-    Refusal::conflict(detail).about("legal_hold")
+    Refusal::conflict(detail).about("legal_hold").with_key(ErrorKey::LegalHold)
 }
 
 /// The refusal for a change to an application whose history is full.

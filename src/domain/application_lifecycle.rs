@@ -5,6 +5,7 @@
 
 use crate::application::{ApplicationEventKind, HISTORY_MAX, held, history_full, not_a_decider};
 use crate::booking::lifecycle::BookingEvent;
+use crate::error_key::ErrorKey;
 use crate::id::PersonId;
 use crate::pipeline::CandidateStatus;
 use crate::refusal::Refusal;
@@ -110,7 +111,7 @@ impl ApplicationState {
                 let person = self.person;
                 let text =
                     format!("{person} is not a candidate for this position; reload the list");
-                Err(Refusal::field("people", text))
+                Err(Refusal::field("people", text).with_key(ErrorKey::NotACandidate))
             }
             Change::Import => Ok(self.with_status(Some(CandidateStatus::New), None, "")),
             Change::Apply => {
@@ -144,7 +145,7 @@ impl ApplicationState {
         if is_new && self.has_interview {
             let text =
                 format!("{} has an interview, so cannot be new; reinstate them", self.person);
-            return Err(Refusal::field("status", text));
+            return Err(Refusal::field("status", text).with_key(ErrorKey::CandidateHasInterview));
         }
         let Some(author) = author.filter(|_| version >= APPLICATIONS) else {
             return self.audited(status, None, reason);
@@ -187,7 +188,7 @@ impl ApplicationState {
             Some(CandidateStatus::New | CandidateStatus::NoShow) => self.reinstated(),
             Some(_) => {
                 let text = format!("{} is not an active candidate; reinstate them", self.person);
-                return Err(Refusal::field("people", text));
+                return Err(Refusal::field("people", text).with_key(ErrorKey::CandidateInactive));
             }
         };
         effects.push(ApplicationEffect::Links(BookingEvent::MovedToRound(outdated)));

@@ -5,6 +5,7 @@ pub mod invitation;
 
 use serde::{Deserialize, Serialize};
 
+use super::error_key::ErrorKey;
 use super::id::{InterviewId, PositionId};
 use super::limit;
 use super::position;
@@ -58,12 +59,11 @@ fn check_place(field: &str, place: &str) -> Option<FieldError> {
     // A place used to be a link always, so a client may still render it as one.
     let lower = place.to_lowercase();
     let is_script = ["javascript:", "vbscript:", "data:text/"].iter().any(|s| lower.starts_with(s));
-    let detail = if place.len() > limit::PLACE_BYTES_MAX {
-        format!("must be at most {} bytes long", limit::PLACE_BYTES_MAX)
-    } else if is_script || place.chars().any(char::is_control) {
-        "must be a room, an address or a meeting link, on one line".to_owned()
-    } else {
-        return None;
-    };
-    Some(wrong(field, detail))
+    if place.len() > limit::PLACE_BYTES_MAX {
+        let error = wrong(field, format!("must be at most {} bytes long", limit::PLACE_BYTES_MAX));
+        return Some(error.with_key(ErrorKey::over_bytes(place, limit::PLACE_BYTES_MAX)));
+    }
+    let detail = "must be a room, an address or a meeting link, on one line";
+    (is_script || place.chars().any(char::is_control))
+        .then(|| wrong(field, detail).with_key(ErrorKey::NotAPlace))
 }

@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use super::error_key::ErrorKey;
 use super::id::PersonId;
 use super::refusal::{FieldError, Refusal};
 use super::text_validation::{in_one_line, optional_prose, wrong};
@@ -196,7 +197,8 @@ pub fn is_location(label: &str) -> bool {
 pub fn check_field_count(fields: usize) -> Result<(), Refusal> {
     if fields > FIELDS_MAX {
         let detail = format!("a candidate has at most {FIELDS_MAX} fields; remove some columns");
-        return Err(Refusal::field("file", detail));
+        let key = ErrorKey::TooManyFields { max: FIELDS_MAX };
+        return Err(Refusal::field("file", detail).with_key(key));
     }
     Ok(())
 }
@@ -232,10 +234,12 @@ impl CandidateDetailsPatch {
             checked.collect()
         });
         if links.as_ref().is_some_and(|links| links.len() > LINKS_MAX) {
-            errors.push(wrong("links", format!("must have at most {LINKS_MAX} links")));
+            let detail = format!("must have at most {LINKS_MAX} links");
+            errors.push(wrong("links", detail).with_key(ErrorKey::TooMany { max: LINKS_MAX }));
         }
         if other.as_ref().is_some_and(|fields| fields.len() > FIELDS_MAX) {
-            errors.push(wrong("other", format!("must have at most {FIELDS_MAX} fields")));
+            let detail = format!("must have at most {FIELDS_MAX} fields");
+            errors.push(wrong("other", detail).with_key(ErrorKey::TooMany { max: FIELDS_MAX }));
         }
         if errors.is_empty() {
             Ok(CandidateDetailsPatch { phone, location, source, links, other })
@@ -267,7 +271,8 @@ fn link(text: &str) -> Result<String, FieldError> {
         host.contains('.') && host.chars().all(|c| c.is_alphanumeric() || "._-".contains(c));
     if !is_host || rest.contains(' ') || !["http", "https"].contains(&scheme.as_str()) {
         let detail = format!("“{text}” is not a web address; write it like example.org/name");
-        return Err(wrong("links", detail));
+        let key = ErrorKey::NotAWebAddress { text: text.to_owned() };
+        return Err(wrong("links", detail).with_key(key));
     }
     Ok(format!("{scheme}://{rest}"))
 }

@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use super::error_key::ErrorKey;
 use super::limit;
 use super::refusal::FieldError;
 use super::text_validation::{optional_prose, wrong};
@@ -56,7 +57,8 @@ impl Adjustments {
     pub fn validate(&self) -> Result<(), Vec<FieldError>> {
         let mut found = Vec::new();
         if ![0, 25, 50, 100].contains(&self.more_time) {
-            found.push(wrong("more_time", "must be 0, 25, 50 or 100 percent"));
+            let detail = "must be 0, 25, 50 or 100 percent";
+            found.push(wrong("more_time", detail).with_key(ErrorKey::NotAChoice));
         }
         found.extend(optional_prose("note", &self.note, limit::CONTEST_BYTES_MAX).err());
         if found.is_empty() { Ok(()) } else { Err(found) }

@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use super::error_key::ErrorKey;
 use super::limit;
 use super::refusal::{FieldError, Refusal};
 use super::text_validation;
@@ -85,14 +86,18 @@ impl Career {
                 if date.as_deref().is_some_and(|date| moment(date).is_none()) {
                     let field = format!("stages[{n}].{part}");
                     let detail = "must be a year or a month, such as 2019 or 2019-03";
-                    keep(&field, Err(text_validation::wrong(&field, detail)));
+                    keep(
+                        &field,
+                        Err(text_validation::wrong(&field, detail).with_key(ErrorKey::NotAMonth)),
+                    );
                 }
             }
             if role.is_none() && employer.is_none() {
                 let field = format!("stages[{n}].role");
                 keep(
                     &field,
-                    Err(text_validation::wrong(&field, "enter the title or the employer")),
+                    Err(text_validation::wrong(&field, "enter the title or the employer")
+                        .with_key(ErrorKey::TitleOrEmployerRequired)),
                 );
             }
             CareerStage { kind: stage.kind, role, employer, begun, ended }
@@ -117,10 +122,9 @@ impl Career {
             [("stages", stages, limit::OWN_STAGES_MAX), ("skills", skills, limit::OWN_SKILLS_MAX)]
         {
             if found > max {
-                errors.push(text_validation::wrong(
-                    field,
-                    format!("has {found} entries, but at most {max} are allowed"),
-                ));
+                let detail = format!("has {found} entries, but at most {max} are allowed");
+                let key = ErrorKey::TooMany { max };
+                errors.push(text_validation::wrong(field, detail).with_key(key));
             }
         }
         if errors.is_empty() { Ok(career) } else { Err(Refusal::fields(errors)) }

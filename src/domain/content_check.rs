@@ -7,6 +7,7 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use super::error_key::ErrorKey;
 use super::fixed_point::Milli;
 use super::id::AnswerId;
 use super::refusal::FieldError;
@@ -117,7 +118,8 @@ impl Rubric {
             ("red_flags", &self.red_flags[..], limit::RED_FLAGS_MAX),
         ] {
             if texts.len() > max {
-                return Err(text_validation::wrong(field, format!("at most {max}")));
+                let key = ErrorKey::TooMany { max };
+                return Err(text_validation::wrong(field, format!("at most {max}")).with_key(key));
             }
             for text in texts {
                 text_validation::optional_prose(field, text, limit::QUESTION_BYTES_MAX)?;

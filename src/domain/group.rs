@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::command_policy::Policy;
+use crate::error_key::ErrorKey;
 use crate::id::{GroupId, PersonId};
 use crate::refusal::{Refusal, RefusalCode};
 use crate::schema_version::GROUPS;
@@ -147,7 +148,8 @@ impl Group {
         }
         let domains = self.domains.join(" or ");
         let detail = format!("this group is for addresses at {domains}; use yours there");
-        Err(Refusal::denied(detail).about("email"))
+        let key = ErrorKey::WrongDomain { domains: self.domains.clone() };
+        Err(Refusal::denied(detail).about("email").with_key(key))
     }
 }
 

@@ -6,6 +6,7 @@ pub use question::{AnswerFilter, ApplicationAnswer, ApplicationQuestion, Applica
 use serde::{Deserialize, Serialize};
 
 use crate::command_policy::Policy;
+use crate::error_key::ErrorKey;
 use crate::file::NewFile;
 use crate::id::{FileId, PersonId, PositionId};
 use crate::refusal::{Refusal, RefusalCode};
@@ -201,7 +202,8 @@ impl IntakeCommand {
 /// The refusal of a used link, which does not say what became of its application.
 pub fn used_link() -> Refusal {
     let detail = "this link has been used; to apply again, request another on the application page";
-    Refusal::new(RefusalCode::NotFound, detail).about("used_token")
+    let key = ErrorKey::ApplicationLinkUsed;
+    Refusal::new(RefusalCode::NotFound, detail).about("used_token").with_key(key)
 }
 
 /// The one refusal for a page that is off, a closed position and an unknown id.

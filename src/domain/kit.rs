@@ -10,6 +10,7 @@ use utoipa::ToSchema;
 
 use super::analysis::QuestionType;
 use super::content_check::Rubric;
+use super::error_key::ErrorKey;
 use super::limit;
 use super::refusal::{FIELD_ERRORS_MAX, FieldError};
 use super::text_validation;
@@ -135,7 +136,8 @@ impl KitQuestion {
         for (name, texts, max, bytes_max) in self.rubric_fields() {
             let field = format!("questions[{n}].{name}");
             if texts.len() > max {
-                errors.push(text_validation::wrong(&field, format!("at most {max}")));
+                let key = ErrorKey::TooMany { max };
+                errors.push(text_validation::wrong(&field, format!("at most {max}")).with_key(key));
             }
             for (m, text) in texts.iter().enumerate().take(max) {
                 let field = if max == 1 { field.clone() } else { format!("{field}[{m}]") };
@@ -172,10 +174,12 @@ impl Kit {
                 note(text_validation::optional_prose(&field, anchor, limit::KIT_BYTES_MAX));
             }
             if competency.anchors.len() != 5 {
+                let key = ErrorKey::FiveLevels;
                 note(Err(text_validation::wrong(
                     &format!("competencies[{n}].anchors"),
                     "must have five levels",
-                )));
+                )
+                .with_key(key)));
             }
         }
         for (n, question) in self.questions.iter().enumerate() {
@@ -184,7 +188,8 @@ impl Kit {
             note(text_validation::prose(&field("text"), &question.text, limit::QUESTION_BYTES_MAX));
             if !self.competencies.iter().any(|c| c.id == question.competency) {
                 let detail = "must name a competency of this kit";
-                note(Err(text_validation::wrong(&field("competency"), detail)));
+                let key = ErrorKey::CompetencyRequired;
+                note(Err(text_validation::wrong(&field("competency"), detail).with_key(key)));
             }
             for (name, texts) in [("looks_for", &question.looks_for), ("focus", &question.focus)] {
                 for (m, text) in texts.iter().enumerate() {
@@ -198,23 +203,36 @@ impl Kit {
             }
             if question.probes.len() > limit::PROBES_MAX {
                 let detail = format!("at most {}", limit::PROBES_MAX);
-                note(Err(text_validation::wrong(&field("probes"), detail)));
+                let key = ErrorKey::TooMany { max: limit::PROBES_MAX };
+                note(Err(text_validation::wrong(&field("probes"), detail).with_key(key)));
             }
             if question.minutes.is_some_and(|n| !(1..=limit::QUESTION_MINUTES_MAX).contains(&n)) {
                 let detail = format!("must be 1 to {}", limit::QUESTION_MINUTES_MAX);
-                note(Err(text_validation::wrong(&field("minutes"), detail)));
+                let key = ErrorKey::MinutesOutOfRange {
+                    min: 1,
+                    max: limit::QUESTION_MINUTES_MAX as usize,
+                };
+                note(Err(text_validation::wrong(&field("minutes"), detail).with_key(key)));
             }
         }
+        errors.extend(self.count_errors());
+        errors.extend(self.questions.iter().enumerate().flat_map(|(n, one)| one.rubric_errors(n)));
+        if errors.is_empty() { Ok(()) } else { Err(errors) }
+    }
+
+    fn count_errors(&self) -> Vec<FieldError> {
+        let mut errors = Vec::new();
         if !(1..=limit::KIT_COMPETENCIES_MAX).contains(&self.competencies.len()) {
             let detail = format!("must be 1 to {}", limit::KIT_COMPETENCIES_MAX);
-            note(Err(text_validation::wrong("competencies", detail)));
+            let key = ErrorKey::CompetencyCount { max: limit::KIT_COMPETENCIES_MAX };
+            errors.push(text_validation::wrong("competencies", detail).with_key(key));
         }
         if !(1..=limit::QUESTIONS_AT_START_MAX).contains(&self.questions.len()) {
             let detail = format!("must be 1 to {}", limit::QUESTIONS_AT_START_MAX);
-            note(Err(text_validation::wrong("questions", detail)));
+            let key = ErrorKey::QuestionCount { max: limit::QUESTIONS_AT_START_MAX };
+            errors.push(text_validation::wrong("questions", detail).with_key(key));
         }
-        errors.extend(self.questions.iter().enumerate().flat_map(|(n, one)| one.rubric_errors(n)));
-        if errors.is_empty() { Ok(()) } else { Err(errors) }
+        errors
     }
 
     /// Whether it has fields that schema versions below [`super::schema_version::HIRING`] refuse.

@@ -17,6 +17,7 @@ pub mod id;
 pub mod time;
 
 pub mod csv;
+pub mod error_key;
 pub mod refusal;
 pub mod search;
 pub mod text_validation;

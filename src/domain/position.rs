@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use super::error_key::ErrorKey;
 use super::id::{PersonId, PositionId};
 use super::kit::{Competency, Kit};
 use super::limit;
@@ -69,33 +70,40 @@ impl Position {
         let mut found = Vec::new();
         found.extend(text_validation::name("title", &self.title).err());
         if !(1..=limit::ROUNDS_MAX).contains(&self.rounds.len()) {
-            found.push(wrong("rounds", format!("must be 1 to {}", limit::ROUNDS_MAX)));
+            let detail = format!("must be 1 to {}", limit::ROUNDS_MAX);
+            let key = ErrorKey::RoundCount { max: limit::ROUNDS_MAX };
+            found.push(wrong("rounds", detail).with_key(key));
         }
         if self.deciders.len() > limit::INTERVIEWERS_MAX {
-            found.push(wrong("deciders", format!("at most {}", limit::INTERVIEWERS_MAX)));
+            let detail = format!("at most {}", limit::INTERVIEWERS_MAX);
+            let key = ErrorKey::TooManyPeople { max: limit::INTERVIEWERS_MAX };
+            found.push(wrong("deciders", detail).with_key(key));
         }
         let days = self.retention_days.unwrap_or(1);
         if !(1..=limit::RETENTION_DAYS_MAX).contains(&days) {
             let detail = format!("must be 1 to {} days, or null", limit::RETENTION_DAYS_MAX);
-            found.push(wrong("retention_days", detail));
+            let key = ErrorKey::OutOfRange { min: 1, max: limit::RETENTION_DAYS_MAX as usize };
+            found.push(wrong("retention_days", detail).with_key(key));
         }
         for (n, round) in self.rounds.iter().enumerate() {
             let field = |name: &str| format!("rounds[{n}].{name}");
             found.extend(text_validation::slug(&field("id"), &round.id).err());
             found.extend(text_validation::name(&field("title"), &round.title).err());
             if self.rounds[..n].iter().any(|before| before.id == round.id) {
-                found.push(wrong(&field("id"), "is a duplicate"));
+                found.push(wrong(&field("id"), "is a duplicate").with_key(ErrorKey::Duplicate));
             }
             found.extend(minutes(&field("minutes"), round.minutes));
             if round.interviewers.len() > limit::INTERVIEWERS_MAX {
                 let detail = format!("at most {}", limit::INTERVIEWERS_MAX);
-                found.push(wrong(&field("interviewers"), detail));
+                let key = ErrorKey::TooManyPeople { max: limit::INTERVIEWERS_MAX };
+                found.push(wrong(&field("interviewers"), detail).with_key(key));
             }
             let known =
                 |id: &String| competencies(round).iter().any(|competency| competency.id == *id);
             if let Some(id) = round.competencies.iter().find(|id| !known(id)) {
                 let detail = format!("{id} is not a competency of the kit");
-                found.push(wrong(&field("competencies"), detail));
+                let key = ErrorKey::UnknownCompetency;
+                found.push(wrong(&field("competencies"), detail).with_key(key));
             }
         }
         if found.is_empty() { Ok(()) } else { Err(found) }
@@ -131,7 +139,9 @@ impl Position {
 pub fn minutes(field: &str, minutes: u32) -> Option<FieldError> {
     let range = limit::INTERVIEW_MINUTES_MIN..=limit::INTERVIEW_MINUTES_MAX;
     let detail = format!("must be {} to {} minutes", range.start(), range.end());
-    (!range.contains(&minutes)).then(|| wrong(field, detail))
+    let key =
+        ErrorKey::MinutesOutOfRange { min: *range.start() as usize, max: *range.end() as usize };
+    (!range.contains(&minutes)).then(|| wrong(field, detail).with_key(key))
 }
 
 #[cfg(test)]

@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use uuid::Uuid;
 
+use super::error_key::ErrorKey;
 use super::id::{InterviewId, PersonId, PositionId};
 use super::limit;
 use super::refusal::{FieldError, Refusal};
@@ -73,15 +74,16 @@ pub enum HoldSubject {
 pub fn check(rules: &[RetentionRule]) -> Result<(), Refusal> {
     let (mut errors, mut seen) = (Vec::new(), BTreeSet::new());
     for (n, rule) in rules.iter().enumerate() {
-        let mut note = |field: &str, detail: String| {
-            errors.push(FieldError { field: format!("rules[{n}].{field}"), detail });
+        let mut note = |field: &str, detail: String, key: ErrorKey| {
+            errors.push(FieldError::new(format!("rules[{n}].{field}"), detail).with_key(key));
         };
         if !(1..=limit::RETENTION_DAYS_MAX).contains(&rule.days) {
             let max = limit::RETENTION_DAYS_MAX;
-            note("days", format!("must be a whole number from 1 to {max}"));
+            let key = ErrorKey::OutOfRange { min: 1, max: max as usize };
+            note("days", format!("must be a whole number from 1 to {max}"), key);
         }
         if !seen.insert(rule.kind) {
-            note("kind", "this kind is already in the list".to_owned());
+            note("kind", "this kind is already in the list".to_owned(), ErrorKey::Duplicate);
         }
         if errors.len() > RetentionKind::ALL.len() {
             break;
@@ -111,6 +113,7 @@ pub fn under_hold() -> Refusal {
          until an admin releases it; nothing was changed",
     )
     .about("legal_hold")
+    .with_key(ErrorKey::LegalHold)
 }
 
 #[cfg(test)]

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use super::error_key::ErrorKey;
 use super::limit::http as limit;
 use super::person::Role;
 use super::refusal::{FieldError, Refusal};
@@ -143,18 +144,23 @@ pub fn check(rules: &[RateRule]) -> Result<(), Refusal> {
         return Err(Refusal::field("policies", format!("at most {most}, one for each pair")));
     }
     for (n, rule) in rules.iter().enumerate() {
-        let mut note = |field: &str, detail: String| {
-            errors.push(FieldError { field: format!("policies[{n}].{field}"), detail });
+        let mut note = |field: &str, detail: String, key: ErrorKey| {
+            errors.push(FieldError::new(format!("policies[{n}].{field}"), detail).with_key(key));
         };
         if rule.requests == 0 {
-            note("requests", "must be at least 1".to_owned());
+            note("requests", "must be at least 1".to_owned(), ErrorKey::TooSmall { min: 1 });
         }
         if !(1..=limit::RATE_WINDOW_SECONDS_MAX).contains(&rule.window_seconds) {
             let max = limit::RATE_WINDOW_SECONDS_MAX;
-            note("window_seconds", format!("must be a whole number from 1 to {max}"));
+            let key = ErrorKey::OutOfRange { min: 1, max: max as usize };
+            note("window_seconds", format!("must be a whole number from 1 to {max}"), key);
         }
         if !seen.insert((rule.class, rule.tier)) {
-            note("class", "this class and tier are already in the list".to_owned());
+            note(
+                "class",
+                "this class and tier are already in the list".to_owned(),
+                ErrorKey::Duplicate,
+            );
         }
     }
     if errors.is_empty() { Ok(()) } else { Err(Refusal::fields(errors)) }

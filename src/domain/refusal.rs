@@ -5,10 +5,13 @@
 //! is an internal error: it is logged once at the boundary with its chain, and the caller sees only
 //! a request id.
 
+use std::collections::BTreeMap;
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+
+use super::error_key::{ErrorArgument, ErrorKey, Reason};
 
 /// The fields that one refusal lists. A body of empty strings has an error every three bytes, and a
 /// list of all would take a hundred times its memory.
@@ -121,6 +124,39 @@ pub struct FieldError {
     pub field: String,
     /// What is wrong and what would be right.
     pub detail: String,
+    /// A stable name for what is wrong, such as `too_long`.
+    #[serde(default = "general_key")]
+    #[schema(required)]
+    pub key: String,
+    /// The values that a message for this key needs, such as `max`.
+    #[serde(default)]
+    #[schema(required)]
+    pub args: BTreeMap<String, ErrorArgument>,
+}
+
+fn general_key() -> String {
+    Reason::from(ErrorKey::Invalid).key
+}
+
+impl FieldError {
+    /// An error with the general key.
+    pub fn new(field: impl Into<String>, detail: impl Into<String>) -> FieldError {
+        let (field, detail) = (field.into(), detail.into());
+        FieldError { field, detail, key: general_key(), args: BTreeMap::new() }
+    }
+
+    /// Sets the key. Every error that a person can cause in the web app needs one.
+    #[must_use]
+    pub fn with_key(self, key: impl Into<Reason>) -> FieldError {
+        let Reason { key, args } = key.into();
+        FieldError { key, args, ..self }
+    }
+
+    /// The same error about another field.
+    #[must_use]
+    pub fn about(self, field: &str) -> FieldError {
+        FieldError { field: field.to_owned(), ..self }
+    }
 }
 
 /// Why a request cannot be granted.
@@ -133,17 +169,21 @@ pub struct Refusal {
     /// The fields concerned; [`RefusalCode::InputInvalid`] always names them.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub fields: Vec<FieldError>,
+    /// The key of a refusal without fields, if it says more than the code. Boxed, because many
+    /// results hold a refusal.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub reason: Option<Box<Reason>>,
 }
 
 impl Refusal {
     /// A refusal without fields.
     pub fn new(code: RefusalCode, detail: impl Into<String>) -> Refusal {
-        Refusal { code, detail: detail.into(), fields: Vec::new() }
+        Refusal { code, detail: detail.into(), fields: Vec::new(), reason: None }
     }
 
     /// One field is wrong.
     pub fn field(field: &str, detail: impl Into<String>) -> Refusal {
-        Refusal::fields(vec![FieldError { field: field.to_owned(), detail: detail.into() }])
+        Refusal::fields(vec![FieldError::new(field, detail)])
     }
 
     /// Some fields are wrong.
@@ -155,7 +195,7 @@ impl Refusal {
             [error] => format!("{}: {}", error.field, error.detail),
             _ => format!("these fields are not valid: {}{more}", names.join(", ")),
         };
-        Refusal { code: RefusalCode::InputInvalid, detail, fields }
+        Refusal { code: RefusalCode::InputInvalid, detail, fields, reason: None }
     }
 
     /// The resource does not exist, or the caller may not know that it does.
@@ -174,8 +214,21 @@ impl Refusal {
     /// Attaches the refusal to a field, so that forms show it there.
     #[must_use]
     pub fn about(self, field: &str) -> Refusal {
-        let field = FieldError { field: field.to_owned(), detail: self.detail.clone() };
-        Refusal { fields: vec![field], ..self }
+        let mut error = FieldError::new(field, self.detail.clone());
+        if let Some(reason) = self.reason {
+            error = error.with_key(*reason);
+        }
+        Refusal { code: self.code, detail: self.detail, fields: vec![error], reason: None }
+    }
+
+    /// Sets the key of its one field, or its own if it has no field.
+    #[must_use]
+    pub fn with_key(mut self, key: impl Into<Reason>) -> Refusal {
+        match self.fields.pop() {
+            Some(error) => self.fields.push(error.with_key(key)),
+            None => self.reason = Some(Box::new(key.into())),
+        }
+        self
     }
 
     /// The caller's role in the organisation or interview forbids it.

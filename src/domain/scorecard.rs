@@ -12,6 +12,7 @@
 use serde::{Deserialize, Deserializer, Serialize};
 use utoipa::ToSchema;
 
+use super::error_key::ErrorKey;
 use super::kit::Competency;
 use super::limit;
 use super::refusal::FieldError;
@@ -190,14 +191,17 @@ impl CardPatch {
                         format!("is not a competency of this interview's kit: {}", known.join(", "))
                     }
                 };
-                found.push(wrong(&field("competency"), detail));
+                let key = ErrorKey::UnknownCompetency;
+                found.push(wrong(&field("competency"), detail).with_key(key));
             }
             if self.ratings[..n].iter().any(|before| before.competency == entry.competency) {
-                found.push(wrong(&field("competency"), "is a duplicate"));
+                let key = ErrorKey::Duplicate;
+                found.push(wrong(&field("competency"), "is a duplicate").with_key(key));
             }
             let level = entry.rating.flatten();
             if level.is_some_and(|level| !(1..=5).contains(&level)) {
-                found.push(wrong(&field("rating"), "must be 1 to 5, or null"));
+                let key = ErrorKey::OutOfRange { min: 1, max: 5 };
+                found.push(wrong(&field("rating"), "must be 1 to 5, or null").with_key(key));
             }
             if level.is_some() && entry.not_assessed == Some(true) {
                 let detail = "cannot be true together with a rating; send only one of them";
@@ -274,17 +278,20 @@ impl Card {
                 Some(Rating { not_assessed: true, .. }) => {}
                 Some(Rating { rating: Some(_), evidence, .. }) if evidence.trim().is_empty() => {
                     let detail = format!("{name}: write down what was said or done that shows it");
-                    found.push(wrong(&format!("{field}.evidence"), detail));
+                    let key = ErrorKey::EvidenceRequired { competency: name.clone() };
+                    found.push(wrong(&format!("{field}.evidence"), detail).with_key(key));
                 }
                 Some(Rating { rating: Some(_), .. }) => {}
                 _ => {
                     let detail = format!("{name}: rate it, or mark it as not assessed");
-                    found.push(wrong(&field, detail));
+                    let key = ErrorKey::RatingRequired { competency: name.clone() };
+                    found.push(wrong(&field, detail).with_key(key));
                 }
             }
         }
         if self.recommendation.is_none() {
-            found.push(wrong("recommendation", "must be strong_no, no, yes or strong_yes"));
+            let detail = "must be strong_no, no, yes or strong_yes";
+            found.push(wrong("recommendation", detail).with_key(ErrorKey::RecommendationRequired));
         }
         found
     }

@@ -5,6 +5,7 @@ mod spellings;
 use icu_normalizer::DecomposingNormalizerBorrowed;
 pub use spellings::spellings;
 
+use super::error_key::ErrorKey;
 use super::refusal::FieldError;
 use super::text_validation::wrong;
 
@@ -93,7 +94,8 @@ impl SearchQuery {
     /// and an address copied from an email both match.
     pub fn new(field: &str, text: &str) -> Result<SearchQuery, FieldError> {
         if text.chars().count() > QUERY_CHARS_MAX {
-            return Err(wrong(field, format!("must have at most {QUERY_CHARS_MAX} characters")));
+            let detail = format!("must have at most {QUERY_CHARS_MAX} characters");
+            return Err(wrong(field, detail).with_key(ErrorKey::TooLong { max: QUERY_CHARS_MAX }));
         }
         let folded = fold(text);
         let words = folded.split([' ', ',', ';', '"', '<', '>', '(', ')']);

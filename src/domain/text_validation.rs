@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 use unicode_properties::{GeneralCategory, GeneralCategoryGroup, UnicodeGeneralCategory};
 use utoipa::ToSchema;
 
+use super::error_key::ErrorKey;
 use super::limit;
 use super::refusal::FieldError;
 
@@ -36,7 +37,8 @@ impl Email {
         if good {
             Ok(Email(text))
         } else {
-            Err(wrong(field, "not an email address: expected something like ada@example.org"))
+            let detail = "not an email address: expected something like ada@example.org";
+            Err(wrong(field, detail).with_key(ErrorKey::NotAnEmail))
         }
     }
 
@@ -82,10 +84,10 @@ pub fn name(field: &str, text: &str) -> Result<String, FieldError> {
     let text = without_direction_marks(text);
     let text = text.trim();
     if text.is_empty() {
-        return Err(wrong(field, "must not be empty"));
+        return Err(wrong(field, "must not be empty").with_key(ErrorKey::Required));
     }
     if text.len() > limit::NAME_BYTES_MAX {
-        return Err(too_long(field, limit::NAME_BYTES_MAX, text.len()));
+        return Err(too_long(field, limit::NAME_BYTES_MAX, text));
     }
     one_line(field, text)?;
     Ok(text.to_owned())
@@ -102,12 +104,13 @@ fn one_line(field: &str, text: &str) -> Result<(), FieldError> {
         let what = if breaks_line(c) { "control character" } else { "text direction mark" };
         let code = u32::from(c);
         let detail = format!("has an invisible {what} (U+{code:04X}); type it again without it");
-        return Err(wrong(field, detail));
+        let key = ErrorKey::InvisibleCharacter { code: format!("U+{code:04X}") };
+        return Err(wrong(field, detail).with_key(key));
     }
     if text.chars().any(is_visible) {
         Ok(())
     } else {
-        Err(wrong(field, "must have a visible character"))
+        Err(wrong(field, "must have a visible character").with_key(ErrorKey::NothingVisible))
     }
 }
 
@@ -164,7 +167,7 @@ pub fn in_one_line(text: &str) -> String {
 /// Validates multi-line text: not empty, within the limit, no NUL.
 pub fn prose(field: &str, text: &str, bytes_max: usize) -> Result<String, FieldError> {
     if text.trim().is_empty() {
-        return Err(wrong(field, "must not be empty"));
+        return Err(wrong(field, "must not be empty").with_key(ErrorKey::Required));
     }
     optional_prose(field, text, bytes_max)
 }
@@ -172,10 +175,11 @@ pub fn prose(field: &str, text: &str, bytes_max: usize) -> Result<String, FieldE
 /// Like [`prose`], but allows empty text.
 pub fn optional_prose(field: &str, text: &str, bytes_max: usize) -> Result<String, FieldError> {
     if text.len() > bytes_max {
-        return Err(too_long(field, bytes_max, text.len()));
+        return Err(too_long(field, bytes_max, text));
     }
     if text.contains('\0') {
-        return Err(wrong(field, "must not contain the NUL character"));
+        let key = ErrorKey::InvisibleCharacter { code: "U+0000".to_owned() };
+        return Err(wrong(field, "must not contain the NUL character").with_key(key));
     }
     Ok(text.to_owned())
 }
@@ -184,10 +188,9 @@ pub fn optional_prose(field: &str, text: &str, bytes_max: usize) -> Result<Strin
 pub fn key(field: &str, text: &str, chars_max: usize) -> Result<String, FieldError> {
     let chars = text.chars().count();
     if chars == 0 || chars > chars_max || text.chars().any(char::is_control) {
-        return Err(wrong(
-            field,
-            format!("must have 1 to {chars_max} characters and no control characters"),
-        ));
+        let detail = format!("must have 1 to {chars_max} characters and no control characters");
+        let key = ErrorKey::OneLine { max: chars_max };
+        return Err(wrong(field, detail).with_key(key));
     }
     Ok(text.to_owned())
 }
@@ -205,16 +208,19 @@ pub fn language(field: &str, name: &str) -> Result<(), FieldError> {
     if name.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit() || "+#-".contains(c)) {
         return Ok(());
     }
-    Err(wrong(field, "must be a language's name in lower case, such as python or javascript"))
+    let detail = "must be a language's name in lower case, such as python or javascript";
+    Err(wrong(field, detail).with_key(ErrorKey::NotACodeLanguage))
 }
 
 /// Creates a field error.
 pub fn wrong(field: &str, detail: impl Into<String>) -> FieldError {
-    FieldError { field: field.to_owned(), detail: detail.into() }
+    FieldError::new(field, detail)
 }
 
-fn too_long(field: &str, max: usize, is: usize) -> FieldError {
-    wrong(field, format!("too long: {is} bytes where {max} are allowed; shorten it"))
+fn too_long(field: &str, max: usize, text: &str) -> FieldError {
+    let is = text.len();
+    let detail = format!("too long: {is} bytes where {max} are allowed; shorten it");
+    wrong(field, detail).with_key(ErrorKey::over_bytes(text, max))
 }
 
 #[cfg(test)]

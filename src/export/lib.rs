@@ -25,6 +25,7 @@ mod quotes;
 mod waterfall;
 
 use greenroom_domain::csv::CsvWriter;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::refusal::Refusal;
 use greenroom_feedback::review::PracticeReview;
 use greenroom_insight::reports::report::Report;
@@ -52,7 +53,7 @@ impl ReportFormat {
         let named = ReportFormat::ALL.into_iter().find(|format| format.extension() == text);
         named.ok_or_else(|| {
             let detail = "not a report format: use json, csv, md or html";
-            Refusal::field("format", detail)
+            Refusal::field("format", detail).with_key(ErrorKey::NotAChoice)
         })
     }
 

@@ -11,6 +11,7 @@ use axum::response::{IntoResponse, Response};
 use greenroom_auth::password::PasswordError;
 use greenroom_clients::llm::LlmError;
 use greenroom_cluster::Unavailable;
+use greenroom_domain::error_key::Reason;
 use greenroom_domain::refusal::{FieldError, Refusal, RefusalCode};
 use greenroom_room::build_command::PrepareError;
 use greenroom_services::jobs::backup::MakeBackupError;
@@ -54,6 +55,7 @@ pub struct Problem {
     refused: Option<RefusalCode>,
     detail: String,
     fields: Vec<FieldError>,
+    reason: Option<Box<Reason>>,
     retry_after_ms: Option<u64>,
     failover: Option<FailoverOutcome>,
     /// The internal error. It is logged and never sent to the client.
@@ -76,12 +78,12 @@ impl Problem {
             code: refusal.code.as_str(),
             refused: Some(refusal.code),
             detail: shortened(refusal.detail),
-            fields: Vec::from_iter(refusal.fields.into_iter().map(
-                |FieldError { field, detail }| FieldError {
-                    field: shortened(field),
-                    detail: shortened(detail),
-                },
-            )),
+            fields: Vec::from_iter(refusal.fields.into_iter().map(|error| FieldError {
+                field: shortened(error.field),
+                detail: shortened(error.detail),
+                ..error
+            })),
+            reason: refusal.reason,
             retry_after_ms: match refusal.code {
                 RefusalCode::IdempotencyInFlight | RefusalCode::RateLimited => Some(1_000),
                 _ => None,
@@ -99,6 +101,7 @@ impl Problem {
             refused: None,
             detail: detail.to_owned(),
             fields: Vec::new(),
+            reason: None,
             retry_after_ms: None,
             failover: None,
             fault: None,
@@ -116,6 +119,10 @@ impl Problem {
         });
         if !self.fields.is_empty() {
             body["errors"] = json!(self.fields);
+        }
+        if let Some(reason) = &self.reason {
+            body["key"] = json!(reason.key);
+            body["args"] = json!(reason.args);
         }
         if let Some(ms) = self.retry_after_ms {
             body["retry_after_ms"] = ms.into();

@@ -20,7 +20,7 @@ use futures_util::FutureExt;
 use greenroom_domain::command::{Command, CommandOutcome};
 use greenroom_domain::id::PersonId;
 use greenroom_domain::limit;
-use greenroom_domain::refusal::{FieldError, Refusal, RefusalCode};
+use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_services::app::SharedApp;
 use greenroom_services::app::idempotency::{CachedResult, InFlightGuard};
 use idempotency_key::{FingerprintInput, ScopedKey, mismatch, read_key};
@@ -338,6 +338,5 @@ fn unreadable(path: &str, error: &serde_json::Error) -> Refusal {
     } else {
         RefusalCode::InputInvalid
     };
-    let fields = vec![FieldError { field, detail: detail.clone() }];
-    Refusal { code, detail, fields }
+    Refusal::new(code, detail).about(&field)
 }

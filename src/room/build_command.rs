@@ -7,6 +7,7 @@ use std::time::Instant;
 use greenroom_cluster::{Replica, fresh};
 use greenroom_domain::analysis::{Analysis, QuestionType, TimedWord};
 use greenroom_domain::content_check::Rubric;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::id::{AnswerId, NoteId, PersonId, QuestionId};
 use greenroom_domain::interview::InterviewKind;
@@ -161,14 +162,14 @@ fn input(
 ) -> Result<Result<AnswerInput, Refusal>, Fault> {
     if text.trim().is_empty() {
         let detail = "nothing was said since the question; send the answer's text";
-        return Ok(Err(Refusal::field("text", detail)));
+        return Ok(Err(Refusal::field("text", detail).with_key(ErrorKey::NothingSaid)));
     }
     if text.len() > limit::ANSWER_BYTES_MAX {
         let detail = format!(
             "what was said since the question is longer than the {} bytes of one answer",
             limit::ANSWER_BYTES_MAX
         );
-        return Ok(Err(Refusal::field("text", detail)));
+        return Ok(Err(Refusal::field("text", detail).with_key(ErrorKey::SpokenAnswerTooLong)));
     }
     // A candidate's practice CV is never used in a live interview.
     let (context, career) = match question_context.kind {

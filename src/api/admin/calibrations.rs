@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use axum::Json;
 use axum::extract::{Path, Query, State};
 use greenroom_domain::command::ScoringCommand;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::PersonId;
 use greenroom_domain::limit;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
@@ -151,12 +152,14 @@ pub(crate) async fn create(
     let CalibrationBody { version, toml } = &write.body;
     let command = async || {
         uploads::run(&CalibrationFile, toml.as_bytes()).await??;
-        let calibration =
-            Calibration::parse(toml).map_err(|error| Refusal::field("toml", error.to_string()))?;
+        let calibration = Calibration::parse(toml).map_err(|error| {
+            Refusal::field("toml", error.to_string()).with_key(ErrorKey::NotACalibration)
+        })?;
         let id = calibration.id().clone();
         if id.version != *version {
             let detail = format!("must match the version in the file, {}", id.version);
-            return Err(text_validation::wrong("version", detail).into());
+            let key = ErrorKey::VersionMismatch { version: id.version.to_string() };
+            return Err(text_validation::wrong("version", detail).with_key(key).into());
         }
         let earlier = built_in::EARLIER.iter().any(|(known, ..)| known == version);
         if earlier || built_in::find(version).is_some() {

@@ -12,6 +12,7 @@ use greenroom_cluster::{
     certificate_authority, fresh,
 };
 use greenroom_domain::command::{ClusterCommand, CommandOutcome, Envelope};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::limit;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_domain::time::Time;
@@ -296,7 +297,7 @@ pub(crate) async fn step_down(
         && (to == app.replica.node() || !app.replica.voters().contains(&to))
     {
         let detail = format!("node {to} is not another voter of this cluster");
-        return Err(Refusal::field("to", detail).into());
+        return Err(Refusal::field("to", detail).with_key(ErrorKey::Stale).into());
     }
     match app.replica.hand_over(write.body.to).await? {
         Some(leader) => Ok(Json(StepDownResponse { leader, before: app.replica.node() })),

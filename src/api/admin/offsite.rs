@@ -8,6 +8,7 @@ mod settings;
 use axum::Json;
 use axum::extract::State;
 use greenroom_clients::offsite::{OffsiteError, OffsiteStore, encryption};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::operations::OperationsCommand;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Time;
@@ -110,7 +111,8 @@ pub(crate) async fn save(
         let refused = |error: OffsiteError| {
             let mut fix = error.fix.trim_end_matches('.').to_owned();
             fix[..1].make_ascii_lowercase();
-            Refusal::field("destination", format!("{error}; {fix}"))
+            let detail = format!("{error}; {fix}");
+            Refusal::field("destination", detail).with_key(ErrorKey::DestinationFailed)
         };
         OffsiteStore::open(&settings.destination)
             .map_err(refused)?

@@ -8,6 +8,7 @@ use greenroom_auth::password::check_strength;
 use greenroom_auth::rate_limiter::{AuthAttempt, ClientNetwork};
 use greenroom_auth::totp;
 use greenroom_domain::command::{AccountCommand, Command, SecondFactor, SessionCommand};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::SessionId;
 use greenroom_domain::limit;
 use greenroom_domain::person::{Person, Session};
@@ -150,7 +151,7 @@ pub(crate) async fn change_password(
         let current = &write.body.current_password;
         verify_password(&app, &person, current, "current_password").await?;
         let strength = check_strength(new, person.shown_email().as_str(), &[&person.display_name]);
-        strength.map_err(|error| Refusal::field("new_password", error.detail))?;
+        strength.map_err(|error| error.about("new_password"))?;
         let password_hash = app.passwords.hash(new.clone()).await?;
         let keep = write.caller.session();
         Ok(AccountCommand::ChangePassword { person: person.id, password_hash, keep }.into())
@@ -195,7 +196,7 @@ pub(crate) async fn confirm_totp(
     let enrollment = enrollment.ok_or_else(|| Refusal::conflict("set up a second factor first"))?;
     let step = totp::step_by(&enrollment.secret, &write.body.code, app.replica.clocks());
     let detail = "this code is wrong or has expired; check the clock of your device";
-    let step = step.ok_or_else(|| Refusal::field("code", detail))?;
+    let step = step.ok_or_else(|| Refusal::field("code", detail).with_key(ErrorKey::CodeWrong))?;
     let codes =
         totp::recovery_codes().map_err(|e| Fault::new("cannot generate recovery codes", e))?;
     let recovery = codes.iter().map(|code| hash_token(&totp::plain(code))).collect();
@@ -278,7 +279,8 @@ async fn verify_password(
     let found = app.replica.read(move |db| query::person::by_email(db, &email)).await?;
     let hash = found.and_then(|(_, hash)| hash);
     if !app.passwords.verify(bounded_password(password), hash).await? {
-        return Err(Refusal::field(field, "this is not the password of this account").into());
+        let detail = "this is not the password of this account";
+        return Err(Refusal::field(field, detail).with_key(ErrorKey::PasswordWrong).into());
     }
     Ok(())
 }

@@ -11,6 +11,7 @@ use greenroom_domain::booking::standing::LinkEndReason;
 use greenroom_domain::command::{
     AccountCommand, ApplicationCommand, Command, CommandOutcome, SessionCommand,
 };
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::interview::InterviewState;
 use greenroom_domain::limit;
@@ -221,7 +222,8 @@ async fn accept_command(
     }
     let Some(password) = body.password.as_ref().filter(|_| sets_password) else {
         if guest_interview.is_none() {
-            return Err(Refusal::field("password", "choose a password").into());
+            let detail = "choose a password";
+            return Err(Refusal::field("password", detail).with_key(ErrorKey::Required).into());
         }
         if display_name.as_ref().is_some_and(|name| *name != person.display_name) {
             crate::rename_limit::count(app, person.id).await?;

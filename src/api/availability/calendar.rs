@@ -6,6 +6,7 @@ use axum::Json;
 use axum::extract::State;
 use greenroom_domain::availability::{AvailabilityCommand, CalendarProblem, CalendarSummary};
 use greenroom_domain::command::Command;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::PersonId;
 use greenroom_domain::person::Person;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
@@ -92,15 +93,17 @@ async fn connect_command(app: &SharedApp, owner: &Person, url: &str) -> Result<C
 }
 
 fn error(problem: CalendarProblem) -> ApiError {
-    let code = match problem {
-        CalendarProblem::InvalidAddress
-        | CalendarProblem::HostNotAllowed
-        | CalendarProblem::Redirected => RefusalCode::InputInvalid,
-        CalendarProblem::Unreachable | CalendarProblem::Refused => RefusalCode::InputUnreadable,
-        CalendarProblem::NotACalendar => RefusalCode::InputUnsupportedType,
-        CalendarProblem::TooLarge => RefusalCode::InputTooLarge,
+    use RefusalCode::{InputInvalid, InputTooLarge, InputUnreadable, InputUnsupportedType};
+    let (code, key) = match problem {
+        CalendarProblem::InvalidAddress => (InputInvalid, ErrorKey::CalendarAddress),
+        CalendarProblem::HostNotAllowed => (InputInvalid, ErrorKey::CalendarHostNotAllowed),
+        CalendarProblem::Redirected => (InputInvalid, ErrorKey::CalendarRedirected),
+        CalendarProblem::Unreachable => (InputUnreadable, ErrorKey::CalendarUnreachable),
+        CalendarProblem::Refused => (InputUnreadable, ErrorKey::CalendarRefused),
+        CalendarProblem::NotACalendar => (InputUnsupportedType, ErrorKey::NotACalendar),
+        CalendarProblem::TooLarge => (InputTooLarge, ErrorKey::CalendarTooLarge),
     };
-    Refusal { code, ..Refusal::field("url", problem.detail()) }.into()
+    Refusal { code, ..Refusal::field("url", problem.detail()).with_key(key) }.into()
 }
 
 pub(crate) async fn refresh(

@@ -3,6 +3,7 @@
 use axum::Json;
 use axum::extract::State;
 use greenroom_domain::availability::{AvailabilityCommand, DAYS_OFF_MAX, DayOff};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::refusal::Refusal;
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::Reply;
@@ -47,7 +48,8 @@ pub(crate) async fn change(
 
 fn validated(field: &str, entries: &[DayOff]) -> Result<Vec<DayOff>, Refusal> {
     if entries.len() > DAYS_OFF_MAX {
-        return Err(Refusal::field(field, format!("list at most {DAYS_OFF_MAX} entries")));
+        let detail = format!("list at most {DAYS_OFF_MAX} entries");
+        return Err(Refusal::field(field, detail).with_key(ErrorKey::TooMany { max: DAYS_OFF_MAX }));
     }
     let each = entries.iter().enumerate().map(|(n, off)| off.validate(&format!("{field}[{n}]")));
     each.collect::<Result<_, _>>().map_err(Refusal::from)

@@ -4,6 +4,7 @@ use axum::Json;
 use axum::extract::State;
 use greenroom_config::calendar::CalendarHost;
 use greenroom_domain::availability::{AvailabilityCommand, CALENDAR_HOSTS_MAX};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::refusal::Refusal;
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::Reply;
@@ -54,8 +55,14 @@ pub(crate) async fn change(
 
 fn normalised(field: &'static str, hosts: &[String]) -> Result<Vec<String>, Refusal> {
     if hosts.len() > CALENDAR_HOSTS_MAX {
-        return Err(Refusal::field(field, format!("list at most {CALENDAR_HOSTS_MAX} hosts")));
+        let detail = format!("list at most {CALENDAR_HOSTS_MAX} hosts");
+        let key = ErrorKey::TooMany { max: CALENDAR_HOSTS_MAX };
+        return Err(Refusal::field(field, detail).with_key(key));
     }
     let parse = |text: &String| CalendarHost::parse_narrow(text).map(|host| host.to_string());
-    hosts.iter().map(parse).collect::<Result<_, _>>().map_err(|why| Refusal::field(field, why))
+    hosts
+        .iter()
+        .map(parse)
+        .collect::<Result<_, _>>()
+        .map_err(|why| Refusal::field(field, why).with_key(ErrorKey::NotACalendarHost))
 }

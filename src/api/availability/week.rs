@@ -3,6 +3,7 @@
 use axum::Json;
 use axum::extract::{Query, State};
 use greenroom_domain::availability::{DayOff, Period, Zone, periods, weekday};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::{Day, Time};
@@ -59,7 +60,10 @@ pub(crate) async fn get(
     let person = caller.person()?.id;
     let parse = |date: String| {
         let day = Time::parse(&format!("{date}T00:00:00Z")).map(Time::day);
-        day.ok_or_else(|| Refusal::field("from", "must be a date, such as 2027-03-22"))
+        day.ok_or_else(|| {
+            Refusal::field("from", "must be a date, such as 2027-03-22")
+                .with_key(ErrorKey::NotADate)
+        })
     };
     let first = params.from.map(parse).transpose()?;
     let now = app.replica.now();

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use greenroom_domain::appointment::Appointment;
 use greenroom_domain::booking::{BookingOffer, DAYS_AHEAD_MAX, NOTICE_HOURS_MAX, TIMES_MAX};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::person::Person;
 use greenroom_domain::pipeline::SELECTION_MAX;
@@ -69,21 +70,26 @@ impl BookingLinksBody {
     ) -> Result<CheckedOffer, ApiError> {
         let position = existing(app, viewer, position_id(position)?).await?.position;
         let round = position.round(&self.round).cloned();
-        let round = round.ok_or_else(|| wrong("round", "is not a round of this position"))?;
+        let round = round.ok_or_else(|| {
+            wrong("round", "is not a round of this position").with_key(ErrorKey::UnknownRound)
+        })?;
         let candidates = distinct(self.candidate.iter().chain(&self.candidates));
         if !(1..=SELECTION_MAX).contains(&candidates.len()) {
             let detail = format!("choose 1 to {SELECTION_MAX} candidates");
-            return Err(wrong("candidate", detail).into());
+            let key = ErrorKey::CandidateCount { max: SELECTION_MAX };
+            return Err(wrong("candidate", detail).with_key(key).into());
         }
         let usual = panel::of_round(app, position.id, &round).await?;
         let interviewers = distinct(self.interviewers.as_ref().unwrap_or(&usual));
         let members = BTreeSet::from_iter(interviewers.iter().copied());
         panel::check_size(&members)?;
-        if let Some(why) = panel::unfit(app, Some(position.id), &members).await? {
-            return Err(wrong("interviewers", why).into());
+        if let Some(error) = panel::unfit(app, Some(position.id), &members).await? {
+            return Err(error.into());
         }
         if self.notice_hours > NOTICE_HOURS_MAX {
-            return Err(wrong("notice_hours", format!("must be at most {NOTICE_HOURS_MAX}")).into());
+            let detail = format!("must be at most {NOTICE_HOURS_MAX}");
+            let key = ErrorKey::OutOfRange { min: 0, max: NOTICE_HOURS_MAX as usize };
+            return Err(wrong("notice_hours", detail).with_key(key).into());
         }
         let times = Vec::from_iter(BTreeSet::from_iter(self.times.iter().copied()));
         let (from, until) = self.days(&times, app.replica.now())?;
@@ -105,20 +111,26 @@ impl BookingLinksBody {
         let latest = Day(now.day().0 + DAYS_AHEAD_MAX);
         if let (Some(first), Some(last)) = (times.first(), times.last()) {
             if times.len() > TIMES_MAX {
-                return Err(wrong("times", format!("choose at most {TIMES_MAX} times")));
+                let detail = format!("choose at most {TIMES_MAX} times");
+                return Err(wrong("times", detail).with_key(ErrorKey::TooMany { max: TIMES_MAX }));
             }
             if *first < now || last.day() > latest {
-                return Err(wrong("times", "choose times in the future, at most a year ahead"));
+                let detail = "choose times in the future, at most a year ahead";
+                return Err(wrong("times", detail).with_key(ErrorKey::NotInNextYear));
             }
             return Ok((first.day(), last.day()));
         }
-        let from = self.from.ok_or_else(|| wrong("from", "is required"))?;
-        let until = self.until.ok_or_else(|| wrong("until", "is required"))?;
+        let from =
+            self.from.ok_or_else(|| wrong("from", "is required").with_key(ErrorKey::Required))?;
+        let until =
+            self.until.ok_or_else(|| wrong("until", "is required").with_key(ErrorKey::Required))?;
         if until < from {
-            return Err(wrong("until", "must not be before the first day"));
+            let detail = "must not be before the first day";
+            return Err(wrong("until", detail).with_key(ErrorKey::BeforeFirstDay));
         }
         if !(earliest..=latest).contains(&until) {
-            return Err(wrong("until", "must be in the future, at most a year ahead"));
+            let detail = "must be in the future, at most a year ahead";
+            return Err(wrong("until", detail).with_key(ErrorKey::NotInNextYear));
         }
         Ok((from.max(earliest), until))
     }

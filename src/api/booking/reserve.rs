@@ -8,6 +8,7 @@ use greenroom_domain::appointment::Appointment;
 use greenroom_domain::appointment::format::{FormatCommand, InterviewFormat, phone_number};
 use greenroom_domain::booking::{BookingCommand, ChosenSlot, InterviewDraft, not_free};
 use greenroom_domain::command::{Command, CommandOutcome, InterviewCommand};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::InterviewId;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Time;
@@ -123,7 +124,7 @@ async fn choose(
 ) -> Result<ChosenSlot, ApiError> {
     if body.time_zone.as_deref().is_some_and(|zone| !is_zone(zone)) {
         let detail = "is not a known time zone; choose another, such as Europe/Berlin";
-        return Err(Refusal::field("time_zone", detail).into());
+        return Err(Refusal::field("time_zone", detail).with_key(ErrorKey::UnknownTimeZone).into());
     }
     refresh_calendars(app, active, availability::BEFORE_BOOKING_MS).await?;
     reminders::sync_email_setting(app).await?;

@@ -4,6 +4,7 @@ use axum::Json;
 use axum::extract::{Path, Query, State};
 use greenroom_cluster::fresh;
 use greenroom_domain::band::Band;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::group::hand_in::{
     COMMENT_BYTES_MAX, CoachComment, CommentContent, HandInCommand,
 };
@@ -107,7 +108,8 @@ fn checked(draft: &CommentDraft, review: &PracticeReview) -> Result<CommentConte
     let reply = follow_ups.find(|it| it.answer_id == answer_id).and_then(|it| it.text.as_ref());
     let words = answer.map(|it| &it.text).or(reply);
     if answer_id.is_some() && words.is_none() {
-        return Err(Refusal::field("answer_id", "this answer is not in the hand-in; reload it"));
+        let detail = "this answer is not in the hand-in; reload it";
+        return Err(Refusal::field("answer_id", detail).with_key(ErrorKey::Stale));
     }
     if band.is_some() && answer.is_none() {
         return Err(Refusal::field("band", "a grade needs the answer_id of a question's answer"));
@@ -115,7 +117,10 @@ fn checked(draft: &CommentDraft, review: &PracticeReview) -> Result<CommentConte
     match (from, to, words) {
         (None, None, _) => {}
         (Some(from), Some(to), Some(all)) if from < to && to as usize <= all.chars().count() => {}
-        _ => return Err(Refusal::field("to", "from and to must mark some words of the answer")),
+        _ => {
+            return Err(Refusal::field("to", "from and to must mark some words of the answer")
+                .with_key(ErrorKey::NothingSelected));
+        }
     }
     Ok(CommentContent { answer_id, from, to, text, band })
 }

@@ -3,6 +3,7 @@
 use axum::Json;
 use axum::extract::{Path, State};
 use greenroom_domain::coaching::{ChosenRubric, RubricSource};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::group::assignment::QUESTIONS_MAX;
 use greenroom_domain::id::PersonId;
 use greenroom_domain::job_ad::{AD_BYTES_MAX, JobQuestion};
@@ -81,8 +82,8 @@ pub(super) async fn pin(
     let mut texts = questions.clone();
     for id in question_ids.iter().take(QUESTIONS_MAX + 1) {
         let detail = "one of these questions is not in your list; reload the list";
-        let entry =
-            question_in(&library, id).map_err(|_| Refusal::field("question_ids", detail))?;
+        let entry = question_in(&library, id)
+            .map_err(|_| Refusal::field("question_ids", detail).with_key(ErrorKey::Stale))?;
         texts.push(entry.wording.text.clone());
     }
     if texts.is_empty() {
@@ -90,7 +91,8 @@ pub(super) async fn pin(
     }
     if !(1..=QUESTIONS_MAX).contains(&texts.len()) {
         let detail = format!("give 1 to {QUESTIONS_MAX} questions");
-        return Err(Refusal::field("questions", detail).into());
+        let key = ErrorKey::QuestionCount { max: QUESTIONS_MAX };
+        return Err(Refusal::field("questions", detail).with_key(key).into());
     }
     let mut pinned = Vec::new();
     for (id, text) in saved::typed("questions", &texts)? {
@@ -113,7 +115,9 @@ async fn rubric(
     let text = &entry.wording.text;
     if entry.kits.first().is_some_and(|kit| kit.is_code) {
         let detail = "a hand-in has no code, so a programming problem cannot be set; remove it";
-        return Err(Refusal::field("questions", detail).into());
+        return Err(Refusal::field("questions", detail)
+            .with_key(ErrorKey::CodeInAssignment)
+            .into());
     }
     if is_open_to_members(app, entry).await? {
         let found = QuestionRubric::of(app, library, entry, None).await?;

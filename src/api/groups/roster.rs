@@ -6,6 +6,7 @@ use axum::response::Response;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use greenroom_domain::csv::CsvWriter;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::group::GroupRole;
 use greenroom_domain::group::assignment::{Assignment, AssignmentState};
 use greenroom_domain::group::hand_in::Progress;
@@ -106,7 +107,10 @@ pub(crate) async fn show(
     let assignment = assignment_for(&app, coach, id, GroupPermission::Coach).await?;
     let (coach, paging) = (coach.id, Paging::of(asked.limit, asked.cursor));
     let (after, limit) = (paging.cursor::<Cursor>()?.map(|it| it.0), paging.limit()?);
-    let unknown = || Refusal::field("question", "no such question; they are counted from 0");
+    let unknown = || {
+        Refusal::field("question", "no such question; they are counted from 0")
+            .with_key(ErrorKey::Stale)
+    };
     let question = asked.question.map(|n| assignment.questions.get(n).cloned().ok_or_else(unknown));
     let question = question.transpose()?;
     let read = move |db: &Connection| {

@@ -4,6 +4,7 @@ use axum::Json;
 use axum::extract::{Path, Query, State};
 use axum::http::Method;
 use greenroom_cluster::fresh;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::group::{
     DOMAINS_MAX, Group, GroupChange, GroupCommand, GroupRole, SEATS, SEATS_MAX,
 };
@@ -226,13 +227,16 @@ fn checked_seats(seats: u32) -> Result<u32, Refusal> {
     if (1..=SEATS_MAX).contains(&seats) {
         return Ok(seats);
     }
-    Err(Refusal::field("seats", format!("give 1 to {SEATS_MAX} seats")))
+    let key = ErrorKey::OutOfRange { min: 1, max: SEATS_MAX as usize };
+    Err(Refusal::field("seats", format!("give 1 to {SEATS_MAX} seats")).with_key(key))
 }
 
 /// Accepts a domain with a leading `@` too, as people write it.
 fn checked_domains(domains: &[String]) -> Result<Vec<String>, Refusal> {
     if domains.len() > DOMAINS_MAX {
-        return Err(Refusal::field("domains", format!("give at most {DOMAINS_MAX} domains")));
+        let detail = format!("give at most {DOMAINS_MAX} domains");
+        let key = ErrorKey::TooMany { max: DOMAINS_MAX };
+        return Err(Refusal::field("domains", detail).with_key(key));
     }
     let checked = |domain: &String| {
         let domain = Email::normalize(domain.trim().trim_start_matches(['@', '*', '.']));
@@ -240,7 +244,8 @@ fn checked_domains(domains: &[String]) -> Result<Vec<String>, Refusal> {
         if has_only_labels && Email::new("domains", &format!("a@{domain}")).is_ok() {
             return Ok(domain);
         }
-        Err(Refusal::field("domains", "give only the part after the @, such as example.edu"))
+        let detail = "give only the part after the @, such as example.edu";
+        Err(Refusal::field("domains", detail).with_key(ErrorKey::NotADomain))
     };
     domains.iter().map(checked).collect()
 }

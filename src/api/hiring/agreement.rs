@@ -9,6 +9,7 @@ use std::num::NonZeroUsize;
 
 use axum::Json;
 use axum::extract::{Query, State};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::limit;
 use greenroom_domain::permission::{AccessRequest, CardPermission, may};
@@ -229,7 +230,7 @@ fn parse_time_bound(field: &str, value: Option<&str>, end: bool) -> Result<Optio
         Some(day) => Ok(Some(day.plus_ms(next))),
         None => {
             let detail = "must be a date such as 2027-01-31, or a time (RFC 3339)";
-            Err(Refusal::field(field, detail))
+            Err(Refusal::field(field, detail).with_key(ErrorKey::NotADate))
         }
     }
 }

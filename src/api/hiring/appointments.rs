@@ -9,6 +9,7 @@ use axum::response::Response;
 use greenroom_cluster::fresh;
 use greenroom_domain::appointment::Appointment;
 use greenroom_domain::command::{CommandOutcome, InterviewCommand};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::permission::RoomPermission;
 use greenroom_domain::pipeline::CandidateStatus;
@@ -188,7 +189,9 @@ pub(crate) async fn schedule(
     let stored = existing(&app, viewer, position_id(&id)?).await?;
     let (position, body) = (&stored.position, &write.body);
     let round = position.round(&body.round);
-    let round = round.ok_or_else(|| wrong("round", "is not a round of this position"))?;
+    let round = round.ok_or_else(|| {
+        wrong("round", "is not a round of this position").with_key(ErrorKey::UnknownRound)
+    })?;
     let usual = panel::of_round(&app, position.id, round).await?;
     let panel_members = BTreeSet::from_iter(body.interviewers.clone().unwrap_or(usual));
     let input = AppointmentInput {
@@ -207,15 +210,12 @@ pub(crate) async fn schedule(
     panel::check_size(&panel_members)?;
     errors.extend(body.lead.and_then(|lead| panel::check_lead(lead, &panel_members).err()));
     if panel_members.contains(&body.candidate) {
-        errors.push(wrong("interviewers", "the candidate cannot be their own interviewer"));
+        let detail = "the candidate cannot be their own interviewer";
+        errors.push(wrong("interviewers", detail).with_key(ErrorKey::CandidateAsInterviewer));
     }
     let (for_position, candidate) = (position.id, body.candidate);
     errors.extend(check_candidate(&app, viewer.id, for_position, candidate).await?);
-    errors.extend(
-        panel::unfit(&app, Some(for_position), &panel_members)
-            .await?
-            .map(|why| wrong("interviewers", why)),
-    );
+    errors.extend(panel::unfit(&app, Some(for_position), &panel_members).await?);
     if !errors.is_empty() {
         return Err(Refusal::fields(errors).into());
     }
@@ -257,16 +257,20 @@ async fn check_candidate(
 ) -> Result<Option<FieldError>, ApiError> {
     let read = move |db: &query::Connection| {
         let Some(application) = query::pipeline::application(db, position, person)? else {
-            return Ok(Some("is not a candidate for this position; add them first"));
+            let detail = "is not a candidate for this position; add them first";
+            return Ok(Some((detail, ErrorKey::NotACandidate)));
         };
         let status = application.status_for(viewer).map(|stored| stored.status);
         let is_final = status.is_some_and(CandidateStatus::is_decision)
             && !query::position_access::may_decide(db, viewer, Some(position))?;
         Ok(is_final.then_some(if status == Some(CandidateStatus::Rejected) {
-            "was rejected; ask a decision maker to return them to the pipeline"
+            let detail = "was rejected; ask a decision maker to return them to the pipeline";
+            (detail, ErrorKey::CandidateRejected)
         } else {
-            "has answered an offer; ask a decision maker to return them to the pipeline"
+            let detail =
+                "has answered an offer; ask a decision maker to return them to the pipeline";
+            (detail, ErrorKey::CandidateAnsweredOffer)
         }))
     };
-    Ok(app.replica.read(read).await?.map(|why| wrong("candidate", why)))
+    Ok(app.replica.read(read).await?.map(|(why, key)| wrong("candidate", why).with_key(key)))
 }

@@ -1,6 +1,7 @@
 //! Exports one candidate's full record for a position as JSON, CSV or printable HTML.
 
 use axum::extract::{Path, Query, State};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::interview::InterviewState;
 use greenroom_domain::kit::Competency;
@@ -223,7 +224,11 @@ pub(crate) async fn show(
             greenroom_export::table(&candidate_record::rows(&value()?)),
         ),
         "html" => ("text/html; charset=utf-8", "html", candidate_record::page(&value()?)),
-        _ => return Err(Refusal::field("format", "must be json, csv or html").into()),
+        _ => {
+            return Err(Refusal::field("format", "must be json, csv or html")
+                .with_key(ErrorKey::NotAChoice)
+                .into());
+        }
     };
     let name = format!("candidate-{person}.{extension}");
     Ok(Reply::unchecked(attachment(&name, kind, body), false))

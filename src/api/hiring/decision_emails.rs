@@ -7,6 +7,7 @@ use axum::Json;
 use axum::extract::{Path, Query, State};
 use greenroom_cluster::fresh;
 use greenroom_domain::command::{DecisionEmail, ScheduleCommand};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::mail::first_name;
 use greenroom_domain::person::Person;
@@ -164,7 +165,11 @@ fn with_first_names(
 
 fn check_count(field: &str, count: usize) -> Result<(), FieldError> {
     let detail = format!("at most {CANDIDATES_MAX} candidates at once; make several requests");
-    if count > CANDIDATES_MAX { Err(wrong(field, detail)) } else { Ok(()) }
+    if count > CANDIDATES_MAX {
+        Err(wrong(field, detail).with_key(ErrorKey::CandidateCount { max: CANDIDATES_MAX }))
+    } else {
+        Ok(())
+    }
 }
 
 fn validate_emails(emails: &[DecisionEmailBody]) -> Result<Vec<DecisionEmail>, FieldError> {
@@ -176,7 +181,7 @@ fn validate_emails(emails: &[DecisionEmailBody]) -> Result<Vec<DecisionEmail>, F
     let check = |(n, email): (usize, &DecisionEmailBody)| {
         let field = |name| format!("emails[{n}].{name}");
         if !seen.insert(email.person_id) {
-            return Err(wrong(&field("person_id"), "is listed twice"));
+            return Err(wrong(&field("person_id"), "is listed twice").with_key(ErrorKey::Duplicate));
         }
         let subject = in_one_line(&email.subject);
         Ok(DecisionEmail {

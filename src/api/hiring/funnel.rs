@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 
 use axum::Json;
 use axum::extract::{Query, State};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::PositionId;
 use greenroom_domain::position::Position;
 use greenroom_domain::refusal::Refusal;
@@ -114,7 +115,8 @@ pub(crate) async fn show(
     let since = params.since.unwrap_or_default();
     let is_month = since.len() == 7 && Time::parse(&format!("{since}-01T00:00:00Z")).is_some();
     if !since.is_empty() && !is_month {
-        return Err(Refusal::field("since", "must be a month, such as 2027-03").into());
+        let detail = "must be a month, such as 2027-03";
+        return Err(Refusal::field("since", detail).with_key(ErrorKey::NotADate).into());
     }
     let selected = params.position_id.filter(|id| !id.is_empty()).map(|id| id.parse());
     let selected: Option<PositionId> =

@@ -11,6 +11,7 @@ use greenroom_cluster::fresh;
 use greenroom_domain::appointment::format::InterviewFormat;
 use greenroom_domain::candidate_requests::{Adjustments, Demographics, Ethnicity, Sex};
 use greenroom_domain::command::{CandidateCommand, InterviewCommand};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{ContestId, InterviewId, PersonId};
 use greenroom_domain::interview::MemberRole;
 use greenroom_domain::limit;
@@ -218,7 +219,7 @@ pub(crate) async fn contest(
     let own = app.replica.read(read).await?;
     if !own.iter().any(|item| item.seq == seq && item.text.contains(&passage)) {
         let detail = "this passage is not in your transcript at that event";
-        return Err(Refusal::field("passage", detail).into());
+        return Err(Refusal::field("passage", detail).with_key(ErrorKey::PassageNotFound).into());
     }
     let contest = ContestId(fresh());
     let step =

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use greenroom_domain::application::PositionRole;
 use greenroom_domain::command::ScheduleCommand;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::interview::MemberRole;
 use greenroom_domain::limit;
@@ -33,18 +34,21 @@ pub(super) async fn change(
         check_size(&requested)?;
     }
     if add.iter().any(|id| room.part(*id) == Some(MemberRole::Candidate)) {
-        return Err(wrong("interviewers", "the candidate cannot be their own interviewer").into());
+        let detail = "the candidate cannot be their own interviewer";
+        return Err(wrong("interviewers", detail)
+            .with_key(ErrorKey::CandidateAsInterviewer)
+            .into());
     }
-    if let Some(why) = unfit(app, position, &add).await? {
-        return Err(wrong("interviewers", why).into());
+    if let Some(error) = unfit(app, position, &add).await? {
+        return Err(error.into());
     }
     let successor = interviewers.and_then(<[PersonId]>::first).copied();
     let lead = lead.or(successor.filter(|_| remove.contains(&room.plan.owner)));
     let lead = lead.filter(|lead| !room.is_owner(*lead) || remove.contains(lead));
     if let Some(lead) = lead {
         check_lead(lead, &requested)?;
-        if let Some(why) = unfit(app, position, &BTreeSet::from([lead])).await? {
-            return Err(wrong("lead", why).into());
+        if let Some(error) = unfit(app, position, &BTreeSet::from([lead])).await? {
+            return Err(error.about("lead").into());
         }
     }
     let (interview, add) = (room.plan.id, add.into_iter().collect());
@@ -59,9 +63,11 @@ pub(super) fn is_unchanged(step: &ScheduleCommand) -> bool {
 
 pub(crate) fn check_size(panel: &BTreeSet<PersonId>) -> Result<(), FieldError> {
     match panel.len() {
-        0 => Err(wrong("interviewers", "choose at least one interviewer")),
+        0 => Err(wrong("interviewers", "choose at least one interviewer")
+            .with_key(ErrorKey::InterviewerRequired)),
         1..=limit::INTERVIEWERS_MAX => Ok(()),
-        _ => Err(wrong("interviewers", format!("at most {}", limit::INTERVIEWERS_MAX))),
+        _ => Err(wrong("interviewers", format!("at most {}", limit::INTERVIEWERS_MAX))
+            .with_key(ErrorKey::TooManyPeople { max: limit::INTERVIEWERS_MAX })),
     }
 }
 
@@ -69,7 +75,7 @@ pub(super) fn check_lead(lead: PersonId, panel: &BTreeSet<PersonId>) -> Result<(
     if panel.contains(&lead) {
         Ok(())
     } else {
-        Err(wrong("lead", "must be one of the interviewers"))
+        Err(wrong("lead", "must be one of the interviewers").with_key(ErrorKey::LeadNotOnPanel))
     }
 }
 
@@ -78,17 +84,19 @@ pub(crate) async fn unfit(
     app: &SharedApp,
     position: Option<PositionId>,
     people: &BTreeSet<PersonId>,
-) -> Result<Option<String>, ApiError> {
+) -> Result<Option<FieldError>, ApiError> {
     let people = people.clone();
     let read = move |db: &Connection| {
         for id in people {
             if !query::person::by_id(db, id)?.as_ref().is_some_and(Person::can_interview) {
-                return Ok(Some(format!("{id} is not an interviewer")));
+                let error = wrong("interviewers", format!("{id} is not an interviewer"));
+                return Ok(Some(error.with_key(ErrorKey::NotAnInterviewer)));
             }
             if query::position_access::role(db, id, position)? == PositionRole::Applicant {
-                return Ok(Some(format!(
-                    "{id} is a candidate for this position; choose another interviewer"
-                )));
+                let detail =
+                    format!("{id} is a candidate for this position; choose another interviewer");
+                let error = wrong("interviewers", detail);
+                return Ok(Some(error.with_key(ErrorKey::CandidateAsInterviewer)));
             }
         }
         Ok(None)

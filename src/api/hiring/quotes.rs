@@ -2,6 +2,7 @@
 
 use axum::extract::{Path, State};
 use greenroom_cluster::fresh;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{InterviewId, QuoteId};
 use greenroom_domain::permission::CardPermission;
 use greenroom_domain::quote::{QUOTE_CHARS_MAX, QUOTE_PARTS_MAX, Quote, QuoteCommand, QuotePart};
@@ -78,17 +79,17 @@ pub(crate) async fn remove(
 impl QuoteBody {
     fn check(&self, access: &CardAccess) -> Result<(), Refusal> {
         if !access.competencies().iter().any(|known| known.id == self.competency) {
-            return Err(Refusal::field(
-                "competency",
-                "is not a competency of this interview's kit",
-            ));
+            let detail = "is not a competency of this interview's kit";
+            let key = ErrorKey::UnknownCompetency;
+            return Err(Refusal::field("competency", detail).with_key(key));
         }
         if self.text.trim().is_empty() {
-            return Err(Refusal::field("text", "is empty; select the words to quote"));
+            let detail = "is empty; select the words to quote";
+            return Err(Refusal::field("text", detail).with_key(ErrorKey::NothingSelected));
         }
         if self.parts.is_empty() || self.parts.iter().any(|part| part.from >= part.to) {
             let detail = "needs at least one range, each with `from` below `to`";
-            return Err(Refusal::field("parts", detail));
+            return Err(Refusal::field("parts", detail).with_key(ErrorKey::NothingSelected));
         }
         let chars: u64 = self.parts.iter().map(|part| u64::from(part.to - part.from)).sum();
         if self.parts.len() > QUOTE_PARTS_MAX || chars > QUOTE_CHARS_MAX as u64 {
@@ -96,7 +97,9 @@ impl QuoteBody {
                 "a quote has at most {QUOTE_PARTS_MAX} lines and {QUOTE_CHARS_MAX} characters; \
                  select fewer words"
             );
-            return Err(Refusal::field("parts", detail));
+            let key =
+                ErrorKey::QuoteTooLong { lines: QUOTE_PARTS_MAX, characters: QUOTE_CHARS_MAX };
+            return Err(Refusal::field("parts", detail).with_key(key));
         }
         Ok(())
     }
@@ -106,7 +109,7 @@ impl QuoteBody {
         let first = &lines.first().ok_or_else(other_words)?.line;
         if lines.iter().any(|other| other.line.by != first.by) {
             let detail = "a quote has one speaker; quote each person separately";
-            return Err(Refusal::field("parts", detail));
+            return Err(Refusal::field("parts", detail).with_key(ErrorKey::QuoteHasTwoSpeakers));
         }
         if !lines.is_sorted_by(|a, b| (a.line.at, a.range.seq) < (b.line.at, b.range.seq)) {
             let detail = "must be in order of speaking, with one range for each line";

@@ -14,6 +14,7 @@ use greenroom_auth::rate_limiter::ClientNetwork;
 use greenroom_auth::rate_limiter::applications::{ApplicationLimit, mailbox, with_plain_domain};
 use greenroom_cluster::fresh;
 use greenroom_domain::appointment::format::phone_number;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::intake::{
     ANSWER_CHARS_MAX, ApplicationAnswer, ApplicationQuestion, CandidateWithCv, IntakeCommand,
@@ -206,19 +207,23 @@ fn checked_answers(
         let text = index.map(|index| given.remove(index).answer).unwrap_or_default();
         let answer = limited("answers", &text, ANSWER_CHARS_MAX)?;
         if !answer.is_empty() {
-            let refusal =
-                |takes| Refusal::field("answers", format!("“{}” takes {takes}", question.text));
+            let refusal = |takes| {
+                let detail = format!("“{}” takes {takes}", question.text);
+                Refusal::field("answers", detail).with_key(question.refusal_key())
+            };
             let answer = question.accept(&answer).map_err(refusal)?;
             answers.push(ApplicationAnswer { question: question.text.clone(), answer });
         } else if question.required {
             let detail = format!("“{}” must be answered", question.text);
-            return Err(Refusal::field("answers", detail).into());
+            let key = ErrorKey::AnswerRequired { question: question.text.clone() };
+            return Err(Refusal::field("answers", detail).with_key(key).into());
         }
     }
     if given.is_empty() {
         Ok(answers)
     } else {
-        Err(Refusal::field("answers", "the questions have changed; load them again").into())
+        let detail = "the questions have changed; load them again";
+        Err(Refusal::field("answers", detail).with_key(ErrorKey::QuestionsChanged).into())
     }
 }
 
@@ -226,7 +231,11 @@ fn open_link(app: &SharedApp, token: &str) -> Result<ApplicationLink, Refusal> {
     let detail = "this link is incomplete or has expired; request another on the application page";
     ApplicationLink::open(&app.secrets, token.trim())
         .filter(|link| app.replica.now() < link.issued_at.plus_ms(LINK_MS))
-        .ok_or_else(|| Refusal::new(RefusalCode::NotFound, detail).about("token"))
+        .ok_or_else(|| {
+            Refusal::new(RefusalCode::NotFound, detail)
+                .about("token")
+                .with_key(ErrorKey::ApplicationLinkExpired)
+        })
 }
 
 /// Refuses a used link whose application is no longer stored under its address.

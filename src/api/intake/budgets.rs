@@ -8,6 +8,7 @@ use greenroom_auth::rate_limiter::applications::mailbox;
 use greenroom_auth::rate_limiter::daily_usage::{self, Counter};
 use greenroom_domain::availability::DAY_MS;
 use greenroom_domain::budget::{Budget, Exhausted, Usage};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::intake::{CV_BYTES_COUNTED_MIN, DAILY_BYTES_MAX};
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_http::error::ApiError;
@@ -85,8 +86,11 @@ pub(super) async fn charge_upload(
         UPLOADS.admit(Usage { total, own }, amount).map(|()| usage.add(&holders, amount as i64))
     })
     .map_err(|why| {
-        let field = if why == Exhausted::Share { "network" } else { "position_id" };
-        Refusal::new(RefusalCode::RateLimited, detail(why)).about(field).into()
+        let (field, key) = match why {
+            Exhausted::Share => ("network", ErrorKey::ApplicationsFullForNetwork),
+            Exhausted::Total => ("position_id", ErrorKey::ApplicationsFull),
+        };
+        Refusal::new(RefusalCode::RateLimited, detail(why)).about(field).with_key(key).into()
     })
 }
 

@@ -5,6 +5,7 @@ use std::time::{Duration, Instant};
 use axum::Json;
 use axum::extract::{Query, State};
 use greenroom_domain::command::{CommandOutcome, Envelope};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::intake::IntakeCommand;
 use greenroom_domain::refusal::Refusal;
@@ -91,7 +92,8 @@ pub(crate) async fn complete_index(app: &SharedApp) -> Result<(), ApiError> {
     while !app.replica.read(is_complete).await? {
         if started_at.elapsed() > INDEXING_TIMEOUT {
             let detail = "the search index is still being built; try again to continue it";
-            return Err(Refusal::conflict(detail).about("search_index").into());
+            let key = ErrorKey::IndexNotReady;
+            return Err(Refusal::conflict(detail).about("search_index").with_key(key).into());
         }
         let command = IntakeCommand::ContinueIndexing {}.into();
         let outcome =

@@ -5,6 +5,7 @@ mod listing;
 use axum::Json;
 use axum::extract::{Path, State};
 use greenroom_domain::command::{Command, PipelineCommand};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::intake::{
     ApplicationAnswer, ApplicationPage, ApplicationQuestion, IntakeCommand, NOTICE_CHARS_MAX,
@@ -169,17 +170,18 @@ fn changed(
     }
     let Some(questions) = &body.questions else { return Ok(page) };
     if questions.len() > QUESTIONS_MAX {
-        return Err(wrong("questions", format!("must be at most {QUESTIONS_MAX}")));
+        let key = ErrorKey::TooMany { max: QUESTIONS_MAX };
+        return Err(wrong("questions", format!("must be at most {QUESTIONS_MAX}")).with_key(key));
     }
     page.questions.clear();
     for (n, question) in questions.iter().enumerate() {
         let field = format!("questions[{n}].text");
         let text = limited(&field, &in_one_line(&question.text), QUESTION_CHARS_MAX)?;
         if text.is_empty() {
-            return Err(wrong(&field, "must not be empty"));
+            return Err(wrong(&field, "must not be empty").with_key(ErrorKey::Required));
         }
         if page.questions.iter().any(|earlier| earlier.text == text) {
-            return Err(wrong(&field, "is a duplicate"));
+            return Err(wrong(&field, "is a duplicate").with_key(ErrorKey::Duplicate));
         }
         let options = options(&format!("questions[{n}].options"), question)?;
         page.questions.push(ApplicationQuestion { text, options, ..*question });
@@ -190,14 +192,18 @@ fn changed(
 fn options(field: &str, question: &ApplicationQuestion) -> Result<Vec<String>, FieldError> {
     match (question.kind.has_options(), question.options.len()) {
         (true, 2..=OPTIONS_MAX) | (false, 0) => {}
-        (true, _) => return Err(wrong(field, format!("must be 2 to {OPTIONS_MAX} options"))),
+        (true, _) => {
+            return Err(wrong(field, format!("must be 2 to {OPTIONS_MAX} options"))
+                .with_key(ErrorKey::OptionCount { max: OPTIONS_MAX }));
+        }
         (false, _) => return Err(wrong(field, "only a choice has options; remove them")),
     }
     let mut options = Vec::new();
     for option in &question.options {
         let option = limited(field, &in_one_line(option), OPTION_CHARS_MAX)?;
         if option.is_empty() || options.contains(&option) {
-            return Err(wrong(field, "must all differ, and none may be empty"));
+            let detail = "must all differ, and none may be empty";
+            return Err(wrong(field, detail).with_key(ErrorKey::OptionsNotDistinct));
         }
         options.push(option);
     }
@@ -208,7 +214,8 @@ fn options(field: &str, question: &ApplicationQuestion) -> Result<Vec<String>, F
 pub(super) fn limited(field: &str, text: &str, chars_max: usize) -> Result<String, FieldError> {
     let text = text.trim();
     if text.chars().count() > chars_max {
-        return Err(wrong(field, format!("must have at most {chars_max} characters")));
+        let key = ErrorKey::TooLong { max: chars_max };
+        return Err(wrong(field, format!("must have at most {chars_max} characters")).with_key(key));
     }
     optional_prose(field, text, text.len())
 }

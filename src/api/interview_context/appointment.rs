@@ -2,6 +2,7 @@
 
 use greenroom_auth::cluster_secrets::hash_token;
 use greenroom_domain::appointment::Appointment;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{InterviewId, PositionId};
 use greenroom_domain::kit::Kit;
 use greenroom_domain::position::PinnedKit;
@@ -43,7 +44,7 @@ pub(crate) fn checked(input: AppointmentInput<'_>) -> Result<Appointment, Refusa
     errors.extend(starts_at.err());
     if !is_zone(input.time_zone) {
         let detail = "is not a time zone; send an IANA name such as Europe/Berlin or Etc/UTC";
-        errors.push(wrong("time_zone", detail));
+        errors.push(wrong("time_zone", detail).with_key(ErrorKey::UnknownTimeZone));
     }
     if errors.is_empty() { Ok(appointment) } else { Err(Refusal::fields(errors)) }
 }

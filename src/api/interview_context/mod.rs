@@ -9,6 +9,7 @@ pub(crate) mod spoken_language;
 pub(crate) mod view;
 
 use greenroom_cluster::fresh;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{InterviewId, QuestionId};
 use greenroom_domain::interview::Question;
 use greenroom_domain::kit::KitQuestion;
@@ -55,7 +56,8 @@ pub(crate) fn interview_id(text: &str) -> Result<InterviewId, Refusal> {
 pub(crate) fn moment(field: &str, value: Option<&str>) -> Result<Option<Time>, FieldError> {
     let parse = |value: &str| {
         let detail = "not a time: expected RFC 3339, such as 2026-11-22T09:30:00Z";
-        Time::parse(value).ok_or_else(|| text_validation::wrong(field, detail))
+        Time::parse(value)
+            .ok_or_else(|| text_validation::wrong(field, detail).with_key(ErrorKey::NotADate))
     };
     value.map(parse).transpose()
 }

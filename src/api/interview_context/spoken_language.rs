@@ -1,6 +1,7 @@
 //! Turns the `spoken_language` field of a request into the command that stores it.
 
 use greenroom_domain::command::Command;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{InterviewId, PositionId};
 use greenroom_domain::refusal::FieldError;
 use greenroom_domain::spoken_language::LanguageCommand;
@@ -16,7 +17,8 @@ pub(crate) fn parse(text: Option<&str>) -> Result<Option<String>, FieldError> {
     match text.unwrap_or_default().trim().to_ascii_lowercase() {
         code if code.is_empty() => Ok(None),
         code if code == ANY_LANGUAGE || is_code(&code) => Ok(Some(code)),
-        _ => Err(wrong("spoken_language", "must be an ISO 639 code such as en or de, or auto")),
+        _ => Err(wrong("spoken_language", "must be an ISO 639 code such as en or de, or auto")
+            .with_key(ErrorKey::NotAChoice)),
     }
 }
 

@@ -6,6 +6,7 @@ use axum::Json;
 use axum::extract::{Path, Query, State};
 use greenroom_cluster::fresh;
 use greenroom_domain::command::{Command, CommandOutcome, InterviewCommand};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::id::{InterviewId, PersonId, QuestionId};
 use greenroom_domain::interview::{
@@ -211,7 +212,11 @@ async fn plan(
     let kind = match body.kind.as_str() {
         "practice" => InterviewKind::Practice,
         "live" => InterviewKind::Live,
-        _ => return Err(text_validation::wrong("kind", "must be practice or live").into()),
+        _ => {
+            return Err(text_validation::wrong("kind", "must be practice or live")
+                .with_key(ErrorKey::NotAChoice)
+                .into());
+        }
     };
     let is_practice = kind == InterviewKind::Practice;
     if !is_practice && may(person.role, AccessRequest::In(Permission::CreateLive)).is_err() {
@@ -274,7 +279,7 @@ async fn plan(
 }
 
 fn unknown_kit() -> FieldError {
-    text_validation::wrong("kit_id", "no such kit; GET /api/v1/kits")
+    text_validation::wrong("kit_id", "no such kit; GET /api/v1/kits").with_key(ErrorKey::UnknownKit)
 }
 
 fn questions(kit: Option<&Kit>, own: Option<&[String]>) -> Result<Vec<Question>, Refusal> {
@@ -285,7 +290,8 @@ fn questions(kit: Option<&Kit>, own: Option<&[String]>) -> Result<Vec<Question>,
         let field = format!("questions[{n}]");
         match text_validation::prose(&field, own, limit::QUESTION_BYTES_MAX) {
             Ok(text) if !texts.insert(text.clone()) => {
-                wrong.push(text_validation::wrong(&field, "is listed twice"));
+                let detail = "is listed twice";
+                wrong.push(text_validation::wrong(&field, detail).with_key(ErrorKey::Duplicate));
             }
             Ok(text) => questions.push(Question {
                 id: QuestionId(fresh()),
@@ -302,7 +308,8 @@ fn questions(kit: Option<&Kit>, own: Option<&[String]>) -> Result<Vec<Question>,
     }
     if questions.len() > limit::QUESTIONS_AT_START_MAX {
         let detail = format!("at most {} questions", limit::QUESTIONS_AT_START_MAX);
-        wrong.push(text_validation::wrong("questions", detail));
+        let key = ErrorKey::TooMany { max: limit::QUESTIONS_AT_START_MAX };
+        wrong.push(text_validation::wrong("questions", detail).with_key(key));
     }
     if wrong.is_empty() { Ok(questions) } else { Err(Refusal::fields(wrong)) }
 }

@@ -9,6 +9,7 @@ use greenroom_auth::cluster_secrets::TokenPurpose;
 use greenroom_cluster::fresh;
 use greenroom_domain::application::PositionRole;
 use greenroom_domain::command::{AccountCommand, AuditedAction, CommandOutcome, NewPerson};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::interview::{InterviewKind, MemberRole};
 use greenroom_domain::limit;
@@ -277,7 +278,7 @@ async fn find_or_create(
         MemberRole::Interviewer => {
             let detail = "no account has this email address, and only admins can create \
                  interviewers; ask an admin to create the account, then add it here";
-            return Err(Refusal::field("email", detail).into());
+            return Err(Refusal::field("email", detail).with_key(ErrorKey::NoAccount).into());
         }
     };
     let display_name = email.as_str().split('@').next().unwrap_or_default().to_owned();
@@ -296,6 +297,7 @@ fn part(text: &str) -> Result<MemberRole, Refusal> {
         "candidate" => Ok(MemberRole::Candidate),
         "interviewer" => Ok(MemberRole::Interviewer),
         "observer" => Ok(MemberRole::Observer),
-        _ => Err(Refusal::field("part", "must be candidate, interviewer or observer")),
+        _ => Err(Refusal::field("part", "must be candidate, interviewer or observer")
+            .with_key(ErrorKey::NotAChoice)),
     }
 }

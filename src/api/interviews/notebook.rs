@@ -3,6 +3,7 @@
 use axum::Json;
 use axum::extract::{Path, State};
 use greenroom_domain::command::InterviewCommand;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::notebook::NotebookSave;
 use greenroom_domain::permission::{AccessRequest, CardPermission, RoomPermission, may};
 use greenroom_domain::refusal::Refusal;
@@ -83,7 +84,9 @@ pub(crate) async fn save(
     ticks.sort_unstable();
     ticks.dedup();
     if ticks.len() > limit::TICKS_MAX {
-        return Err(Refusal::field("ticks", format!("at most {}", limit::TICKS_MAX)).into());
+        let detail = format!("at most {}", limit::TICKS_MAX);
+        let key = ErrorKey::TooMany { max: limit::TICKS_MAX };
+        return Err(Refusal::field("ticks", detail).with_key(key).into());
     }
     let entry = NotebookEntry {
         by: author.id,

@@ -2,6 +2,7 @@
 
 use axum::Json;
 use axum::extract::{Path, State};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::job_ad::Reason;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::{limit, text_validation};
@@ -82,7 +83,9 @@ fn item((text, reason): (String, Reason)) -> JobAdRequirement {
 /// The lines that a person chose, each on one line.
 pub(super) fn checked(lines: &[String]) -> Result<Vec<String>, Refusal> {
     if !(1..=ITEMS_MAX).contains(&lines.len()) {
-        return Err(Refusal::field("requirements", format!("choose 1 to {ITEMS_MAX} lines")));
+        let detail = format!("choose 1 to {ITEMS_MAX} lines");
+        let key = ErrorKey::LineCount { max: ITEMS_MAX };
+        return Err(Refusal::field("requirements", detail).with_key(key));
     }
     let check = |(n, line): (usize, &String)| {
         let line = text_validation::prose(&format!("requirements[{n}]"), line, LINE_BYTES_MAX)?;

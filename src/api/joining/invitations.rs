@@ -3,6 +3,7 @@
 use axum::Json;
 use axum::extract::{Path, Query, State};
 use greenroom_cluster::fresh;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::group::Group;
 use greenroom_domain::joining::{INVITATIONS_MAX, Invitee, JoiningCommand};
 use greenroom_domain::limit::NAME_BYTES_MAX;
@@ -104,7 +105,8 @@ pub(crate) async fn add(
     group.check_active()?;
     let send = app.post.sends_mail();
     if send && !group.link_open {
-        return Err(Refusal::field("text", "the join link is off; turn it on first").into());
+        let detail = "the join link is off; turn it on first";
+        return Err(Refusal::field("text", detail).with_key(ErrorKey::JoinLinkOff).into());
     }
     let list = parse(&write.body.text).await?;
     let unread = |(line, problem)| SkippedInvitee { line: Some(line), email: None, problem };
@@ -138,12 +140,13 @@ async fn parse(text: &str) -> Result<CandidateList, ApiError> {
     let options = ListOptions { columns: None, header: None, sheet: None, encoding: None };
     let parser = ListFile { options, skip_hidden: None, is_file: false, import: Some(Vec::new()) };
     let json = uploads::run(&parser, text.as_bytes()).await?.map_err(|mut refusal| {
-        refusal.fields.pop().map_or(refusal, |error| Refusal::field("text", error.detail))
+        refusal.fields.pop().map_or(refusal, |error| error.about("text").into())
     })?;
     let list: CandidateList = uploads::decode(json).await?;
     if list.people.len() + list.skipped.len() > INVITATIONS_MAX {
         let detail = format!("list at most {INVITATIONS_MAX} people, or share the join link");
-        return Err(Refusal::field("text", detail).into());
+        let key = ErrorKey::TooManyInvitationsToday { max: INVITATIONS_MAX };
+        return Err(Refusal::field("text", detail).with_key(key).into());
     }
     Ok(list)
 }

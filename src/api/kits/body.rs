@@ -1,6 +1,7 @@
 //! The request body that creates or replaces a kit.
 
 use greenroom_domain::analysis::QuestionType;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::kit::code::{self, KitCode, QuestionCode};
 use greenroom_domain::kit::essential::{self, EssentialPoints};
 use greenroom_domain::kit::{Competency, Kit, KitQuestion};
@@ -81,8 +82,11 @@ impl KitBody {
         let max = limit::CONTENT_POINTS_MAX;
         let counts = self.questions.iter().map(|one| one.essential.as_ref().map_or(0, Vec::len));
         let over = counts.enumerate().filter(|(_, count)| *count > max);
-        over.map(|(n, _)| wrong(&format!("questions[{n}].essential"), format!("at most {max}")))
-            .collect()
+        over.map(|(n, _)| {
+            wrong(&format!("questions[{n}].essential"), format!("at most {max}"))
+                .with_key(ErrorKey::TooMany { max })
+        })
+        .collect()
     }
 
     /// The errors in the starter code.

@@ -7,6 +7,7 @@ use axum::extract::{Path, Query, State};
 use axum::http::HeaderMap;
 use greenroom_cluster::fresh;
 use greenroom_domain::command::{Command, CommandOutcome, KitCommand};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::kit::{Kit, KitExtras, KitQuestion};
 use greenroom_domain::pad::PadCommand;
 use greenroom_domain::permission::{AccessRequest, Permission, may};
@@ -49,7 +50,9 @@ pub(crate) async fn modes(
     let Page { items, next } = paging.paginate(calibration.modes().to_vec())?;
     let mut mix = None;
     if let Some(mode) = query.mode {
-        calibration.check_mode(&mode).map_err(|why| Refusal::field("mode", why))?;
+        calibration
+            .check_mode(&mode)
+            .map_err(|why| Refusal::field("mode", why).with_key(ErrorKey::Stale))?;
         let weights = calibration.published_weights(Some(&mode));
         mix = Some(ModeMix { weights, changes: calibration.changes(&mode), mode });
     }
@@ -285,7 +288,7 @@ async fn put(
     }
     if bytes > limit::KIT_BYTES_MAX {
         let detail = format!("a kit has at most {} bytes", limit::KIT_BYTES_MAX);
-        return Err(Refusal::field("questions", detail).into());
+        return Err(Refusal::field("questions", detail).with_key(ErrorKey::KitTooLarge).into());
     }
     let read = move |db: &query::Connection| {
         Ok((query::kit::bytes_by(db, author, &id)?, query::kit::bytes_by(db, author, "")?))

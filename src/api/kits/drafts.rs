@@ -5,6 +5,7 @@ use axum::extract::{Path, Query, State};
 use axum::http::HeaderMap;
 use axum::response::Response;
 use greenroom_domain::command::KitCommand;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::kit::diff::KitChange;
 use greenroom_domain::limit;
 use greenroom_domain::refusal::{FieldError, Refusal};
@@ -147,7 +148,7 @@ pub(crate) async fn save(
     let body = write.body.kit.to_string();
     if body.len() > limit::KIT_BYTES_MAX {
         let detail = format!("a kit has at most {} bytes", limit::KIT_BYTES_MAX);
-        return Err(Refusal::field("kit", detail).into());
+        return Err(Refusal::field("kit", detail).with_key(ErrorKey::KitTooLarge).into());
     }
     if find(&app, &id, role).await?.is_some_and(|(_, built_in)| built_in && is_reserved(&id)) {
         let detail = "a built-in kit cannot be changed; duplicate it under a new id";

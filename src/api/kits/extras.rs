@@ -2,6 +2,7 @@
 
 use std::iter::repeat;
 
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::kit::diff::{self, KitChange};
 use greenroom_domain::kit::essential::{self, EssentialPoints};
 use greenroom_domain::kit::{self, Kit, KitExtras};
@@ -54,7 +55,7 @@ pub(super) async fn essential_before(
 pub(super) fn upgrade_unfinished() -> FieldError {
     let detail = "essential points are not stored while an upgrade is unfinished; mark them again \
                   after an admin has run `greenroom upgrade finalize`";
-    wrong("questions", detail)
+    wrong("questions", detail).with_key(ErrorKey::EssentialNeedsUpgrade)
 }
 
 /// All differences between two versions of a kit.

@@ -7,6 +7,7 @@ use axum::Json;
 use axum::extract::State;
 use greenroom_clients::notifications::Notifier;
 use greenroom_config::mail::with_ascii_domain;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::mail::{MailCommand, MailEncryption, MailLogin, MailSettings};
 use greenroom_domain::refusal::{FieldError, Refusal};
 use greenroom_domain::text_validation::{Email, wrong};
@@ -139,24 +140,28 @@ async fn resolve(
     let mut settings = validate_server(body, base_url)?;
     let stored = app.replica.read(query::mail::server).await?;
     settings.login = validate_login(body, |username| stored?.login_for(&settings, username))?;
-    let notifier = Notifier::for_settings(&settings).map_err(|why| wrong("from", why))?;
+    let notifier = Notifier::for_settings(&settings)
+        .map_err(|why| wrong("from", why).with_key(ErrorKey::NotASender))?;
     Ok((settings, notifier))
 }
 
 fn validate_server(body: &MailServerBody, base_url: String) -> Result<MailSettings, FieldError> {
     let host = greenroom_config::host(&body.host).map_err(|_| {
-        wrong("host", "must be a host name such as smtp.example.org, without a scheme or port")
+        let detail = "must be a host name such as smtp.example.org, without a scheme or port";
+        wrong("host", detail).with_key(ErrorKey::NotAMailHost)
     })?;
     if body.port == 0 {
-        return Err(wrong("port", "must be between 1 and 65535"));
+        let key = ErrorKey::OutOfRange { min: 1, max: 65_535 };
+        return Err(wrong("port", "must be between 1 and 65535").with_key(key));
     }
     if body.security == MailEncryption::None && !is_loopback(&host) {
         let detail = "can be none only for a server on this machine; choose starttls or tls";
-        return Err(wrong("security", detail));
+        return Err(wrong("security", detail).with_key(ErrorKey::EncryptionRequired));
     }
     let from = with_ascii_domain(Email::new("from", &body.from)?.as_str());
     let from = from.filter(|from| from.is_ascii()).ok_or_else(|| {
-        wrong("from", "must have a valid domain, and only ASCII characters before the @")
+        let detail = "must have a valid domain, and only ASCII characters before the @";
+        wrong("from", detail).with_key(ErrorKey::NotASender)
     })?;
     Ok(MailSettings { host, port: body.port, security: body.security, from, login: None, base_url })
 }
@@ -170,14 +175,19 @@ fn validate_login(
     for (field, value) in [("username", username), ("password", password)] {
         if value.len() > CREDENTIAL_BYTES_MAX || value.contains(char::is_control) {
             let detail = format!("must be one line of at most {CREDENTIAL_BYTES_MAX} bytes");
-            return Err(wrong(field, detail));
+            let key = ErrorKey::OneLine { max: CREDENTIAL_BYTES_MAX };
+            return Err(wrong(field, detail).with_key(key));
         }
     }
     match (username, password) {
         ("", "") => Ok(None),
-        ("", _) => Err(wrong("username", "is required with a password")),
+        ("", _) => {
+            Err(wrong("username", "is required with a password")
+                .with_key(ErrorKey::UsernameRequired))
+        }
         (_, "") => stored(username).map(Some).ok_or_else(|| {
-            wrong("password", "is required for a new host, port, security or user name")
+            let detail = "is required for a new host, port, security or user name";
+            wrong("password", detail).with_key(ErrorKey::PasswordRequiredAgain)
         }),
         _ => Ok(Some(MailLogin { username: username.to_owned(), password: password.to_owned() })),
     }

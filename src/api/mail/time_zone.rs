@@ -2,6 +2,7 @@
 
 use axum::extract::State;
 use greenroom_domain::command::Command;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::PersonId;
 use greenroom_domain::intake::IntakeCommand;
 use greenroom_domain::mail::DeliveryCommand;
@@ -49,7 +50,7 @@ pub(crate) async fn report(
     let (person, time_zone) = (write.caller.person()?.id, write.body.time_zone.clone());
     if !is_zone(&time_zone) {
         let detail = "is not a known time zone; choose another, such as Europe/Berlin";
-        return Err(Refusal::field("time_zone", detail).into());
+        return Err(Refusal::field("time_zone", detail).with_key(ErrorKey::UnknownTimeZone).into());
     }
     let step = DeliveryCommand::ReportZone { person, time_zone };
     Ok(write.run(&app, async || Ok(step.into())).await?.no_content())

@@ -3,6 +3,7 @@
 use axum::Json;
 use axum::extract::State;
 use greenroom_domain::command::{AccountCommand, Command, CommandOutcome, CvCommand};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::language::{Language, LocaleCommand};
 use greenroom_domain::limit;
@@ -261,7 +262,9 @@ fn validate_context(
     wrong.extend(role.as_ref().err().cloned());
     wrong.extend(calibration.and_then(|known| check_mode(known, Some(&body.mode)).err()));
     if !(1..=3).contains(&body.assist_intensity) {
-        wrong.push(text_validation::wrong("assist_intensity", "must be 1, 2 or 3"));
+        let detail = "must be 1, 2 or 3";
+        let key = ErrorKey::NotAChoice;
+        wrong.push(text_validation::wrong("assist_intensity", detail).with_key(key));
     }
     match (cv, job, role, wrong.is_empty()) {
         (Ok(cv_text), Ok(job_description), Ok(target_role), true) => Ok(CandidateContext {
@@ -284,7 +287,7 @@ pub(crate) fn check_mode(
         None | Some("") => Ok(None),
         Some(mode) => match calibration.check_mode(mode) {
             Ok(()) => Ok(Some(mode.to_owned())),
-            Err(why) => Err(text_validation::wrong("mode", &why)),
+            Err(why) => Err(text_validation::wrong("mode", &why).with_key(ErrorKey::Stale)),
         },
     }
 }

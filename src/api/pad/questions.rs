@@ -3,6 +3,7 @@
 use axum::Json;
 use axum::extract::{Path, State};
 use greenroom_domain::command::InterviewCommand;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::pad::{self, PadDraft, TextChange};
 use greenroom_domain::refusal::Refusal;
 use greenroom_http::auth::caller::Caller;
@@ -49,7 +50,10 @@ pub(crate) async fn keep(
         let draft = PadDraft { interview, base_version, changes: write.body.changes.clone() };
         draft.check(&room, person.id, app.replica.now())?;
         let base = app.replica.read(move |db| pad_history::text_at(db, interview, base_version));
-        let unknown = || Refusal::field("base_version", "must be a version that the pad has had");
+        let unknown = || {
+            Refusal::field("base_version", "must be a version that the pad has had")
+                .with_key(ErrorKey::Stale)
+        };
         pad::check_size(&pad::apply_changes(&base.await?.ok_or_else(unknown)?, &draft.changes)?)?;
         Ok(InterviewCommand::SavePadDraft(draft).into())
     };

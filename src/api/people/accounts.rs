@@ -6,6 +6,7 @@ use greenroom_auth::cluster_secrets::TokenPurpose;
 use greenroom_auth::password::check_strength;
 use greenroom_cluster::fresh;
 use greenroom_domain::command::{AccountCommand, Command, CommandOutcome, NewPerson};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::PersonId;
 use greenroom_domain::limit;
 use greenroom_domain::mail::MailCommand;
@@ -340,7 +341,8 @@ fn change_command(person: PersonId, body: &ChangeBody) -> Result<Command, Refusa
 
 fn role(text: &str) -> Result<Role, FieldError> {
     let roles = "must be admin, manager, interviewer, candidate, observer or service";
-    Role::parse(text).ok_or_else(|| text_validation::wrong("role", roles))
+    Role::parse(text)
+        .ok_or_else(|| text_validation::wrong("role", roles).with_key(ErrorKey::NotAChoice))
 }
 
 fn invite_expiry(app: &App) -> greenroom_domain::time::Time {

@@ -5,10 +5,11 @@ use axum::extract::{Path, Query, State};
 use greenroom_auth::cluster_secrets::TokenPurpose;
 use greenroom_cluster::fresh;
 use greenroom_domain::command::{CommandOutcome, SessionCommand};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{PersonId, SessionId};
 use greenroom_domain::limit::http as limit;
 use greenroom_domain::person::{Role, Session};
-use greenroom_domain::refusal::{FieldError, Refusal};
+use greenroom_domain::refusal::Refusal;
 use greenroom_domain::text_validation;
 use greenroom_domain::time::{Day, Time};
 use greenroom_http::auth::caller::{API_TOKEN_PREFIX, Caller};
@@ -187,8 +188,8 @@ fn validate_token(body: &TokenBody) -> Result<(String, i64), Refusal> {
     let seconds = body.expires_in.unwrap_or(limit::TOKEN_SECONDS);
     if !(60..=limit::TOKEN_SECONDS_MAX).contains(&seconds) {
         let detail = format!("must be 60 to {} seconds", limit::TOKEN_SECONDS_MAX);
-        let fields = vec![FieldError { field: "expires_in".to_owned(), detail }];
-        return Err(Refusal::fields(fields));
+        let key = ErrorKey::OutOfRange { min: 60, max: limit::TOKEN_SECONDS_MAX as usize };
+        return Err(Refusal::field("expires_in", detail).with_key(key));
     }
     Ok((name, seconds))
 }

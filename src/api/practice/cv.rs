@@ -9,6 +9,7 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use greenroom_cluster::fresh;
 use greenroom_domain::command::{Batch, Command, CommandOutcome, CvCommand};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::file::NewFile;
 use greenroom_domain::id::{FileId, PersonId};
 use greenroom_domain::limit;
@@ -161,13 +162,15 @@ fn media_type(file: &Upload) -> Result<&'static str, Refusal> {
         return Err(Refusal::new(
             RefusalCode::InputUnreadable,
             "this is an old DOC file or is password-protected; save it as DOCX without a password",
-        ));
+        )
+        .with_key(ErrorKey::FileOldOrProtected));
     }
     if file.bytes.is_empty() {
         return Err(Refusal::new(
             RefusalCode::InputUnreadable,
             "there is no text in the file: it is empty",
-        ));
+        )
+        .with_key(ErrorKey::FileEmpty));
     }
     let name = file.name.to_lowercase();
     let extension = name.rsplit_once('.').map_or("", |(_, extension)| extension);

@@ -5,6 +5,7 @@ use axum::extract::{Path, State};
 use greenroom_domain::analysis::{Analysis, QuestionType};
 use greenroom_domain::coaching::{ChosenRubric, CoachingCommand, RubricSource};
 use greenroom_domain::command::Command;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{AnswerId, InterviewId, PersonId, QuestionId};
 use greenroom_domain::interview::Question;
 use greenroom_domain::kit::KitQuestion;
@@ -206,7 +207,8 @@ async fn rubric_of(
         (RubricSource::Similar, Some(text), []) => {
             let detail = "not a built-in question; send one of those that GET offers";
             let found = app.analyst.rubrics.built_in(text).filter(has_points);
-            let found = found.ok_or_else(|| Refusal::field("question", detail))?;
+            let found = found
+                .ok_or_else(|| Refusal::field("question", detail).with_key(ErrorKey::Stale))?;
             Ok(KitQuestion { text: text.trim().to_owned(), ..found })
         }
         (RubricSource::General, None, []) => {
@@ -222,14 +224,17 @@ async fn rubric_of(
 
 fn own_points(points: &[String]) -> Result<KitQuestion, Refusal> {
     if !(1..=OWN_POINTS_MAX).contains(&points.len()) {
-        return Err(Refusal::field("points", format!("give 1 to {OWN_POINTS_MAX} key points")));
+        let detail = format!("give 1 to {OWN_POINTS_MAX} key points");
+        let key = ErrorKey::KeyPointCount { max: OWN_POINTS_MAX };
+        return Err(Refusal::field("points", detail).with_key(key));
     }
     let mut looks_for = Vec::new();
     for (n, point) in points.iter().enumerate() {
         let field = format!("points[{n}]");
         let point = prose(&field, &in_one_line(point), OWN_POINT_BYTES_MAX)?;
         if looks_for.contains(&point) {
-            return Err(Refusal::field(&field, "repeats an earlier key point; remove it"));
+            let detail = "repeats an earlier key point; remove it";
+            return Err(Refusal::field(&field, detail).with_key(ErrorKey::Duplicate));
         }
         looks_for.push(point);
     }

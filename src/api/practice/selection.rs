@@ -1,5 +1,6 @@
 //! Selects the questions of a practice with a kit.
 
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::kit::{Kit, KitQuestion};
 use greenroom_domain::person::Person;
 use greenroom_domain::refusal::Refusal;
@@ -19,7 +20,10 @@ pub(super) async fn next(
     kit_id: &str,
     answered: Vec<String>,
 ) -> Result<(Kit, Vec<KitQuestion>), ApiError> {
-    let unknown = || Refusal::field("kit_id", "no such kit; GET /api/v1/me/practice-kits");
+    let unknown = || {
+        Refusal::field("kit_id", "no such kit; GET /api/v1/me/practice-kits")
+            .with_key(ErrorKey::UnknownKit)
+    };
     let (kit, built_in) = catalog::find(app, kit_id, person.role).await?.ok_or_else(unknown)?;
     let person = person.id;
     let read = move |db: &query::Connection| {

@@ -8,6 +8,7 @@ use axum::extract::State;
 use greenroom_cluster::fresh;
 use greenroom_domain::coaching::CoachingCommand;
 use greenroom_domain::command::{Command, CommandOutcome, InterviewCommand};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{InterviewId, PersonId, QuestionId};
 use greenroom_domain::interview::{InterviewKind, InterviewPlan, Member, MemberRole, Question};
 use greenroom_domain::kit::KitQuestion;
@@ -92,7 +93,9 @@ pub(crate) async fn create(
             None => None,
         };
         let style = assignment.as_ref().map(|it| it.style).or(write.body.style);
-        let style = style.ok_or_else(|| Refusal::field("style", "give coached or mock"))?;
+        let style = style.ok_or_else(|| {
+            Refusal::field("style", "give coached or mock").with_key(ErrorKey::NotAChoice)
+        })?;
         let (plan, questions) = match (assignment, kit_id, retry, question_ids, questions) {
             (None, None, None, Some(ids), None) => chosen::by_id(&app, &write, ids).await?,
             (None, None, None, None, Some(texts)) => chosen::typed(&app, &write, texts).await?,
@@ -155,7 +158,8 @@ async fn to_retry(
     let (attempts, chosen, job) = app.replica.read(read).await?;
     let original = room.question(attempts.original(answer.question_id));
     let Some(original) = original.filter(|_| !attempts.is_follow_up(answer.question_id)) else {
-        return Err(Refusal::field("retry", "retry the question that this one follows up").into());
+        let detail = "retry the question that this one follows up";
+        return Err(Refusal::field("retry", detail).with_key(ErrorKey::RetryMainQuestion).into());
     };
     let id = QuestionId(fresh());
     let asked =
@@ -200,7 +204,7 @@ async fn harder(
     let answer = app.replica.read(read).await?.ok_or_else(|| Refusal::not_found("answer"))?;
     let Some(text) = answer.feedback.next.question else {
         let detail = "a harder question follows a complete answer; retry this one first";
-        return Err(Refusal::field("retry", detail).into());
+        return Err(Refusal::field("retry", detail).with_key(ErrorKey::RetryBeforeHarder).into());
     };
     let plan = plan(app, person, title_of(&text), room.plan.role);
     let asked = question(&KitQuestion { text, ..KitQuestion::default() });

@@ -7,6 +7,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use axum::Json;
 use axum::extract::{Path, State};
 use greenroom_domain::command::TranscriptFileCommand;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::interview::MemberRole;
 use greenroom_domain::limit;
 use greenroom_domain::permission::RoomPermission;
@@ -126,7 +127,8 @@ fn append(
 
 fn check_size(bytes: u64) -> Result<(), Refusal> {
     match bytes {
-        0 => Err(Refusal::field("bytes", "must be at least 1; the file is empty")),
+        0 => Err(Refusal::field("bytes", "must be at least 1; the file is empty")
+            .with_key(ErrorKey::FileEmpty)),
         1..=limit::RECORDING_IMPORT_BYTES_MAX => Ok(()),
         _ => {
             let max_gib = limit::RECORDING_IMPORT_BYTES_MAX >> 30;

@@ -2,6 +2,7 @@
 
 use axum::Json;
 use axum::extract::{Path, Query, State};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::interview::MemberRole;
 use greenroom_domain::refusal::Refusal;
@@ -137,12 +138,15 @@ impl Scope {
         if let Some(id) = body.manager
             && !(is_colleague(id)? && position_access::manages(db, id, None)?)
         {
-            return Ok(Err(Refusal::field("manager", "choose another active manager or admin")));
+            let detail = "choose another active manager or admin";
+            return Ok(Err(Refusal::field("manager", detail).with_key(ErrorKey::NotAManager)));
         }
         if let Some(id) = body.interviewer
             && !is_colleague(id)?
         {
-            return Ok(Err(Refusal::field("interviewer", "choose another active interviewer")));
+            let detail = "choose another active interviewer";
+            let key = ErrorKey::NotAnInterviewer;
+            return Ok(Err(Refusal::field("interviewer", detail).with_key(key)));
         }
         Ok(Ok(()))
     }

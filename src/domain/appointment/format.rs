@@ -9,6 +9,7 @@ use uuid::Uuid;
 
 use crate::candidate_profile::LINE_BYTES_MAX;
 use crate::command_policy::Policy;
+use crate::error_key::ErrorKey;
 use crate::id::PositionId;
 use crate::refusal::FieldError;
 use crate::schema_version::SCREENING;
@@ -93,7 +94,8 @@ pub fn phone_number(text: &str) -> Result<Option<String>, FieldError> {
         return Ok(None);
     }
     if !PHONE_DIGITS.contains(&line.chars().filter(|c| c.is_numeric()).count()) {
-        return Err(wrong("phone", "enter a full phone number, such as +44 20 7946 0123"));
+        let detail = "enter a full phone number, such as +44 20 7946 0123";
+        return Err(wrong("phone", detail).with_key(ErrorKey::NotAPhoneNumber));
     }
     Ok(Some(line))
 }

@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::error_key::ErrorKey;
 use crate::refusal::FieldError;
 use crate::text_validation::{optional_name, wrong};
 use crate::time::Day;
@@ -32,10 +33,12 @@ impl DayOff {
     pub fn validate(&self, field: &str) -> Result<DayOff, FieldError> {
         let until = format!("{field}.until");
         if self.until < self.from {
-            return Err(wrong(&until, "must not be before the first day"));
+            let detail = "must not be before the first day";
+            return Err(wrong(&until, detail).with_key(ErrorKey::BeforeFirstDay));
         }
         if self.until.0 - self.from.0 >= RANGE_DAYS_MAX {
-            return Err(wrong(&until, "must be within a year of the first day"));
+            let detail = "must be within a year of the first day";
+            return Err(wrong(&until, detail).with_key(ErrorKey::LongerThanAYear));
         }
         let name = optional_name(&format!("{field}.name"), self.name.as_deref())?;
         Ok(DayOff { from: self.from, until: self.until, name })

@@ -7,6 +7,7 @@ use utoipa::ToSchema;
 
 use super::local_time::{MINUTE_MS, TimeOfDay, Zone, weekday};
 use super::periods::{self, Period};
+use crate::error_key::ErrorKey;
 use crate::id::InterviewId;
 use crate::refusal::FieldError;
 use crate::text_validation::wrong;
@@ -117,33 +118,41 @@ impl Availability {
     pub fn check(&self) -> Vec<FieldError> {
         const ORDER: &str = "must be after `from`; split hours that pass midnight at 24:00";
         let mut errors = Vec::new();
-        let mut require = |holds: bool, field: &str, detail: &str| {
-            errors.extend((!holds).then(|| wrong(field, detail)));
+        let mut require = |holds: bool, field: &str, (detail, key): (String, ErrorKey)| {
+            errors.extend((!holds).then(|| wrong(field, detail).with_key(key)));
         };
-        let at_most = |max: usize| format!("must have at most {max} entries");
+        let at_most =
+            |max: usize| (format!("must have at most {max} entries"), ErrorKey::TooMany { max });
+        let order = || (ORDER.to_owned(), ErrorKey::BeforeStartTime);
+        let range = |min: usize, max: u32| ErrorKey::OutOfRange { min, max: max as usize };
         let is_known = Zone::named(&self.time_zone).is_some();
-        require(is_known, "time_zone", "must be an IANA time zone, such as Europe/Berlin");
+        let detail = "must be an IANA time zone, such as Europe/Berlin".to_owned();
+        require(is_known, "time_zone", (detail, ErrorKey::UnknownTimeZone));
         let weekly_max = 7 * PERIODS_PER_DAY_MAX;
-        require(self.weekly.len() <= weekly_max, "weekly", &at_most(weekly_max));
+        require(self.weekly.len() <= weekly_max, "weekly", at_most(weekly_max));
         for (n, hours) in self.weekly.iter().enumerate() {
             let is_day = (1..=7).contains(&hours.day);
-            require(is_day, &format!("weekly[{n}].day"), "must be 1 (Monday) to 7 (Sunday)");
-            require(hours.from < hours.to, &format!("weekly[{n}].to"), ORDER);
+            let detail = "must be 1 (Monday) to 7 (Sunday)".to_owned();
+            require(is_day, &format!("weekly[{n}].day"), (detail, range(1, 7)));
+            require(hours.from < hours.to, &format!("weekly[{n}].to"), order());
         }
-        require(self.exceptions.len() <= EXCEPTIONS_MAX, "exceptions", &at_most(EXCEPTIONS_MAX));
+        require(self.exceptions.len() <= EXCEPTIONS_MAX, "exceptions", at_most(EXCEPTIONS_MAX));
         for (n, dates) in self.exceptions.iter().enumerate() {
             let field = |name: &str| format!("exceptions[{n}].{name}");
-            require(dates.from <= dates.until, &field("until"), "must not be before `from`");
+            let detail = "must not be before `from`".to_owned();
+            require(dates.from <= dates.until, &field("until"), (detail, ErrorKey::BeforeFirstDay));
             let fits = dates.hours.len() <= PERIODS_PER_DAY_MAX;
-            require(fits, &field("hours"), &at_most(PERIODS_PER_DAY_MAX));
+            require(fits, &field("hours"), at_most(PERIODS_PER_DAY_MAX));
             for (k, hours) in dates.hours.iter().enumerate() {
-                require(hours.from < hours.to, &field(&format!("hours[{k}].to")), ORDER);
+                require(hours.from < hours.to, &field(&format!("hours[{k}].to")), order());
             }
         }
         let fits = self.buffer_minutes <= BUFFER_MINUTES_MAX;
-        require(fits, "buffer_minutes", &format!("must be at most {BUFFER_MINUTES_MAX}"));
+        let detail = format!("must be at most {BUFFER_MINUTES_MAX}");
+        require(fits, "buffer_minutes", (detail, range(0, BUFFER_MINUTES_MAX)));
         let fits = self.daily_max.is_none_or(|max| (1..=INTERVIEWS_PER_DAY_MAX).contains(&max));
-        require(fits, "daily_max", &format!("must be 1 to {INTERVIEWS_PER_DAY_MAX}, or null"));
+        let detail = format!("must be 1 to {INTERVIEWS_PER_DAY_MAX}, or null");
+        require(fits, "daily_max", (detail, range(1, INTERVIEWS_PER_DAY_MAX)));
         errors
     }
 

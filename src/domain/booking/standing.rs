@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::error_key::ErrorKey;
 use crate::interview::InterviewState;
 use crate::person::Person;
 use crate::refusal::{Refusal, RefusalCode};
@@ -42,7 +43,14 @@ impl LinkEndReason {
 
     /// The refusal for a genuine token that opens nothing any more.
     pub fn not_found(self, contact: Option<Person>) -> Refusal {
-        Refusal::new(RefusalCode::NotFound, self.explain(contact)).about("token")
+        let person = contact.as_ref();
+        let key = ErrorKey::LinkEnded {
+            reason: serde_json::json!(self).as_str().unwrap_or_default().to_owned(),
+            contacts: usize::from(person.is_some()),
+            name: person.map(|person| person.display_name.clone()).unwrap_or_default(),
+            email: person.map(|person| person.email.as_str().to_owned()).unwrap_or_default(),
+        };
+        Refusal::new(RefusalCode::NotFound, self.explain(contact)).about("token").with_key(key)
     }
 
     const fn describe(self) -> &'static str {

@@ -6,6 +6,8 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::error_key::ErrorKey;
+
 /// The digits of a number. So many compare exactly.
 const DIGITS_MAX: usize = 15;
 
@@ -99,6 +101,15 @@ impl ApplicationQuestion {
                 Err("a number of up to 15 digits without separators, such as 31000 or 2.5")
             }
             _ => Ok(answer.to_owned()),
+        }
+    }
+
+    /// The key for an answer that [`Self::accept`] refuses.
+    pub fn refusal_key(&self) -> ErrorKey {
+        let question = self.text.clone();
+        match self.kind {
+            ApplicationQuestionKind::Number => ErrorKey::AnswerNotANumber { question },
+            _ => ErrorKey::AnswerNotAnOption { question },
         }
     }
 }

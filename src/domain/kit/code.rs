@@ -7,6 +7,7 @@ use utoipa::ToSchema;
 
 use super::Kit;
 use super::diff::{ChangeKind, ChangeTarget, KitChange};
+use crate::error_key::ErrorKey;
 use crate::limit;
 use crate::refusal::FieldError;
 use crate::text_validation::{self, optional_prose, wrong};
@@ -55,7 +56,9 @@ pub fn by_question(kit: &Kit, code: impl IntoIterator<Item = QuestionCode>) -> K
 pub fn errors(n: usize, code: &QuestionCode) -> Vec<FieldError> {
     let field = format!("questions[{n}].code");
     if code.len() > limit::CODE_LANGUAGES_MAX {
-        return vec![wrong(&field, format!("at most {} languages", limit::CODE_LANGUAGES_MAX))];
+        let detail = format!("at most {} languages", limit::CODE_LANGUAGES_MAX);
+        let key = ErrorKey::TooMany { max: limit::CODE_LANGUAGES_MAX };
+        return vec![wrong(&field, detail).with_key(key)];
     }
     let mut found = Vec::new();
     for (language, template) in code {

@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 
 use super::Kit;
+use crate::error_key::ErrorKey;
 use crate::limit;
 use crate::refusal::FieldError;
 use crate::text_validation;
@@ -17,7 +18,8 @@ impl Kit {
             let field = |name: &str| format!("competencies[{n}].{name}");
             found.extend(text_validation::slug(&field("id"), &competency.id).err());
             if self.competencies[..n].iter().any(|earlier| earlier.id == competency.id) {
-                found.push(text_validation::wrong(&field("id"), "is a duplicate"));
+                let key = ErrorKey::Duplicate;
+                found.push(text_validation::wrong(&field("id"), "is a duplicate").with_key(key));
             }
             found.extend(too_long(&field("about"), &competency.about));
             for (m, anchor) in competency.anchors.iter().enumerate() {
@@ -31,7 +33,8 @@ impl Kit {
             let field = |name: &str| format!("questions[{n}].{name}");
             found.extend(text_validation::slug(&field("id"), &question.id).err());
             if self.questions[..n].iter().any(|earlier| earlier.id == question.id) {
-                found.push(text_validation::wrong(&field("id"), "is a duplicate"));
+                let key = ErrorKey::Duplicate;
+                found.push(text_validation::wrong(&field("id"), "is a duplicate").with_key(key));
             }
             for (name, texts) in [("looks_for", &question.looks_for), ("focus", &question.focus)] {
                 for (m, text) in texts.iter().enumerate() {

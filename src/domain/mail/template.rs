@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::greeting::first_name;
+use crate::error_key::ErrorKey;
 use crate::refusal::FieldError;
 use crate::text_validation::{in_one_line, prose, wrong};
 
@@ -164,7 +165,11 @@ impl EmailTemplate {
         let mut used = text.split('{').skip(1).filter_map(|rest| rest.split_once('}'));
         if text.contains("{{") || used.any(|(name, _)| !known.contains(&name)) {
             let list = known.join("}, {");
-            return Err(wrong(field, format!("has an unknown placeholder; use {{{list}}}")));
+            let detail = format!("has an unknown placeholder; use {{{list}}}");
+            let key = ErrorKey::UnknownPlaceholder {
+                placeholders: known.iter().map(|name| format!("{{{name}}}")).collect(),
+            };
+            return Err(wrong(field, detail).with_key(key));
         }
         Ok(())
     }

@@ -4,6 +4,7 @@ use std::sync::{Arc, OnceLock};
 
 use axum::body::{Body, Bytes};
 use axum::http::{HeaderMap, header};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::limit;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_runtime::pool::{Pool, PoolFull, PoolPermit, Requester};
@@ -79,7 +80,7 @@ pub(crate) fn body_read_error(too_large: bool, bytes_max: usize) -> ApiError {
     }
     let pause = limit::REQUEST_BODY_PAUSE_SECONDS;
     let detail = format!("the body was incomplete or stalled for {pause} seconds; send it again");
-    Refusal::field("body", detail).into()
+    Refusal::field("body", detail).with_key(ErrorKey::UploadInterrupted).into()
 }
 
 fn too_much_data(_: PoolFull) -> ApiError {

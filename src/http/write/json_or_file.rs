@@ -6,6 +6,7 @@ use axum::extract::multipart::MultipartError;
 use axum::extract::{FromRequest, Multipart, Request};
 use axum::http::header;
 use futures_util::FutureExt;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::limit;
 use greenroom_domain::refusal::Refusal;
 use greenroom_services::app::SharedApp;
@@ -57,8 +58,10 @@ async fn json_and_file(
 
 /// The options and the file of a form.
 async fn form(request: Request) -> Result<(Bytes, Upload), Refusal> {
-    let malformed =
-        |why: String| Refusal::field("file", format!("the multipart form is malformed: {why}"));
+    let malformed = |why: String| {
+        Refusal::field("file", format!("the multipart form is malformed: {why}"))
+            .with_key(ErrorKey::UploadInterrupted)
+    };
     let broken = |error: MultipartError| malformed(error.body_text());
     let form = Multipart::from_request(request, &()).await;
     let mut form = form.map_err(|rejection| malformed(rejection.body_text()))?;

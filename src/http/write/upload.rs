@@ -3,6 +3,7 @@
 use axum::body::Bytes;
 use axum::extract::multipart::{Field, MultipartError};
 use axum::extract::{FromRequest, Multipart, Request};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::limit;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_services::app::SharedApp;
@@ -74,6 +75,7 @@ pub(super) fn broken(error: &MultipartError, bytes_max: usize) -> ApiError {
             "file",
             format!("the multipart form is malformed: {}", error.body_text()),
         )
+        .with_key(ErrorKey::UploadInterrupted)
         .into(),
     }
 }

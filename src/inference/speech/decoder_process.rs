@@ -11,6 +11,7 @@ use std::io::{self, BufWriter, Read, Write};
 use std::os::fd::AsFd;
 use std::process::Stdio;
 
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::limit;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_runtime::child_process;
@@ -161,7 +162,8 @@ impl DecoderProcess {
             // It crashed or hit a limit.
             (_, None) => {
                 let detail = "this recording is damaged; export it again, or convert it to WAV";
-                Err(DecoderError::Refused(Refusal::new(RefusalCode::InputUnreadable, detail)))
+                let refusal = Refusal::new(RefusalCode::InputUnreadable, detail);
+                Err(DecoderError::Refused(refusal.with_key(ErrorKey::RecordingDamaged)))
             }
         }
     }

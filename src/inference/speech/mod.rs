@@ -22,6 +22,7 @@ pub mod vad;
 pub mod whisper;
 
 use audio::AudioError;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::limit;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 
@@ -147,5 +148,29 @@ pub fn refusal(error: &AudioError) -> Refusal {
         | AudioError::File(_)
         | AudioError::Begin => RefusalCode::InputUnreadable,
     };
-    Refusal::new(code, error.to_string())
+    Refusal::new(code, error.to_string()).with_key(error_key(error))
+}
+
+fn error_key(error: &AudioError) -> ErrorKey {
+    let too_long = |minutes: u64, max: u64| ErrorKey::RecordingTooLong {
+        minutes: minutes as usize,
+        max: max as usize,
+    };
+    match error {
+        AudioError::Empty => ErrorKey::RecordingEmpty,
+        AudioError::Foreign(_)
+        | AudioError::Container(_)
+        | AudioError::Coding { .. }
+        | AudioError::Rate(_) => ErrorKey::RecordingUnsupported,
+        AudioError::Codec(codec) => ErrorKey::RecordingCodec { codec: (*codec).to_owned() },
+        AudioError::NoTrack => ErrorKey::RecordingWithoutAudio,
+        AudioError::Long(minutes) => {
+            too_long(*minutes, u64::from(audio::RECORDING_SECONDS_MAX / 60))
+        }
+        AudioError::Over { minutes, most } => too_long(*minutes, *most),
+        AudioError::Damaged(_) | AudioError::Undecodable(_) | AudioError::File(_) => {
+            ErrorKey::RecordingDamaged
+        }
+        AudioError::Begin => ErrorKey::Invalid,
+    }
 }

@@ -1,6 +1,7 @@
 //! Parses client frames. Unknown fields are refused.
 
 use greenroom_domain::analysis::TimedWord;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::id::QuestionId;
 use greenroom_domain::limit;
@@ -67,7 +68,12 @@ pub fn read(text: &str) -> Result<(ClientFrame, &'static str), BadFrame> {
         "set" => {
             let SetFrame { assist_intensity, .. } = fields(text)?;
             let level = whole::<u8>(assist_intensity).filter(|level| (1..=3).contains(level));
-            let wrong = || invalid(text_validation::wrong("assist_intensity", "must be 1, 2 or 3"));
+            let wrong = || {
+                invalid(
+                    text_validation::wrong("assist_intensity", "must be 1, 2 or 3")
+                        .with_key(ErrorKey::NotAChoice),
+                )
+            };
             (ClientFrame::Set { assist_intensity: level.ok_or_else(wrong)? }, "set")
         }
         "ping" => {

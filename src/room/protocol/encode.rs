@@ -31,6 +31,10 @@ pub fn refused(id: Option<&str>, refusal: &Refusal) -> String {
     if !refusal.fields.is_empty() {
         frame["errors"] = json!(refusal.fields);
     }
+    if let Some(reason) = &refusal.reason {
+        frame["key"] = json!(reason.key);
+        frame["args"] = json!(reason.args);
+    }
     frame.to_string()
 }
 

@@ -1,6 +1,7 @@
 //! Validates the word timestamps and the duration that come with an answer.
 
 use greenroom_domain::analysis::TimedWord;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::limit;
 use greenroom_domain::refusal::FieldError;
@@ -10,7 +11,8 @@ use greenroom_domain::text_validation;
 pub fn check_words(words: Option<Vec<TimedWord>>) -> Result<Option<Vec<TimedWord>>, FieldError> {
     let Some(list) = &words else { return Ok(None) };
     if list.len() > limit::WORDS_MAX {
-        return Err(text_validation::wrong("words", format!("at most {} words", limit::WORDS_MAX)));
+        let detail = format!("at most {} words", limit::WORDS_MAX);
+        return Err(text_validation::wrong("words", detail).with_key(ErrorKey::SpokenAnswerTooLong));
     }
     for (n, TimedWord(_, start, end)) in list.iter().enumerate() {
         if *start < Milli::ZERO || end < start || *end == Milli::MOST {

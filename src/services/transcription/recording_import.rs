@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, PoisonError};
 use std::time::Duration;
 
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::PersonId;
 use greenroom_domain::limit;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
@@ -154,7 +155,8 @@ async fn transcribe(
     if all.iter().all(|sentence| sentence.text == GAP_TEXT) {
         let detail = "no speech was understood in this recording; check that it has sound, and \
             that the interview's spoken language is right";
-        return Err(Refusal::new(RefusalCode::InputUnreadable, detail));
+        let key = ErrorKey::RecordingWithoutSpeech;
+        return Err(Refusal::new(RefusalCode::InputUnreadable, detail).with_key(key));
     }
     let group = move || diarization::groupings(&voices, &balances, limit::RECORDING_SPEAKERS_MAX);
     let groupings = tokio::task::spawn_blocking(group).await.map_err(failed)?;
@@ -176,7 +178,9 @@ fn check_language(
                  ({}); change the spoken language and upload it again",
                 expected.code
             );
-            Err(Refusal::new(RefusalCode::InputUnreadable, detail))
+            let (heard, expected) = (heard.clone(), expected.code.to_string());
+            let key = ErrorKey::RecordingLanguage { heard, expected };
+            Err(Refusal::new(RefusalCode::InputUnreadable, detail).with_key(key))
         }
         _ => Ok(()),
     }

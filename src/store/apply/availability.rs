@@ -4,6 +4,7 @@ use greenroom_domain::availability::{
     Availability, AvailabilityCommand, DAYS_OFF_MAX, DayOff, Period,
 };
 use greenroom_domain::command::{CommandOutcome, Envelope};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::PersonId;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::tasks::AlertKind;
@@ -93,7 +94,8 @@ fn change_days_off(db: &Connection, add: &[DayOff], remove: &[(Day, Day)]) -> Ap
     }
     if query::availability::days_off(db)?.len() > DAYS_OFF_MAX {
         let detail = format!("the list can have {DAYS_OFF_MAX} entries; remove past ones");
-        return Err(Refusal::field("add", detail).into());
+        let key = ErrorKey::TooManyDaysOff { max: DAYS_OFF_MAX };
+        return Err(Refusal::field("add", detail).with_key(key).into());
     }
     Ok(())
 }

@@ -6,6 +6,7 @@ use greenroom_domain::application_lifecycle::ApplicationChange;
 use greenroom_domain::booking::BookingCommand;
 use greenroom_domain::booking::lifecycle::{CandidateAction, Sending};
 use greenroom_domain::command::{CommandOutcome, Envelope};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::pipeline::CandidateStatus;
 use greenroom_domain::refusal::Refusal;
@@ -89,7 +90,8 @@ fn check_open(db: &Connection, position: PositionId, round: &str) -> ApplyResult
     let stored = query::position::by_id(db, position)?.filter(|one| one.closed_at.is_none());
     let stored = stored.ok_or_else(|| Refusal::conflict("this position is closed; reopen it"))?;
     if stored.position.round(round).is_none() {
-        return Err(Refusal::field("round", "is not a round of this position").into());
+        let detail = "is not a round of this position";
+        return Err(Refusal::field("round", detail).with_key(ErrorKey::UnknownRound).into());
     }
     Ok(())
 }
@@ -105,7 +107,8 @@ fn admit(
         let detail = format!(
             "{person} is not an active candidate for this position; add or reinstate them first"
         );
-        return Err(Refusal::field("candidate", detail).into());
+        let key = ErrorKey::CandidateInactive;
+        return Err(Refusal::field("candidate", detail).with_key(key).into());
     }
     application_state::change(db, envelope, application, ApplicationChange::Schedule)?;
     Ok(sender)

@@ -2,6 +2,7 @@
 
 use greenroom_domain::availability::CALENDAR_HOSTS_MAX;
 use greenroom_domain::command::Envelope;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::refusal::Refusal;
 use rusqlite::Connection;
 
@@ -26,7 +27,8 @@ pub(super) fn change(
     }
     if query::calendar_hosts::all(db)?.len() > CALENDAR_HOSTS_MAX {
         let detail = format!("at most {CALENDAR_HOSTS_MAX} hosts can be allowed; remove some");
-        return Err(Refusal::field("allow", detail).into());
+        let key = ErrorKey::TooMany { max: CALENDAR_HOSTS_MAX };
+        return Err(Refusal::field("allow", detail).with_key(key).into());
     }
     Ok(())
 }

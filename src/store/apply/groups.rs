@@ -5,6 +5,7 @@ mod comments;
 pub(super) mod hand_ins;
 
 use greenroom_domain::command::{CommandOutcome, Envelope};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::group::{
     COACHES_MAX, Group, GroupChange, GroupCommand, GroupRole, invalid_link,
 };
@@ -169,7 +170,8 @@ fn set_coaches(
 ) -> ApplyResult<()> {
     let wrong = |detail: String| Refusal::field("person_ids", detail);
     if !(1..=COACHES_MAX).contains(&coaches.len()) {
-        return Err(wrong(format!("a group has 1 to {COACHES_MAX} coaches")).into());
+        let key = ErrorKey::CoachCount { max: COACHES_MAX };
+        return Err(wrong(format!("a group has 1 to {COACHES_MAX} coaches")).with_key(key).into());
     }
     db.execute(
         "DELETE FROM group_member WHERE group_id = ?1 AND is_coach = 1
@@ -179,14 +181,20 @@ fn set_coaches(
     for id in coaches {
         let coach = match query::person::by_id(db, *id)? {
             Some(coach) if groups::may_coach(db, &coach)? => coach,
-            _ => return Err(wrong("this person may not coach; ask an admin".to_owned()).into()),
+            _ => {
+                return Err(wrong("this person may not coach; ask an admin".to_owned())
+                    .with_key(ErrorKey::NotACoach)
+                    .into());
+            }
         };
         match groups::access(db, *id, Some(group))?.role {
             None => insert(db, envelope.at, group, &coach, GroupRole::Coach)?,
             Some(GroupRole::Coach) => {}
             Some(GroupRole::Member) => {
                 let name = coach.display_name;
-                return Err(wrong(format!("{name} is a member; remove them as one first")).into());
+                return Err(wrong(format!("{name} is a member; remove them as one first"))
+                    .with_key(ErrorKey::CoachIsMember { name })
+                    .into());
             }
         }
     }

@@ -7,6 +7,7 @@ mod uploads;
 mod used_links;
 
 use greenroom_domain::command::{Command, CommandOutcome, CvCommand, Envelope};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::PositionId;
 use greenroom_domain::intake::{ApplicationPage, IntakeCommand};
 use greenroom_domain::refusal::Refusal;
@@ -86,7 +87,8 @@ fn set_page(
     let before = query::intake::page(db, position)?;
     if base_revision.is_some_and(|base| base != before.revision) {
         let detail = "the application page has changed since you loaded it; load it again";
-        return Err(Refusal::conflict(detail).about("base_revision").into());
+        let key = ErrorKey::Stale;
+        return Err(Refusal::conflict(detail).about("base_revision").with_key(key).into());
     }
     let is_closed = query::position::by_id(db, position)?.is_none_or(|p| p.closed_at.is_some());
     if page.enabled && is_closed {

@@ -3,6 +3,7 @@
 pub(super) mod invitations;
 
 use greenroom_domain::command::{CommandOutcome, Envelope, NewPerson};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::PersonId;
 use greenroom_domain::joining::{
     ACCOUNTS_MAX, ACCOUNTS_PER_ADDRESS_MAX, ADDRESS_CONFIRMATION, CONFIRMATIONS_PER_DAY_MAX,
@@ -72,12 +73,12 @@ fn create_account(
 ) -> ApplyResult<()> {
     if query::person::by_sign_in_email(db, typed.as_str())?.len() >= ACCOUNTS_PER_ADDRESS_MAX {
         let detail = "this address was used to join too often; sign in, or ask an admin for help";
-        return Err(Refusal::field("email", detail).into());
+        return Err(Refusal::field("email", detail).with_key(ErrorKey::JoinedTooOften).into());
     }
     let count = "SELECT count(*) FROM person WHERE sign_in_email IS NOT NULL";
     if db.query_row(count, [], |row| row.get::<_, u32>(0))? as usize >= ACCOUNTS_MAX {
         let detail = "too many accounts have an unconfirmed address; ask an admin to invite you";
-        return Err(Refusal::field("email", detail).into());
+        return Err(Refusal::field("email", detail).with_key(ErrorKey::TooManyUnconfirmed).into());
     }
     people::add(db, envelope, new)?;
     db.prepare_cached("UPDATE person SET sign_in_email = ?2 WHERE id = ?1")?

@@ -4,6 +4,7 @@ pub(super) mod accounts;
 mod notes;
 
 use greenroom_domain::command::{CommandOutcome, Envelope};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::mail::{
     DeliveryCommand, EmailTemplate, MailCommand, MailSettings, TemplateText,
@@ -158,5 +159,7 @@ fn set_translation(
 }
 
 fn stale_template() -> Refusal {
-    Refusal::conflict("this template has changed since you opened it; load it again").about("base")
+    Refusal::conflict("this template has changed since you opened it; load it again")
+        .about("base")
+        .with_key(ErrorKey::Stale)
 }

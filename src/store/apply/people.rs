@@ -3,6 +3,7 @@
 pub(super) mod account_changes;
 
 use greenroom_domain::command::{CommandOutcome, Envelope, NewPerson};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{ClusterId, PersonId, SessionId};
 use greenroom_domain::limit::http::LOGINS_PER_PERSON_MAX;
 use greenroom_domain::person::{CandidateContext, Person, Role, Session};
@@ -109,7 +110,7 @@ pub(super) fn change(
     let is_admin = person.role == Role::Admin && !person.disabled;
     if was_last_admin && !is_admin {
         let field = if person.role == Role::Admin { "disabled" } else { "role" };
-        return Err(last_admin().about(field).into());
+        return Err(last_admin().about(field).with_key(ErrorKey::LastAdmin).into());
     }
     let mut update = db.prepare_cached(
         "UPDATE person SET display_name = ?2, role = ?3, disabled = ?4, email = ?5,
@@ -305,7 +306,10 @@ pub(super) fn insert(db: &Connection, envelope: &Envelope, new: &NewPerson) -> A
 
 /// The refusal for a duplicate email address.
 fn email_taken() -> Refusal {
-    Refusal::conflict("an account with this email address already exists").about("email")
+    let key = ErrorKey::EmailTaken;
+    Refusal::conflict("an account with this email address already exists")
+        .about("email")
+        .with_key(key)
 }
 
 /// The refusal to remove the last admin.

@@ -8,6 +8,7 @@ mod code;
 mod quotes;
 
 use greenroom_domain::command::{CommandOutcome, Envelope};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{AnswerId, InterviewId};
 use greenroom_domain::practice_privacy::{PracticePrivacyCommand, may_delete};
 use greenroom_domain::privacy::DeletionCounts;
@@ -49,7 +50,8 @@ fn delete(
     let (owner, key) = (room.plan.owner.to_string(), interview.to_string());
     if query::legal_hold::newest_on(db, &owner, &key)?.is_some() {
         let detail = "this practice is under a legal hold, so nothing can be deleted; ask an admin";
-        return Err(Refusal::conflict(detail).about("legal_hold").into());
+        let key = ErrorKey::LegalHold;
+        return Err(Refusal::conflict(detail).about("legal_hold").with_key(key).into());
     }
     let (deleted, kept): (Vec<_>, Vec<_>) = query::interview::answers(db, interview)?
         .into_iter()

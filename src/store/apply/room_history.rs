@@ -1,6 +1,7 @@
 //! The checks of room commands that need earlier events, which the cached room does not have.
 
 use greenroom_domain::budget::room::RoomBudget;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_domain::room::{Room, RoomCommand};
@@ -86,7 +87,8 @@ fn run_refusal(
     version: u64,
 ) -> ApplyResult<Option<Refusal>> {
     if version > query::pad::current(db, interview)?.version {
-        return Ok(Some(Refusal::field("version", "must be a version that the pad has had")));
+        let detail = "must be a version that the pad has had";
+        return Ok(Some(Refusal::field("version", detail).with_key(ErrorKey::Stale)));
     }
     Ok(None)
 }

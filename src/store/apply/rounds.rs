@@ -3,6 +3,7 @@
 use greenroom_domain::application::ApplicationEventKind::{MovedToRound, SkippedRound};
 use greenroom_domain::application_lifecycle::ApplicationChange;
 use greenroom_domain::command::{CommandOutcome, DecisionEmail, Envelope, RoundCommand};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::PersonId;
 use greenroom_domain::pipeline::{CandidateStatus, PipelineStage};
 use greenroom_domain::position::{Position, Round};
@@ -29,7 +30,10 @@ pub(super) fn apply(
     application_history::check_decider(db, envelope, Some(*position))?;
     match (step, stored.closed_at) {
         (RoundCommand::Change { people, round, change, .. }, None) => {
-            let unknown = || Refusal::field("round", "is not a round of this position");
+            let unknown = || {
+                Refusal::field("round", "is not a round of this position")
+                    .with_key(ErrorKey::UnknownRound)
+            };
             let round = stored.position.round(round).ok_or_else(unknown)?;
             for &person in people {
                 change_round(db, (envelope, author), (&stored.position, person), *change, round)?;
@@ -57,7 +61,7 @@ fn change_round(
 ) -> ApplyResult<()> {
     let Some(found) = query::pipeline::application(db, position.id, person)? else {
         let detail = format!("{person} is not a candidate for this position; reload the list");
-        return Err(Refusal::field("people", detail).into());
+        return Err(Refusal::field("people", detail).with_key(ErrorKey::NotACandidate).into());
     };
     let obstacle = match found.placement_for(author, &position.rounds).stage {
         PipelineStage::InProgress => Some("is in an interview; try again when it has ended"),

@@ -4,6 +4,7 @@ mod copy;
 pub(super) mod told;
 
 use greenroom_domain::command::{CommandOutcome, Envelope};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::mail::QueuedEmail;
 use greenroom_domain::refusal::Refusal;
@@ -76,7 +77,7 @@ fn check(
     for person in people {
         if !query::position::has_applicant(db, position, *person)? {
             let text = format!("{person} is not a candidate for this position; reload the list");
-            return Err(Refusal::field("people", text).into());
+            return Err(Refusal::field("people", text).with_key(ErrorKey::NotACandidate).into());
         }
     }
     Ok(author)
@@ -113,7 +114,7 @@ fn ask(
 ) -> ApplyResult<()> {
     if owner::active_manager(db, position, colleague)?.is_none() {
         let text = "only the position's hiring team can be asked; remove the other names";
-        return Err(Refusal::field("mentions", text).into());
+        return Err(Refusal::field("mentions", text).with_key(ErrorKey::MentionOutsideTeam).into());
     }
     let recent: u32 = db
         .prepare_cached(

@@ -1,6 +1,7 @@
 //! Removes imported transcripts, and tracks the recordings whose import is unfinished.
 
 use greenroom_domain::command::{CommandOutcome, Envelope, TranscriptFileCommand};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::event::{Event, EventKind};
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
@@ -71,7 +72,8 @@ fn remove(
         .ok_or_else(|| Refusal::not_found("import"))?;
     if query::transcript_import::is_held(db, interview)? {
         let detail = "this interview is under a legal hold; ask an admin to release it first";
-        return Err(Refusal::conflict(detail).about("legal_hold").into());
+        let key = ErrorKey::LegalHold;
+        return Err(Refusal::conflict(detail).about("legal_hold").with_key(key).into());
     }
     // The lines of an erased speaker no longer name their source.
     db.prepare_cached(

@@ -2,6 +2,7 @@
 
 use greenroom_domain::budget::room::RoomBudget;
 use greenroom_domain::command::{CommandOutcome, Envelope, TranscriptImport};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::event::{AudioSpan, Event, EventKind};
 use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
 use greenroom_domain::refusal::Refusal;
@@ -61,7 +62,9 @@ fn check(
             "{by} is not a candidate or an interviewer of this interview; add them as a member, \
              or map their label to null to leave their lines out"
         );
-        return Err(Refusal::field("speakers", detail).into());
+        return Err(Refusal::field("speakers", detail)
+            .with_key(ErrorKey::SpeakerNotAMember)
+            .into());
     }
     if query::speech::has_source(db, room.plan.id, &import.source)? {
         return Err(Refusal::conflict("this file was already imported into this interview").into());

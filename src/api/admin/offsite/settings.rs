@@ -5,6 +5,7 @@ use std::path::Path;
 use axum::http::Uri;
 use greenroom_clients::offsite::encryption;
 use greenroom_domain::acme::KeyText;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::offsite::{
     BucketSettings, Destination, KEEP_DAYS, KEEP_DAYS_MAX, OffsiteSettings, RECIPIENTS_MAX,
 };
@@ -87,14 +88,20 @@ impl OffsiteBody {
     ) -> Result<OffsiteSettings, Refusal> {
         let keep_days = self.keep_days.unwrap_or(KEEP_DAYS);
         if !(1..=KEEP_DAYS_MAX).contains(&keep_days) {
-            return Err(Refusal::field("keep_days", format!("must be from 1 to {KEEP_DAYS_MAX}")));
+            let detail = format!("must be from 1 to {KEEP_DAYS_MAX}");
+            let key = ErrorKey::OutOfRange { min: 1, max: KEEP_DAYS_MAX as usize };
+            return Err(Refusal::field("keep_days", detail).with_key(key));
         }
         if !(1..=RECIPIENTS_MAX).contains(&self.recipients.len()) {
-            return Err(Refusal::field("recipients", format!("needs 1 to {RECIPIENTS_MAX} keys")));
+            let detail = format!("needs 1 to {RECIPIENTS_MAX} keys");
+            let key = ErrorKey::NotPublicKeys { max: RECIPIENTS_MAX };
+            return Err(Refusal::field("recipients", detail).with_key(key));
         }
         let recipients: Vec<_> = self.recipients.iter().map(|key| key.trim().to_owned()).collect();
-        encryption::check_recipients(&recipients)
-            .map_err(|why| Refusal::field("recipients", why))?;
+        encryption::check_recipients(&recipients).map_err(|why| {
+            Refusal::field("recipients", why)
+                .with_key(ErrorKey::NotPublicKeys { max: RECIPIENTS_MAX })
+        })?;
         let destination = match self.kind {
             DestinationKind::Folder => folder(required("path", &self.path)?, data_dir)?,
             DestinationKind::S3 => Destination::S3(self.bucket(stored.map(|it| it.destination))?),
@@ -106,7 +113,8 @@ impl OffsiteBody {
         let (endpoint, host) = endpoint(&required("endpoint", &self.endpoint)?)?;
         let bucket = required("bucket", &self.bucket)?;
         if !bucket.chars().all(|c| c.is_ascii_alphanumeric() || "-._".contains(c)) {
-            return Err(Refusal::field("bucket", "must be the bucket's name alone"));
+            let detail = "must be the bucket's name alone";
+            return Err(Refusal::field("bucket", detail).with_key(ErrorKey::NotABucket));
         }
         let prefix = optional("prefix", &self.prefix)?.unwrap_or_default();
         let folders = prefix.split('/').filter(|folder| !["", ".", ".."].contains(folder));
@@ -118,12 +126,16 @@ impl OffsiteBody {
             {
                 old.secret_key
             }
-            (None, _) => return Err(Refusal::field("secret_key", "is required")),
+            (None, _) => {
+                let refusal = Refusal::field("secret_key", "is required");
+                return Err(refusal.with_key(ErrorKey::Required));
+            }
         };
         let ca_certificate = self.ca_certificate.clone().filter(|text| !text.trim().is_empty());
         if ca_certificate.as_ref().is_some_and(|text| text.len() > CERTIFICATE_BYTES_MAX) {
             let why = format!("must be at most {CERTIFICATE_BYTES_MAX} bytes");
-            return Err(Refusal::field("ca_certificate", why));
+            let key = ErrorKey::TooLong { max: CERTIFICATE_BYTES_MAX };
+            return Err(Refusal::field("ca_certificate", why).with_key(key));
         }
         let (region, path_style) = greenroom_clients::offsite::defaults_for(&host, &bucket);
         Ok(BucketSettings {
@@ -164,11 +176,13 @@ pub(super) fn view(settings: OffsiteSettings) -> StoredOffsiteSettings {
 
 fn folder(path: String, data_dir: &Path) -> Result<Destination, Refusal> {
     if !Path::new(&path).is_absolute() {
-        return Err(Refusal::field("path", "must be an absolute path, such as /mnt/offsite"));
+        let detail = "must be an absolute path, such as /mnt/offsite";
+        return Err(Refusal::field("path", detail).with_key(ErrorKey::NotAnAbsolutePath));
     }
     let real = |path: &Path| path.canonicalize().unwrap_or_else(|_| path.to_owned());
     if real(Path::new(&path)).starts_with(real(data_dir)) {
-        return Err(Refusal::field("path", "must be outside the data directory"));
+        let detail = "must be outside the data directory";
+        return Err(Refusal::field("path", detail).with_key(ErrorKey::PathInDataDirectory));
     }
     Ok(Destination::Folder { path })
 }
@@ -182,7 +196,10 @@ fn endpoint(text: &str) -> Result<(String, String), Refusal> {
     };
     let host =
         url.parse::<Uri>().ok().filter(is_plain).and_then(|uri| Some(uri.host()?.to_owned()));
-    let wrong = || Refusal::field("endpoint", "must be a URL such as https://s3.example.org");
+    let wrong = || {
+        Refusal::field("endpoint", "must be a URL such as https://s3.example.org")
+            .with_key(ErrorKey::NotAnEndpoint)
+    };
     Ok((url, host.ok_or_else(wrong)?))
 }
 
@@ -191,14 +208,14 @@ fn optional(field: &str, text: &Option<String>) -> Result<Option<String>, Refusa
         return Ok(None);
     };
     if text.len() > TEXT_BYTES_MAX || text.chars().any(char::is_control) {
-        return Err(Refusal::field(
-            field,
-            format!("must be one line of at most {TEXT_BYTES_MAX} bytes"),
-        ));
+        let detail = format!("must be one line of at most {TEXT_BYTES_MAX} bytes");
+        let key = ErrorKey::OneLine { max: TEXT_BYTES_MAX };
+        return Err(Refusal::field(field, detail).with_key(key));
     }
     Ok(Some(text.to_owned()))
 }
 
 fn required(field: &str, text: &Option<String>) -> Result<String, Refusal> {
-    optional(field, text)?.ok_or_else(|| Refusal::field(field, "is required"))
+    optional(field, text)?
+        .ok_or_else(|| Refusal::field(field, "is required").with_key(ErrorKey::Required))
 }

@@ -7,6 +7,7 @@ use greenroom_cluster::fresh;
 use greenroom_domain::application::ProfileScope;
 use greenroom_domain::candidate_profile::COMMENT_BYTES_MAX;
 use greenroom_domain::command::{Command, ProfileCommand};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::permission::{AccessRequest, Permission, may};
 use greenroom_domain::refusal::Refusal;
@@ -57,7 +58,8 @@ pub(crate) async fn add(
     let others: Vec<ProfileScope> = positions.map(ProfileScope::Position).collect();
     if !others.is_empty() && !app.has_schema(APPLICATIONS).await? {
         let detail = "this candidate has several positions; say which one the comment is about";
-        return Err(Refusal::field("position_id", detail).into());
+        let key = ErrorKey::PositionRequired;
+        return Err(Refusal::field("position_id", detail).with_key(key).into());
     }
     let command = async || {
         let comment = fresh();
@@ -100,14 +102,19 @@ fn annotation(
     person: PersonId,
 ) -> Result<Option<Command>, Refusal> {
     if body.mentions.len() > MENTIONS_MAX {
-        return Err(Refusal::field("mentions", format!("ask at most {MENTIONS_MAX} colleagues")));
+        let detail = format!("ask at most {MENTIONS_MAX} colleagues");
+        let key = ErrorKey::TooManyPeople { max: MENTIONS_MAX };
+        return Err(Refusal::field("mentions", detail).with_key(key));
     }
     let others = body.mentions.iter().copied().filter(|colleague| *colleague != author);
     let (mentions, opinion) = (Vec::from_iter(BTreeSet::from_iter(others)), body.opinion);
     if mentions.is_empty() && opinion.is_none() {
         return Ok(None);
     }
-    let missing = || Refusal::field("position_id", "is needed for a mention or an opinion");
+    let missing = || {
+        Refusal::field("position_id", "is needed for a mention or an opinion")
+            .with_key(ErrorKey::PositionRequired)
+    };
     let position = body.position_id.ok_or_else(missing)?;
     let step = ScreeningCommand::AnnotateComment { comment, position, person, mentions, opinion };
     Ok(Some(step.into()))
@@ -127,6 +134,7 @@ fn positions(found: &Visible, requested: Option<PositionId>) -> Result<Vec<Posit
         None if position_ids.is_empty() && access.interviews.is_empty() => Err(removed()),
         None => Ok(position_ids),
         Some(requested) if position_ids.contains(&requested) => Ok(vec![requested]),
-        Some(_) => Err(Refusal::field("position_id", "is not one of this candidate's positions")),
+        Some(_) => Err(Refusal::field("position_id", "is not one of this candidate's positions")
+            .with_key(ErrorKey::Stale)),
     }
 }

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use greenroom_domain::application::{PositionAccess, TEAM_MAX};
 use greenroom_domain::command::{ApplicationCommand, Command};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::permission::{AccessRequest, Permission, may};
 use greenroom_domain::person::Role;
@@ -47,7 +48,9 @@ impl AccessChange {
         }
         let access = PositionAccess { restricted, team: Vec::from_iter(team), deciders_only };
         if deciders_only && deciders.is_empty() {
-            return Err(Refusal::field("deciders", "choose at least one decision maker").into());
+            let detail = "choose at least one decision maker";
+            let key = ErrorKey::DeciderRequired;
+            return Err(Refusal::field("deciders", detail).with_key(key).into());
         }
         let as_set = |people: &[PersonId]| BTreeSet::from_iter(people.to_vec());
         if access == stored && enforced.is_none_or(|old| as_set(old) == as_set(&deciders)) {
@@ -69,7 +72,9 @@ impl AccessChange {
 
 async fn check_team(app: &SharedApp, size: usize, added: Vec<PersonId>) -> Result<(), ApiError> {
     if size > TEAM_MAX {
-        return Err(Refusal::field("team", format!("at most {TEAM_MAX} people")).into());
+        let detail = format!("at most {TEAM_MAX} people");
+        let key = ErrorKey::TooManyPeople { max: TEAM_MAX };
+        return Err(Refusal::field("team", detail).with_key(key).into());
     }
     let read = move |db: &Connection| {
         let level = query::schema_version::current(db)?;
@@ -80,7 +85,8 @@ async fn check_team(app: &SharedApp, size: usize, added: Vec<PersonId>) -> Resul
             let role = query::person::by_id(db, id)?.map(|person| person.role);
             if may(role, AccessRequest::In(Permission::ManageHiring)).is_err() {
                 let detail = format!("{id} is not a manager; assign interviewers to a round");
-                return Ok(Err(Refusal::field("team", detail)));
+                let key = ErrorKey::TeamNeedsManagers;
+                return Ok(Err(Refusal::field("team", detail).with_key(key)));
             }
         }
         Ok(Ok(()))

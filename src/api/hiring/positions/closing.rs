@@ -7,6 +7,7 @@ use axum::extract::{Path, State};
 use greenroom_cluster::fresh;
 use greenroom_domain::application::not_a_decider;
 use greenroom_domain::command::{Command, DecisionEmail, PositionCommand, RoundCommand};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::limit::CANDIDATES_MAX;
 use greenroom_domain::mail::{EmailTemplate, TemplateText, TemplateValues, first_name};
@@ -138,14 +139,17 @@ async fn check(
 ) -> Result<(Vec<PersonId>, Option<TemplateText>), ApiError> {
     let (viewer, body) = (write.caller.person()?.id, &write.body);
     if body.people.len() > CANDIDATES_MAX {
-        return Err(Refusal::field("people", format!("at most {CANDIDATES_MAX} candidates")).into());
+        let detail = format!("at most {CANDIDATES_MAX} candidates");
+        let key = ErrorKey::CandidateCount { max: CANDIDATES_MAX };
+        return Err(Refusal::field("people", detail).with_key(key).into());
     }
     let mut message = None;
     if let Some(TemplateText { subject, text }) = &body.message {
         message = Some(EmailTemplate::Rejection.validate(subject, text)?);
         if subject.matches('{').count() + text.matches('{').count() > PLACEHOLDERS_MAX {
             let detail = format!("can have {PLACEHOLDERS_MAX} placeholders; remove some");
-            return Err(Refusal::field("text", detail).into());
+            let key = ErrorKey::TooManyPlaceholders { max: PLACEHOLDERS_MAX };
+            return Err(Refusal::field("text", detail).with_key(key).into());
         }
         if !app.post.sends_mail() {
             let detail = "no mail server is configured; tell the candidates from your own email \

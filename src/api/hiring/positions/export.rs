@@ -10,6 +10,7 @@ use axum::extract::{Path, Query, State};
 use axum::response::Response;
 use greenroom_domain::application::ProfileScope;
 use greenroom_domain::candidate_profile::CandidateDetails;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::intake::ApplicationQuestionKind::Number;
 use greenroom_domain::interview::{InterviewState, MemberRole};
 use greenroom_domain::language::Language;
@@ -58,7 +59,11 @@ pub(crate) async fn download(
     let (media_type, extension) = match file.format.as_deref().unwrap_or("xlsx") {
         "xlsx" => (XLSX_MEDIA_TYPE, "xlsx"),
         "csv" => ("text/csv; charset=utf-8; header=present", "csv"),
-        _ => return Err(Refusal::field("format", "must be xlsx or csv").into()),
+        _ => {
+            return Err(Refusal::field("format", "must be xlsx or csv")
+                .with_key(ErrorKey::NotAChoice)
+                .into());
+        }
     };
     let criteria = params.criteria(&app).await?;
     let language = file.language;

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::PersonId;
 use greenroom_domain::intake::{AnswerFilter, QUESTIONS_MAX};
 use greenroom_domain::limit;
@@ -70,14 +71,17 @@ impl PipelineQuery {
         let words: Vec<String> = words.filter(|item| !item.is_empty()).map(str::to_owned).collect();
         if words.len() > SEARCH_WORDS_MAX || text.len() > limit::EMAIL_BYTES_MAX {
             let detail = format!("is too long; search for up to {SEARCH_WORDS_MAX} words");
-            return Err(Refusal::field("q", detail).into());
+            let key = ErrorKey::SearchTooLong { max: SEARCH_WORDS_MAX };
+            return Err(Refusal::field("q", detail).with_key(key).into());
         }
         let ids = |list: String| {
             let ids = list.split(',').filter(|id| !id.is_empty()).map(str::parse::<PersonId>);
             let ids = ids.collect::<Result<Vec<_>, _>>().ok();
             let detail = format!("must be at most {SELECTION_MAX} ids, separated by commas");
-            ids.filter(|ids| ids.len() <= SELECTION_MAX)
-                .ok_or_else(|| Refusal::field("people", detail))
+            ids.filter(|ids| ids.len() <= SELECTION_MAX).ok_or_else(|| {
+                Refusal::field("people", detail)
+                    .with_key(ErrorKey::CandidateCount { max: SELECTION_MAX })
+            })
         };
         let filter = PipelineFilter {
             stage: self.stage,

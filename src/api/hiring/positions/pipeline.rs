@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use axum::Json;
 use axum::extract::{Path, Query, State};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::PersonId;
 use greenroom_domain::intake::ApplicationQuestion;
 use greenroom_domain::pipeline::{PipelineStage, SELECTION_MAX};
@@ -180,7 +181,9 @@ fn most_urgent(
 pub(super) fn selection(people: &[PersonId]) -> Result<Vec<PersonId>, Refusal> {
     let people = Vec::from_iter(BTreeSet::from_iter(people.iter().copied()));
     if !(1..=SELECTION_MAX).contains(&people.len()) {
-        return Err(Refusal::field("people", format!("must be 1 to {SELECTION_MAX} candidates")));
+        let detail = format!("must be 1 to {SELECTION_MAX} candidates");
+        let key = ErrorKey::CandidateCount { max: SELECTION_MAX };
+        return Err(Refusal::field("people", detail).with_key(key));
     }
     Ok(people)
 }

@@ -6,6 +6,7 @@
 use std::collections::BTreeMap;
 
 use greenroom_domain::command::{Command, PipelineCommand, PositionCommand};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::kit::Kit;
 use greenroom_domain::language::{Language, LocaleCommand};
@@ -176,7 +177,8 @@ pub(super) async fn adopt(
     let new = catalog::find_storable(app, kit_id, role).await?.ok_or_else(not_found)?;
     if new.version != write.body.version {
         let detail = format!("the newest version of this kit is {}; review it first", new.version);
-        return Err(Refusal::conflict(detail).about("version").into());
+        let key = ErrorKey::NewerKit { version: new.version as usize };
+        return Err(Refusal::conflict(detail).about("version").with_key(key).into());
     }
     let mut position = stored.position.clone();
     for round in &mut position.rounds {
@@ -231,7 +233,9 @@ async fn find_kit(
         return Ok(kit.clone());
     }
     let found = catalog::find_storable(app, id, viewer.role).await?;
-    Ok(found.ok_or_else(|| wrong(field, "no such kit; GET /api/v1/kits"))?)
+    Ok(found.ok_or_else(|| {
+        wrong(field, "no such kit; GET /api/v1/kits").with_key(ErrorKey::UnknownKit)
+    })?)
 }
 
 /// The kits of the rounds that have their own.
@@ -248,13 +252,16 @@ async fn round_kits(
         return Ok(kits);
     };
     if requested.len() > limit::ROUNDS_MAX {
-        return Err(wrong("round_kits", format!("at most {}", limit::ROUNDS_MAX)).into());
+        let detail = format!("at most {}", limit::ROUNDS_MAX);
+        let key = ErrorKey::RoundCount { max: limit::ROUNDS_MAX };
+        return Err(wrong("round_kits", detail).with_key(key).into());
     }
     let mut kits = BTreeMap::new();
     for (round, id) in requested {
         let field = format!("round_kits.{round}");
         if position.round(round).is_none() {
-            return Err(wrong(&field, "is not a round of this position").into());
+            let detail = "is not a round of this position";
+            return Err(wrong(&field, detail).with_key(ErrorKey::UnknownRound).into());
         }
         if body.kit_id.as_ref() != Some(id) {
             kits.insert(round.clone(), find_kit(app, viewer, before, &field, id).await?);
@@ -303,7 +310,12 @@ fn role_errors(db: &Connection, position: &Position) -> Result<Vec<FieldError>, 
             let fits =
                 query::person::by_id(db, *id)?.is_some_and(|item| roles.contains(&item.role));
             if !fits {
-                found.push(wrong(&field, format!("{id} {what}")));
+                let key = if roles.contains(&Role::Interviewer) {
+                    ErrorKey::NotAnInterviewer
+                } else {
+                    ErrorKey::NotAManager
+                };
+                found.push(wrong(&field, format!("{id} {what}")).with_key(key));
             }
         }
         Ok::<(), Fault>(())

@@ -3,6 +3,7 @@
 use axum::Json;
 use axum::extract::{Path, State};
 use greenroom_domain::command::CommandOutcome;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::screening::ScreeningCommand;
@@ -89,7 +90,8 @@ pub(crate) async fn copy(
     let position = existing(&app, viewer, position_id(&id)?).await?.position.id;
     let to = existing(&app, viewer, body.to).await?.position.id;
     if to == position {
-        return Err(Refusal::field("to", "must be another position").into());
+        let detail = "must be another position";
+        return Err(Refusal::field("to", detail).with_key(ErrorKey::SamePosition).into());
     }
     let people = selection(&body.people)?;
     let step = ScreeningCommand::Copy { position, people, to, agreed: body.agreed };

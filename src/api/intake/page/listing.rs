@@ -1,5 +1,6 @@
 //! Validates where a position is advertised, and the countries that job search engines need.
 
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::intake::JobListing;
 use greenroom_domain::refusal::FieldError;
 use greenroom_domain::text_validation::wrong;
@@ -30,7 +31,8 @@ pub(super) fn changed(
     }
     if let Some(codes) = &body.remote_countries {
         if codes.len() > COUNTRIES.split(' ').count() {
-            return Err(wrong("remote_countries", "must name each country at most once"));
+            let detail = "must name each country at most once";
+            return Err(wrong("remote_countries", detail).with_key(ErrorKey::Duplicate));
         }
         let checked = codes.iter().map(|code| country("remote_countries", code));
         listing.remote_countries = checked.collect::<Result<_, _>>()?;
@@ -43,5 +45,5 @@ pub(super) fn changed(
 fn country(field: &str, code: &str) -> Result<String, FieldError> {
     let known = COUNTRIES.split(' ').find(|known| known.eq_ignore_ascii_case(code.trim()));
     let detail = "must be a two-letter country code (ISO 3166-1), such as GB or PT";
-    known.map(str::to_owned).ok_or_else(|| wrong(field, detail))
+    known.map(str::to_owned).ok_or_else(|| wrong(field, detail).with_key(ErrorKey::NotACountry))
 }

@@ -1,6 +1,7 @@
 //! The answer that a person keeps for a question: an attempt that they chose, or their own edit.
 
 use axum::extract::{Path, State};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::AnswerId;
 use greenroom_domain::questions::{KEPT_BYTES_MAX, KeptAnswer, QuestionChange};
 use greenroom_domain::refusal::Refusal;
@@ -79,7 +80,7 @@ fn checked(choice: &KeptAnswerChoice, entry: &Entry) -> Result<Option<KeptAnswer
         (Some(_), Some(_)) => Err(Refusal::field("text", "give answer_id or text, not both")),
         (Some(id), None) if entry.attempts().iter().all(|attempt| attempt.answer != id) => {
             let detail = "this is none of your attempts at this question; reload the attempts";
-            Err(Refusal::field("answer_id", detail))
+            Err(Refusal::field("answer_id", detail).with_key(ErrorKey::Stale))
         }
         (Some(id), None) => Ok(Some(KeptAnswer::Attempt(id))),
         (None, Some(text)) => Ok(Some(KeptAnswer::Edited(prose("text", text, KEPT_BYTES_MAX)?))),

@@ -2,6 +2,7 @@
 
 use axum::Json;
 use axum::extract::{Query, State};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::JobAdId;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::search::{QUERY_CHARS_MAX, fold};
@@ -56,7 +57,8 @@ pub(crate) async fn show(
 ) -> Result<Json<PracticeQuestionList>, ApiError> {
     if filter.q.chars().count() > QUERY_CHARS_MAX {
         let detail = format!("must have at most {QUERY_CHARS_MAX} characters");
-        return Err(Refusal::field("q", detail).into());
+        let key = ErrorKey::TooLong { max: QUERY_CHARS_MAX };
+        return Err(Refusal::field("q", detail).with_key(key).into());
     }
     let scope = Scope::of(&app, caller.person()?, asked).await?;
     let folded = fold(&filter.q);
@@ -79,7 +81,11 @@ pub(crate) async fn show(
         "job" => found = scope.listed().into_iter().filter(matches).collect(),
         "answered" => found.retain(|entry| entry.is_tried()),
         "own" => found.retain(|entry| entry.is_own),
-        _ => return Err(Refusal::field("view", "must be all, job, answered or own").into()),
+        _ => {
+            return Err(Refusal::field("view", "must be all, job, answered or own")
+                .with_key(ErrorKey::NotAChoice)
+                .into());
+        }
     }
     let Page { items, next } =
         Paging::of(Some(paging.limit()?), paging.cursor()?).paginate(found)?;

@@ -2,6 +2,7 @@
 
 use axum::Json;
 use axum::extract::{Path, State};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::QuestionKey;
 use greenroom_domain::limit::{QUESTION_BYTES_MAX, QUESTIONS_AT_START_MAX};
 use greenroom_domain::questions::{ListedQuestion, NOTES_CHARS_MAX, QuestionChange};
@@ -117,7 +118,8 @@ pub(crate) async fn set_notes(
     let (person, CueNotes { text: notes, revision }) = (write.caller.person()?, &write.body);
     if notes.chars().count() > NOTES_CHARS_MAX {
         let detail = format!("must have at most {NOTES_CHARS_MAX} characters; shorten your notes");
-        return Err(Refusal::field("text", detail).into());
+        let key = ErrorKey::TooLong { max: NOTES_CHARS_MAX };
+        return Err(Refusal::field("text", detail).with_key(key).into());
     }
     let (notes, revision) = (optional_prose("text", notes, usize::MAX)?, *revision);
     let library = refresh::library(&app, person).await?;
@@ -150,7 +152,9 @@ pub(crate) fn check_count(field: &str, questions: &[String]) -> Result<(), Refus
     if (1..=QUESTIONS_AT_START_MAX).contains(&questions.len()) {
         return Ok(());
     }
-    Err(Refusal::field(field, format!("give 1 to {QUESTIONS_AT_START_MAX} questions")))
+    let detail = format!("give 1 to {QUESTIONS_AT_START_MAX} questions");
+    let key = ErrorKey::QuestionCount { max: QUESTIONS_AT_START_MAX };
+    Err(Refusal::field(field, detail).with_key(key))
 }
 
 fn checked(field: &str, text: &str) -> Result<(QuestionKey, String), Refusal> {

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use greenroom_domain::availability::Zone;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::person::Person;
 use greenroom_domain::questions::JobPlan;
 use greenroom_domain::refusal::Refusal;
@@ -37,7 +38,9 @@ impl Scope {
     ) -> Result<Scope, ApiError> {
         let zone = if let Some(name) = &asked.time_zone {
             let detail = "unknown time zone; use an IANA name such as Europe/London";
-            Zone::named(name).ok_or_else(|| Refusal::field("time_zone", detail))?
+            Zone::named(name).ok_or_else(|| {
+                Refusal::field("time_zone", detail).with_key(ErrorKey::UnknownTimeZone)
+            })?
         } else {
             let id = person.id;
             let name = app.replica.read(move |db| query::mail::zones::reported(db, id)).await?;

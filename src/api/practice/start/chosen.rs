@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use greenroom_domain::coaching::CoachingCommand;
 use greenroom_domain::command::Command;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::JobAdId;
 use greenroom_domain::interview::{InterviewPlan, Question};
 use greenroom_domain::job_ad::{JobAdCommand, JobPractice};
@@ -32,8 +33,9 @@ pub(super) async fn by_id(
     let mut entries: Vec<&Entry> = Vec::new();
     for (n, id) in ids.iter().enumerate() {
         let detail = "this question is not in your list; reload the list";
-        let entry = question_in(&library, id)
-            .map_err(|_| Refusal::field(&format!("question_ids[{n}]"), detail))?;
+        let entry = question_in(&library, id).map_err(|_| {
+            Refusal::field(&format!("question_ids[{n}]"), detail).with_key(ErrorKey::Stale)
+        })?;
         if entries.iter().all(|other| other.id != entry.id) {
             entries.push(entry);
         }

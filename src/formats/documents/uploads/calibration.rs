@@ -2,6 +2,7 @@
 //!
 //! The engine needs the parsed calibration, so a node parses one again after it has passed here.
 
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::refusal::Refusal;
 use greenroom_insight::Calibration;
 use serde::{Deserialize, Serialize};
@@ -17,7 +18,9 @@ impl UploadParser for CalibrationFile {
     const ADVICE: &'static str = "start from `greenroom calibration show`";
 
     fn parse(self, file: &[u8]) -> Result<Vec<u8>, Refusal> {
-        Calibration::parse(utf8(file)?).map_err(|why| Refusal::field("toml", why.to_string()))?;
+        Calibration::parse(utf8(file)?).map_err(|why| {
+            Refusal::field("toml", why.to_string()).with_key(ErrorKey::NotACalibration)
+        })?;
         Ok(Vec::new())
     }
 }

@@ -93,7 +93,7 @@ impl KitFileError {
     }
 
     pub(super) fn into_field(self) -> FieldError {
-        FieldError { field: self.place.to_string(), detail: self.detail }
+        FieldError::new(self.place.to_string(), self.detail)
     }
 }
 

@@ -2,6 +2,7 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::file::NewFile;
 use greenroom_domain::id::{FileId, PersonId, PositionId};
 use greenroom_domain::intake::{CV_BYTES_COUNTED_MIN, DAILY_BYTES_MAX, no_page};
@@ -32,7 +33,11 @@ pub(super) fn charge(
         .optional()?;
     if used.ok_or_else(no_page)? > DAILY_BYTES_MAX as i64 {
         let detail = "this position cannot take more applications today; try again tomorrow";
-        return Err(Refusal::new(RefusalCode::RateLimited, detail).about("position_id").into());
+        let key = ErrorKey::ApplicationsFull;
+        return Err(Refusal::new(RefusalCode::RateLimited, detail)
+            .about("position_id")
+            .with_key(key)
+            .into());
     }
     Ok(())
 }

@@ -2,6 +2,7 @@
 //!
 //! **Invariant:** nothing that a coach can see depends on an account outside the group.
 
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{GroupId, PersonId};
 use greenroom_domain::joining::{INVITATIONS_MAX, Invitee};
 use greenroom_domain::mail::EmailState;
@@ -46,7 +47,8 @@ pub(super) fn add(
     }
     if group_invitation::of_group(db, group)?.len() > INVITATIONS_MAX {
         let detail = format!("at most {INVITATIONS_MAX} people can be waiting to join a group");
-        return Err(over_limit(&detail).into());
+        let key = ErrorKey::TooManyInvitations { max: INVITATIONS_MAX };
+        return Err(over_limit(&detail).with_key(key).into());
     }
     charge(db, at, by, added)
 }
@@ -61,7 +63,9 @@ fn charge(db: &Connection, at: Time, coach: PersonId, added: u32) -> ApplyResult
         |row| row.get(0),
     )?;
     if today as usize > INVITATIONS_MAX {
-        return Err(over_limit(&format!("you can invite {INVITATIONS_MAX} people a day")).into());
+        let detail = format!("you can invite {INVITATIONS_MAX} people a day");
+        let key = ErrorKey::TooManyInvitationsToday { max: INVITATIONS_MAX };
+        return Err(over_limit(&detail).with_key(key).into());
     }
     Ok(())
 }

@@ -2,6 +2,7 @@
 //! replace an earlier one, because each is a record of what a candidate was told.
 
 use greenroom_domain::command::Envelope;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, params};
@@ -26,7 +27,8 @@ pub(super) fn add_to_link(
     if earlier >= PER_APPLICATION_MAX {
         let detail =
             format!("a candidate can get {PER_APPLICATION_MAX} notes; send the link without one");
-        return Err(Refusal::field("note", detail).into());
+        let key = ErrorKey::TooManyNotes { max: PER_APPLICATION_MAX as usize };
+        return Err(Refusal::field("note", detail).with_key(key).into());
     }
     db.prepare_cached(
         "INSERT OR REPLACE INTO email_note (person, topic, sent_at, position, by, text)

@@ -1,6 +1,7 @@
 //! Changes the interviewers and the lead of a scheduled interview in one step.
 
 use greenroom_domain::command::Envelope;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::interview::MemberRole;
 use greenroom_domain::permission::{AccessRequest, Actor, RoomPermission, may};
@@ -42,7 +43,8 @@ pub(super) fn change(
         if add.contains(&lead) {
             rooms::room_command(db, cache, envelope, interview, &join(lead))?;
         } else if room.part(lead) != Some(MemberRole::Interviewer) || remove.contains(&lead) {
-            return Err(Refusal::field("lead", "must be one of the interviewers").into());
+            let detail = "must be one of the interviewers";
+            return Err(Refusal::field("lead", detail).with_key(ErrorKey::LeadNotOnPanel).into());
         }
         cache.clear();
         crate::apply::hiring::set_lead(db, interview, lead)?;

@@ -4,6 +4,7 @@
 //! the new application's history records.
 
 use greenroom_domain::command::{CommandOutcome, Envelope};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::privacy::RetentionKind;
 use greenroom_domain::refusal::Refusal;
@@ -70,7 +71,7 @@ fn agreement(
         return Ok("From an earlier application. The candidate was asked, and agreed.");
     }
     let text = "a candidate applied for one position only; ask them, and confirm that they agreed";
-    Err(Refusal::field("agreed", text).into())
+    Err(Refusal::field("agreed", text).with_key(ErrorKey::CandidateNotAsked).into())
 }
 
 /// Both applications share the file. It keeps its date, from which the rule for CVs counts.

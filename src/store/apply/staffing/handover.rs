@@ -1,6 +1,7 @@
 //! Passes a position, or a part of a person's work, to a colleague.
 
 use greenroom_domain::command::Envelope;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::interview::MemberRole;
 use greenroom_domain::person::Person;
@@ -34,7 +35,7 @@ pub(super) fn change_owner(
     }
     if !owner::could_own(db, position, owner)? {
         let detail = "choose an active manager or admin who is not a candidate for this position";
-        return Err(Refusal::field("owner", detail).into());
+        return Err(Refusal::field("owner", detail).with_key(ErrorKey::NotAManager).into());
     }
     if stored.owner == owner {
         return Ok(());

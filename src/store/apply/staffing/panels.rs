@@ -1,6 +1,7 @@
 //! Declines and substitutes. Neither changes the appointment, so the candidate gets no email.
 
 use greenroom_domain::command::{Envelope, ScheduleCommand};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::interview::MemberRole;
 use greenroom_domain::mail::EmailState;
@@ -71,11 +72,13 @@ pub(super) fn substitute(
         && (joins == leaves || !substitutes::is_eligible(db, panel, person)?)
     {
         let detail = "this person cannot take this interview; choose another interviewer";
-        return Err(Refusal::field("joins", detail).into());
+        return Err(Refusal::field("joins", detail).with_key(ErrorKey::CannotSubstitute).into());
     }
     let stays = panel.attending.iter().map(|one| one.id).find(|id| Some(*id) != leaves);
     let detail = "no interviewer would be left; choose one, or cancel the interview";
-    let successor = joins.or(stays).ok_or_else(|| Refusal::field("joins", detail))?;
+    let successor = joins
+        .or(stays)
+        .ok_or_else(|| Refusal::field("joins", detail).with_key(ErrorKey::LastInterviewer))?;
     let change = ScheduleCommand::ChangePanel {
         interview,
         add: joins.filter(|person| !on_panel(*person)).into_iter().collect(),
