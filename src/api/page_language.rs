@@ -1,4 +1,4 @@
-//! Decides the language of a page of the web app.
+//! Lists the languages of the web app, and decides that of a page.
 //!
 //! **Invariant:** a position's language shows only while its page is public, to its candidates and
 //! guests, and to the holder of a link that was issued for it. Such a link counts after it has
@@ -12,8 +12,10 @@ use greenroom_auth::cluster_secrets::application_link::ApplicationLink;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::interview::MemberRole;
 use greenroom_domain::language::Language;
+use greenroom_export::message;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
+use greenroom_http::extract::pagination::Page;
 use greenroom_services::app::SharedApp;
 use greenroom_services::booking::open_token;
 use greenroom_store::Fault;
@@ -40,6 +42,14 @@ pub(crate) struct PageLanguageResponse {
     language: Language,
 }
 
+/// A language that people and positions can have, with the titles that new rounds get in it.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct LanguageResponse {
+    language: Language,
+    interview_title: String,
+    phone_screen_title: String,
+}
+
 /// What a page is about, where that decides its language.
 enum Subject {
     Careers,
@@ -48,6 +58,15 @@ enum Subject {
     BookingLink(Uuid),
     Guest(InterviewId),
     Member(PersonId, InterviewId),
+}
+
+pub(crate) async fn list() -> Result<Json<Page<LanguageResponse>>, ApiError> {
+    let item = |language: Language| LanguageResponse {
+        language,
+        interview_title: message!(language, "default-interview-title"),
+        phone_screen_title: message!(language, "default-phone-screen-title"),
+    };
+    Ok(Json(Page::whole(Language::ALL.into_iter().map(item).collect())))
 }
 
 pub(crate) async fn show(

@@ -29,7 +29,6 @@ use greenroom_clients::otlp::SpanExporter;
 use greenroom_cluster::Replica;
 use greenroom_config::cidr::IpNetwork;
 use greenroom_domain::kit::Kit;
-use greenroom_domain::language::Language;
 use greenroom_domain::limit::{self, pools};
 use greenroom_domain::time::Time;
 use greenroom_export::personal_data::DataExporter;
@@ -256,9 +255,7 @@ impl App {
             media: OnceLock::new(),
             demo_logins: OnceLock::new(),
             demo_key_hash: OnceLock::new(),
-            consent_text: parts
-                .consent_text
-                .unwrap_or_else(|| consent::built_in(Language::English)),
+            consent_text: parts.consent_text.unwrap_or_else(consent::default_setting),
             started_at: parts.replica.now(),
             replica: parts.replica,
             calendars: Default::default(),

@@ -8,6 +8,7 @@ page-drill-title = Wiederherstellungstest
 page-drill-text = Dies ist eine Testkopie: Sie versendet keine E-Mails und kontaktiert niemanden.
 
 default-interview-title = Vorstellungsgespräch
+default-phone-screen-title = Telefoninterview
 
 consent-text = Ich willige ein, dass meine mündlichen und schriftlichen Äußerungen in diesem Gespräch als Text gespeichert und auf dem eigenen Server dieser Organisation ausgewertet werden, damit die Interviewer meine Antworten beurteilen können. Wenn ich ablehne, werden nur die Notizen der Interviewer, Chatnachrichten und Code gespeichert. Ich kann meine Entscheidung jederzeit ändern.
 

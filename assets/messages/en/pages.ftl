@@ -8,6 +8,7 @@ page-drill-title = Restore drill
 page-drill-text = This is a test copy: it sends no email and contacts nobody.
 
 default-interview-title = Interview
+default-phone-screen-title = Phone screen
 
 consent-text = I agree that what I say and write in this interview is kept as text and analysed on this organisation's own machine, so that the interviewers can assess my answers. If I decline, only the interviewers' notes, chat messages and code are kept. I can change my mind any time.
 

@@ -8,6 +8,7 @@ page-drill-title = Simulacro de restauración
 page-drill-text = Esta es una copia de prueba: no envía correos ni contacta con nadie.
 
 default-interview-title = Entrevista
+default-phone-screen-title = Entrevista telefónica
 
 consent-text = Doy mi consentimiento para que lo que diga y escriba en esta entrevista se conserve como texto y se analice en el servidor propio de esta organización, de modo que los entrevistadores puedan evaluar mis respuestas. Si no acepto, solo se conservarán las notas de los entrevistadores, los mensajes del chat y el código. Puedo cambiar mi decisión en cualquier momento.
 

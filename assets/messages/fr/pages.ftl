@@ -8,6 +8,7 @@ page-drill-title = Test de restauration
 page-drill-text = Ceci est une copie de test : elle n’envoie aucun e-mail et ne contacte personne.
 
 default-interview-title = Entretien
+default-phone-screen-title = Entretien téléphonique
 
 consent-text = J’accepte que ce que je dis et écris pendant cet entretien soit conservé sous forme de texte et analysé sur le propre serveur de cette organisation, afin que mes interlocuteurs puissent évaluer mes réponses. Si je refuse, seuls leurs notes, les messages du chat et le code sont conservés. Je peux changer d’avis à tout moment.
 

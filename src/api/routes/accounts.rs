@@ -66,6 +66,9 @@ fn own_account() -> Vec<Route> {
     vec![
         get("/api/v1/me", Visit, account::show).summary("Get your account"),
         patch("/api/v1/me", Person, account::change).summary("Update your account"),
+        get("/api/v1/languages", Person, page_language::list)
+            .summary("List the languages of pages and emails")
+            .node_local(),
         get("/api/v1/language", Public, page_language::show)
             .summary("Get the language in which to show a page")
             .query(&[text("page", "Its path. Send the part after `#` in `X-Link-Token`")])

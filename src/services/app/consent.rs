@@ -20,7 +20,11 @@ pub struct ConsentText {
     pub is_custom: bool,
 }
 
-pub(super) fn built_in(language: Language) -> String {
+pub(super) fn default_setting() -> String {
+    built_in(Language::English)
+}
+
+fn built_in(language: Language) -> String {
     message!(language, "consent-text")
 }
 
@@ -28,7 +32,7 @@ pub(super) fn built_in(language: Language) -> String {
 pub async fn text(app: &App, language: Language) -> Result<ConsentText, Fault> {
     let own = app.replica.read(move |db| query::language::consent_text(db, language)).await?;
     let is_custom = own.is_some();
-    if !is_custom && app.consent_text != built_in(Language::English) {
+    if !is_custom && app.consent_text != default_setting() {
         return Ok(ConsentText { text: app.consent_text.clone(), language: None, is_custom });
     }
     let text = own.unwrap_or_else(|| built_in(language));
