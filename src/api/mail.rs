@@ -2,5 +2,6 @@
 
 pub(crate) mod password_reset;
 pub(crate) mod server;
+mod template_preview;
 pub(crate) mod templates;
 pub(crate) mod time_zone;

@@ -73,16 +73,30 @@ fn try_format(language: Language, id: &str, arguments: &FluentArgs<'_>) -> Optio
 
 /// The text of an email template that was not edited, with its placeholders.
 pub fn default_template(language: Language, template: EmailTemplate) -> TemplateText {
+    template_text(language, template.as_str(), template.placeholders())
+}
+
+/// A greeting and a signature, between which staff write their own message.
+pub fn blank_template(language: Language) -> TemplateText {
+    template_text(language, "blank", EmailTemplate::Rejection.placeholders())
+}
+
+/// The proposed message to the remaining candidates of a position that closes.
+pub fn closing_template(language: Language) -> TemplateText {
+    template_text(language, "closing", EmailTemplate::Rejection.placeholders())
+}
+
+fn template_text(language: Language, template: &str, names: &[&str]) -> TemplateText {
     let [subject, text] = template_ids(template).map(|id| {
-        let names = template.placeholders().iter();
-        let placeholders = names.map(|name| (*name, FluentValue::from(format!("{{{name}}}"))));
+        let placeholders =
+            names.iter().map(|name| (*name, FluentValue::from(format!("{{{name}}}"))));
         format(language, &id, placeholders.collect())
     });
     TemplateText { subject, text }
 }
 
-fn template_ids(template: EmailTemplate) -> [String; 2] {
-    let name = template.as_str().replace('_', "-");
+fn template_ids(template: &str) -> [String; 2] {
+    let name = template.replace('_', "-");
     ["subject", "text"].map(|part| format!("template-{name}-{part}"))
 }
 

@@ -85,3 +85,31 @@ template-password-reset-text =
     Guten Tag { $name },
 
     wir haben die Anfrage erhalten, das Passwort Ihres Kontos bei { $organisation } zurückzusetzen.
+
+## Where staff start when they use no template, and when they close a position
+
+template-blank-subject = { $position } bei { $organisation }
+template-blank-text =
+    Guten Tag { $name },
+
+    { "" }
+
+    Mit freundlichen Grüßen
+    { $sender }
+    { $organisation }
+template-closing-subject = Ihre Bewerbung: { $position }
+template-closing-text =
+    Guten Tag { $name },
+
+    vielen Dank für Ihr Interesse an der Stelle „{ $position }“. Wir haben das Auswahlverfahren inzwischen beendet und können Ihre Bewerbung daher leider nicht weiter berücksichtigen. Es finden keine Gespräche mehr statt.
+
+    Wir wissen Ihre Zeit und Mühe zu schätzen und freuen uns, wenn Sie sich wieder bei uns bewerben.
+
+    Mit freundlichen Grüßen
+    { $sender }
+    { $organisation }
+
+## The editor's preview
+
+sample-position = Pflegefachkraft (m/w/d)
+sample-round = Erstgespräch

@@ -86,3 +86,31 @@ template-password-reset-text =
     Hello { $first_name },
 
     We received a request to reset the password of your account at { $organisation }.
+
+## Where staff start when they use no template, and when they close a position
+
+template-blank-subject = { $position } at { $organisation }
+template-blank-text =
+    Hello { $first_name },
+
+    { "" }
+
+    Kind regards,
+    { $sender }
+    { $organisation }
+template-closing-subject = Your application for { $position }
+template-closing-text =
+    Hello { $first_name },
+
+    Thank you for your interest in the { $position } position. We have now closed it, so we will not be taking your application further, and no more interviews will take place.
+
+    We appreciate the time that you gave us, and you are welcome to apply again.
+
+    Kind regards,
+    { $sender }
+    { $organisation }
+
+## The editor's preview
+
+sample-position = Product Designer
+sample-round = Phone screen

@@ -85,3 +85,31 @@ template-password-reset-text =
     Buenos días, { $name }:
 
     Hemos recibido una solicitud para restablecer la contraseña de su cuenta en { $organisation }.
+
+## Where staff start when they use no template, and when they close a position
+
+template-blank-subject = { $position } en { $organisation }
+template-blank-text =
+    Buenos días, { $name }:
+
+    { "" }
+
+    Un cordial saludo,
+    { $sender }
+    { $organisation }
+template-closing-subject = Su candidatura: { $position }
+template-closing-text =
+    Buenos días, { $name }:
+
+    Gracias por su interés en el puesto de { $position }. Hemos cerrado el proceso de selección, por lo que lamentablemente no continuaremos con su candidatura ni se celebrarán más entrevistas.
+
+    Le agradecemos el tiempo que nos ha dedicado y le animamos a presentarse a futuras ofertas.
+
+    Un cordial saludo,
+    { $sender }
+    { $organisation }
+
+## The editor's preview
+
+sample-position = Recepcionista
+sample-round = Primera entrevista

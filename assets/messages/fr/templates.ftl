@@ -85,3 +85,31 @@ template-password-reset-text =
     Bonjour { $name },
 
     Nous avons reçu une demande de réinitialisation du mot de passe de votre compte chez { $organisation }.
+
+## Where staff start when they use no template, and when they close a position
+
+template-blank-subject = { $position } chez { $organisation }
+template-blank-text =
+    Bonjour { $name },
+
+    { "" }
+
+    Bien cordialement,
+    { $sender }
+    { $organisation }
+template-closing-subject = Votre candidature : { $position }
+template-closing-text =
+    Bonjour { $name },
+
+    Nous vous remercions de l’intérêt que vous avez porté au poste « { $position } ». Ce recrutement étant désormais clos, nous ne pouvons malheureusement pas donner suite à votre candidature, et il n’y aura plus d’entretien.
+
+    Merci pour le temps que vous nous avez accordé. N’hésitez pas à postuler à nos prochaines offres.
+
+    Bien cordialement,
+    { $sender }
+    { $organisation }
+
+## The editor's preview
+
+sample-position = Comptable (F/H)
+sample-round = Premier entretien

@@ -9,6 +9,7 @@ use greenroom_cluster::fresh;
 use greenroom_domain::command::{DecisionEmail, ScheduleCommand};
 use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::language::Language;
 use greenroom_domain::mail::first_name;
 use greenroom_domain::person::Person;
 use greenroom_domain::pipeline::CandidateStatus;
@@ -73,6 +74,8 @@ pub(crate) struct DecisionRecipientsResponse {
     organisation: String,
     /// The position's title.
     title: String,
+    /// The position's language, or else English.
+    language: Language,
     items: Vec<DecisionRecipient>,
 }
 
@@ -203,11 +206,18 @@ async fn view(
     let viewer = viewer.clone();
     let read = move |db: &Connection| {
         let items = people.into_iter().map(|person| recipient(db, &viewer, position, person));
-        Ok((organisation(db)?, items.collect::<Result<Option<Vec<_>>, Fault>>()?))
+        let language = query::language::of_position(db, position)?.unwrap_or_default();
+        Ok((organisation(db)?, language, items.collect::<Result<Option<Vec<_>>, Fault>>()?))
     };
-    let (organisation, items) = app.replica.read(read).await?;
+    let (organisation, language, items) = app.replica.read(read).await?;
     let items = items.ok_or_else(|| Refusal::not_found("candidate"))?;
-    Ok(DecisionRecipientsResponse { sends_mail: app.post.sends_mail(), organisation, title, items })
+    Ok(DecisionRecipientsResponse {
+        sends_mail: app.post.sends_mail(),
+        organisation,
+        title,
+        language,
+        items,
+    })
 }
 
 /// `None` if the person is not a candidate for the position.

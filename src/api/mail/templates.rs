@@ -7,7 +7,7 @@ use greenroom_domain::mail::{EmailTemplate, MailCommand, TemplateText};
 use greenroom_domain::person::{Person, Role};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::SCREENING;
-use greenroom_export::messages::default_template;
+use greenroom_export::messages::{blank_template, closing_template, default_template};
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::Reply;
@@ -15,9 +15,11 @@ use greenroom_http::write::WriteRequest;
 use greenroom_services::app::SharedApp;
 use greenroom_services::email_content::{TemplateLanguage, organisation};
 use greenroom_store::Fault;
-use greenroom_store::query::Connection;
+use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+
+use super::template_preview::{self, TemplatePreview};
 
 /// The language of the templates.
 #[derive(Deserialize)]
@@ -35,6 +37,10 @@ pub(crate) struct EmailTemplateBody {
     /// The text that was edited. The request is refused if the template has changed since.
     #[serde(default)]
     base: Option<TemplateText>,
+    /// Defaults to English.
+    // Not in the query, which an older leader would ignore and so overwrite the English text.
+    #[serde(default)]
+    language: Language,
 }
 
 /// The templates that the caller may edit.
@@ -42,6 +48,14 @@ pub(crate) struct EmailTemplateBody {
 pub(crate) struct EmailTemplateListResponse {
     organisation: String,
     items: Vec<EmailTemplateResponse>,
+    /// The language of these texts.
+    language: Language,
+    /// The languages in which templates can be saved.
+    languages: Vec<Language>,
+    /// The start of an email without a template.
+    blank: TemplateText,
+    /// The proposed message when a position is closed.
+    closing: TemplateText,
 }
 
 /// An email template.
@@ -52,6 +66,7 @@ pub(crate) struct EmailTemplateResponse {
     default: TemplateText,
     /// The names that may appear in braces.
     placeholders: Vec<String>,
+    preview: TemplatePreview,
 }
 
 pub(crate) async fn list(
@@ -59,13 +74,25 @@ pub(crate) async fn list(
     caller: Caller,
     Query(LanguageQuery { language }): Query<LanguageQuery>,
 ) -> Result<Json<EmailTemplateListResponse>, ApiError> {
-    let templates = editable_by(caller.person()?);
+    let editor = caller.person()?.clone();
     let read = move |db: &Connection| {
-        let items = templates
+        let items = editable_by(&editor)
             .into_iter()
-            .map(|name| Ok(view(language, name, as_sent(language, name).text(db, name)?)));
+            .map(|name| Ok(view(&editor, language, name, as_sent(language, name).text(db, name)?)));
         let items = items.collect::<Result<_, Fault>>()?;
-        Ok(EmailTemplateListResponse { organisation: organisation(db)?, items })
+        let languages = if query::language::known(db)? {
+            Language::ALL.to_vec()
+        } else {
+            vec![Language::English]
+        };
+        Ok(EmailTemplateListResponse {
+            organisation: organisation(db)?,
+            items,
+            language,
+            languages,
+            blank: blank_template(language),
+            closing: closing_template(language),
+        })
     };
     Ok(Json(app.replica.read(read).await?))
 }
@@ -73,12 +100,12 @@ pub(crate) async fn list(
 pub(crate) async fn save(
     State(app): State<SharedApp>,
     Path(name): Path<String>,
-    Query(LanguageQuery { language }): Query<LanguageQuery>,
     write: WriteRequest<EmailTemplateBody>,
 ) -> Result<Reply<EmailTemplateResponse>, ApiError> {
     let found = editable_by(write.caller.person()?).into_iter().find(|t| t.as_str() == name);
     let template = found.ok_or_else(|| Refusal::not_found("email template"))?;
     let mut current = template.validate(&write.body.subject, &write.body.text)?;
+    let language = write.body.language;
     let source = as_sent(language, template);
     let read =
         move |db: &Connection| Ok((source.edited(db, template)?, source.unedited(db, template)?));
@@ -106,7 +133,7 @@ pub(crate) async fn save(
         },
     };
     let done = write.run(&app, async || Ok(command.into())).await?;
-    Ok(done.reply(Json(view(language, template, current))))
+    Ok(done.reply(Json(view(write.caller.person()?, language, template, current))))
 }
 
 fn as_sent(language: Language, template: EmailTemplate) -> TemplateLanguage {
@@ -122,7 +149,18 @@ fn editable_by(person: &Person) -> Vec<EmailTemplate> {
     all.filter(|template| person.role == Role::Admin || !template.is_for_account()).collect()
 }
 
-fn view(language: Language, name: EmailTemplate, current: TemplateText) -> EmailTemplateResponse {
+fn view(
+    editor: &Person,
+    language: Language,
+    name: EmailTemplate,
+    current: TemplateText,
+) -> EmailTemplateResponse {
     let placeholders = name.placeholders().iter().map(|name| (*name).to_owned()).collect();
-    EmailTemplateResponse { name, current, default: default_template(language, name), placeholders }
+    EmailTemplateResponse {
+        name,
+        current,
+        default: default_template(language, name),
+        placeholders,
+        preview: template_preview::of(language, name, &editor.display_name),
+    }
 }

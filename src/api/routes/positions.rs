@@ -113,7 +113,6 @@ fn stages() -> Vec<Route> {
             .query(&[LANGUAGE]),
         put("/api/v1/email-templates/{name}", ManageHiring, templates::save)
             .summary("Edit a template")
-            .query(&[LANGUAGE])
             .in_person(),
     ]
 }

@@ -73,10 +73,12 @@ fn collect_uses(path: &Path, used: &mut Messages) {
 fn every_language_has_the_messages_and_variables_that_the_code_uses() {
     let mut used = Messages::new();
     collect_uses(&Path::new(env!("CARGO_MANIFEST_DIR")).join(".."), &mut used);
-    for template in EmailTemplate::ALL {
+    let editable = EmailTemplate::ALL.map(|template| (template.as_str(), template));
+    let fixed = ["blank", "closing"].map(|name| (name, EmailTemplate::Rejection));
+    for (name, template) in editable.into_iter().chain(fixed) {
         let names = template.placeholders().iter().map(|name| (*name).to_owned());
         let names: BTreeSet<String> = names.collect();
-        used.extend(template_ids(template).map(|id| (id, names.clone())));
+        used.extend(template_ids(name).map(|id| (id, names.clone())));
     }
     let mut problems = Vec::new();
     for language in Language::ALL {

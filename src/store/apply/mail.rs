@@ -155,7 +155,7 @@ fn set_translation(
         let insert = "INSERT INTO email_template_translation VALUES (?1, ?2, ?3, ?4)";
         db.execute(insert, params![name, language, subject, text])?;
     }
-    Ok(audit::record(db, envelope, "mail.template", &format!("{name} ({language})"))?)
+    Ok(audit::record(db, envelope, "mail.template", format!("{name} ({language})"))?)
 }
 
 fn stale_template() -> Refusal {

@@ -50,10 +50,15 @@ async fn each_language_has_its_templates_and_the_general_ones_keep_applying() {
     let edit = |text: &str| json!({"subject": "Hallo", "text": text});
     put("invitation", edit("Moin {name}")).await.ok(200);
     put("account_invitation", edit("Servus {name}")).await.ok(200);
-    let saved = put("invitation?language=fr", edit("Salut {name}")).await.ok(200);
-    let stale = json!({"subject": "Hallo", "text": "Coucou", "base": saved["default"]});
-    put("invitation?language=fr", stale).await.refused(409, "conflict.state");
-    assert_eq!(put("invitation?language=xx", edit("Hej")).await.status, 400);
+    let translate =
+        |language| json!({"subject": "Hé", "text": "Salut {name}", "language": language});
+    let base = &put("invitation", translate("fr")).await.ok(200)["default"];
+    let stale = json!({"subject": "Hé", "text": "Coucou", "base": base, "language": "fr"});
+    put("invitation", stale).await.refused(409, "conflict.state");
+    assert_eq!(
+        put("invitation", translate("xx")).await.wrong_fields("input.invalid"),
+        ["language"]
+    );
 
     admin.patch("/api/v1/me", json!({"language": "de"})).await.ok(200);
     let panel = [&json!(org.admin.id)];
@@ -79,6 +84,7 @@ async fn each_language_has_its_templates_and_the_general_ones_keep_applying() {
     assert_eq!(shown["current"], edit("Servus {name}"));
     let mut reset = shown["default"].clone();
     reset["base"] = shown["current"].clone();
-    put("account_invitation?language=de", reset).await.ok(200);
+    reset["language"] = json!("de");
+    put("account_invitation", reset).await.ok(200);
     assert_eq!(german().await["current"], shown["default"]);
 }
