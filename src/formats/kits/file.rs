@@ -15,6 +15,7 @@ mod columns;
 mod mapping;
 mod markdown;
 mod prose;
+mod question_rows;
 mod spreadsheet;
 mod toml_parser;
 mod totals;

@@ -5,9 +5,9 @@ use std::cmp::Reverse;
 use greenroom_config::did_you_mean;
 
 use super::mapping::{self, KitColumnField};
-use super::prose::{ends_sentence, is_sentence};
+use super::prose::{ends_sentence, is_phrase, is_sentence};
 use super::tree::{FileLocation, KitFileError, plain};
-use super::vocabulary::TITLE_STEMS;
+use super::vocabulary::{ENGLISH, TITLE_STEMS};
 use crate::tables::words::key;
 use crate::tables::{HEADER_ROWS_MAX, Row};
 
@@ -101,6 +101,17 @@ pub(super) fn find_header(rows: &[Row]) -> Option<(usize, usize)> {
     })
 }
 
+/// The header, or else the first row of a table whose questions have no punctuation.
+fn header_index(rows: &[Row]) -> Option<usize> {
+    find_header(rows).map(|(index, _)| index).or_else(|| {
+        let index = rows.iter().take(HEADER_ROWS_MAX).position(is_table_row)?;
+        let below = &rows[index + 1..];
+        let is_table = 2 * below.iter().filter(|row| is_table_row(row)).count() > below.len();
+        let has_text = below.iter().any(|row| row.filled().any(is_phrase));
+        (is_table && has_text && first_question(rows).is_none()).then_some(index)
+    })
+}
+
 /// Whether a row has several cells, and is not prose that was split at its commas.
 fn is_table_row(row: &Row) -> bool {
     row.filled().count() > 1 && !row.cells[1..].iter().all(|cell| cell.starts_with(' '))
@@ -137,7 +148,7 @@ pub(super) fn layout<'a>(
     wrong: &mut Vec<KitFileError>,
 ) -> Result<SheetLayout<'a>, KitFileError> {
     let no_header = Row { number: 1, ..Row::default() };
-    let (titles, header, below, wide) = if let Some((index, _)) = find_header(rows) {
+    let (titles, header, below, wide) = if let Some(index) = header_index(rows) {
         (&rows[..index], &rows[index], &rows[index + 1..], rows[index].width())
     } else if let Some(index) = first_question(rows) {
         (&rows[..index], &no_header, &rows[index..], rows.iter().map(Row::width).max().unwrap_or(0))
@@ -163,6 +174,10 @@ pub(super) fn layout<'a>(
     let mut columns: Vec<SheetColumn> = (0..wide).map(column).collect();
     // In another language, a heading that is close to one of ours is no typing error.
     let is_english = columns.iter().all(|column| column.heading.is_ascii())
+        && below
+            .iter()
+            .flat_map(Row::filled)
+            .any(|cell| cell.split(' ').any(|word| ENGLISH.has(&key(word))))
         && columns.iter().any(|column| HEADINGS.contains(&plain(&column.heading).as_str()));
     if !has_kinds(&columns) {
         mapping::infer(&mut columns, below);
@@ -205,6 +220,7 @@ fn question_list(rows: &[Row]) -> Result<SheetLayout<'_>, KitFileError> {
             || words.ends_with("questions")
             || words.starts_with("questions ")
             || TITLE_STEMS.occurs_in(&key(&words)) && below.iter().any(is_sentence)
+            || !is_phrase(&words) && below.iter().all(|row| is_phrase(row.cell(0)))
             || is_short && below.iter().all(is_sentence));
     if first.width() > 1 || !is_title && !words.contains(' ') && !is_sentence(first) {
         let detail = "must contain the column headings, for example “question” and “competency”";

@@ -11,7 +11,7 @@ use self::KitColumnField::{
 };
 use super::columns::{NAME, SheetColumn};
 use super::prose::{ends_question, is_sentence, minutes};
-use super::vocabulary::{HEADING_STEMS, MINUTE_UNITS};
+use super::vocabulary::{HEADING_STEMS, MINUTE_UNITS, TOPICS};
 use crate::tables::Row;
 use crate::tables::words::{fold, key};
 
@@ -131,7 +131,17 @@ pub(super) fn infer(columns: &mut [SheetColumn], rows: &[Row]) {
             suggested(heading) == Some(field) && fits(field, rows, n)
         });
     }
-    let question = assign(columns, Question, |n, _| fits(Question, rows, n));
+    assign(columns, Competency, |n, heading| {
+        TOPICS.has(&key(heading)) && fits(Competency, rows, n)
+    });
+    let length = |n: usize| values(rows, n).map(str::len).sum::<usize>();
+    let free =
+        (0..columns.len()).filter(|n| columns[*n].standard.is_none() && fits(Other, rows, *n));
+    let named = |n: usize| suggested(&columns[n].heading) == Some(Question);
+    let longest = free.max_by_key(|n| (named(*n), length(*n)));
+    let is_named = longest.is_some_and(named);
+    let question = assign(columns, Question, |n, _| !is_named && fits(Question, rows, n))
+        .or_else(|| assign(columns, Question, |n, _| Some(n) == longest));
     let has_unit = |cell: &str| cell.contains(char::is_alphabetic);
     let guesses = [
         question,

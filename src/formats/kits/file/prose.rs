@@ -29,6 +29,11 @@ pub(super) fn is_sentence(cell: &str) -> bool {
     words > 6 || ends_sentence(cell) && (words > 2 || !cell.ends_with('.'))
 }
 
+/// Whether a cell has several words. In scripts without spaces, its length tells.
+pub(super) fn is_phrase(cell: &str) -> bool {
+    cell.contains(' ') || cell.chars().filter(|c| *c >= '\u{e00}').count() > 6
+}
+
 /// The number in `7`, `7,0`, `7 Min.` or `７分`.
 pub(super) fn minutes(cell: &str) -> Option<u32> {
     let text = fold(cell.trim());

@@ -12,7 +12,7 @@ use super::cells::{cell_text, exact};
 use super::columns::{self, ESSENTIAL, FOLLOW_UPS, HEADINGS, KIT, NAME, SheetColumn, SheetLayout};
 use super::mapping::{self, KitColumn, KitColumnField};
 use super::tree::{FileLocation, KitFileError, TreeNode, TreeValue, plain};
-use super::{markdown, prose, totals};
+use super::{markdown, prose, question_rows};
 use crate::tables::{Row, delimited};
 
 /// The columns of each row kind, with their field names.
@@ -59,12 +59,8 @@ pub(super) fn read(
     let SheetLayout { titles, columns, rows } = columns::layout(&parsed.rows, chosen, &mut wrong)?;
     *described = mapping::describe(&columns, rows);
     let (mut root, mut competencies, mut questions) = (Vec::new(), Vec::new(), Vec::new());
-    for (row, is_total) in rows.iter().zip(totals::find(&columns, rows)) {
+    for row in &question_rows::select(&columns, rows, &mut wrong) {
         let place = FileLocation::row(row.number);
-        if is_total && !columns::has_kinds(&columns) {
-            wrong.push(KitFileError::warning(place, "is a total and is not imported"));
-            continue;
-        }
         let (kind, mut cells) = cells(row, &columns, &mut wrong);
         let has =
             |wanted: &str| cells.iter().any(|(name, node)| *name == wanted && is_present(node));

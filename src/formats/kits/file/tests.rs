@@ -117,6 +117,7 @@ fn titles_and_extra_columns_are_reported_and_are_no_questions() {
         ("Title;Porter\nRole;Porter\nFrage;Kompetenz\nWhy nights?;Care", "Porter", 2),
         ("Interview Questions\r\nWhy nights?", "", 0),
         ("Night porter questions\nWhy nights?", "Night porter questions", 1),
+        ("Frage;Kompetenz\n;Einstieg\nWhy nights?;Care\nFrage;Kompetenz", "", 1),
         ("No.,Type,Question,Notes\n1,Warm-up,Why nights?,ask first", "", 3),
     ];
     for (text, title, warnings) in rows {
@@ -129,6 +130,18 @@ fn titles_and_extra_columns_are_reported_and_are_no_questions() {
     }
     let commented = YAML.replace("is it?", "is it? #1 to ask").replace("Baker", "Baker # the job");
     assert_eq!(read(KitFormat::Yaml, &commented), read(KitFormat::Yaml, YAML));
+}
+
+#[test]
+fn questions_need_no_punctuation_and_no_known_heading() {
+    for text in
+        ["Maes;Cwestiwn\nGofal;Pam y nos", "Cwestiwn\nPam y nos", "Question;Exemple\nPam y nos;Oui"]
+    {
+        let (kit, wrong) = draft(KitFormat::Csv, text);
+        let texts: Vec<String> = kit.unwrap().questions.into_iter().map(|one| one.text).collect();
+        assert_eq!(texts, ["Pam y nos"]);
+        assert!(wrong.iter().all(|one| one.field.contains("title")), "{wrong:?}");
+    }
 }
 
 #[test]

@@ -23,7 +23,7 @@ pub(super) fn find(columns: &[SheetColumn], rows: &[Row]) -> Vec<bool> {
         let is_total = match labels[..] {
             [] => adds_up,
             [label] => TOTALS.has(&key(label)) || adds_up && has_sentences && !is_sentence(label),
-            _ => false,
+            _ => adds_up && question.is_some_and(|n| TOTALS.has(&key(row.cell(n)))),
         };
         for (n, value) in numbers() {
             if is_total {

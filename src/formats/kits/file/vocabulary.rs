@@ -62,3 +62,12 @@ pub(super) static TOTALS: WordList = WordList::new(
 /// Parts of a title above a list of questions.
 pub(super) static TITLE_STEMS: WordList =
     WordList::new("interviewguide leitfaden fragen entretien entrevista preguntas");
+
+/// Headings of a column that groups the questions. It is the competency if no other column is.
+pub(super) static TOPICS: WordList = WordList::new(
+    "skill skills topic theme category thema themenbereich bereich kategorie catégorie domaine \
+     tema categoría área",
+);
+
+/// Words that show questions to be English.
+pub(super) static ENGLISH: WordList = WordList::new("you your the how what why who when");

@@ -3,6 +3,7 @@
 use super::table::{COMPARED_COLUMNS_MAX, Table};
 use super::{EXAMPLES, Mapping};
 use crate::tables::Row;
+use crate::tables::people::addresses::has_address;
 use crate::tables::people::headings::ColumnField::{
     self, Email, FirstName, LastName, MiddleName, Name, Other, Phone,
 };
@@ -66,7 +67,16 @@ impl Table<'_> {
         let is_likely = field != Name && !fold(self.heading(half)).contains("name");
         let with = |column: &usize| vec![(half, field), (*column, missing)];
         let best = confirmed.or(beside.first().filter(|_| is_likely)).map(with);
-        let readings = best.into_iter().chain([vec![(half, field)]]).chain(beside.iter().map(with));
+        // A first name that the addresses confirm may come before a patronymic.
+        let first = half.checked_sub(2).filter(|n| {
+            field == LastName && fits(n) && fits(&before) && self.relate(email, *n, resembles)
+        });
+        let three = first.map(|n| vec![(n, FirstName), (before, MiddleName), (half, LastName)]);
+        let readings = three
+            .into_iter()
+            .chain(best)
+            .chain([vec![(half, field)]])
+            .chain(beside.iter().map(with));
         self.ask_for_name(readings, mapping);
         true
     }
@@ -106,13 +116,20 @@ impl Table<'_> {
     }
 
     /// The columns that could have a name. A job or a town recurs, and a remark is long.
-    fn text_columns(&self, unknown: &[usize]) -> Vec<usize> {
+    fn text_columns(&self, unknown: &[usize], email: usize) -> Vec<usize> {
+        // A name that only another column's addresses resemble is another person's.
+        let others = self.columns().filter(|n| *n != email && self.mostly(*n, has_address));
+        let others: Vec<usize> = others.take(COMPARED_COLUMNS_MAX).collect();
+        let is_other = |n: usize| {
+            !self.relate(email, n, resembles)
+                && others.iter().any(|other| self.relate(*other, n, resembles))
+        };
         let texts = unknown.iter().copied().filter(|column| self.mostly(*column, is_name));
         let texts: Vec<usize> = texts.take(COMPARED_COLUMNS_MAX).collect();
         let is_likely = |n: &usize| {
             // In a long list first names recur too, but there are many different ones.
             let is_category = self.repeats(*n) && self.distinct(*n) < 10;
-            !is_category && self.mostly(*n, |cell| cell.split(' ').count() < 7)
+            !is_category && !is_other(*n) && self.mostly(*n, |cell| cell.split(' ').count() < 7)
         };
         let likely: Vec<usize> = texts.iter().copied().filter(is_likely).collect();
         if self.header.is_none() || likely.is_empty() { texts } else { likely }
@@ -121,7 +138,7 @@ impl Table<'_> {
     /// Finds the name by content: the text before the address, or else the text after it.
     pub(super) fn find_name(&self, unknown: &[usize], mapping: &mut Mapping) {
         let email = mapping.fields.iter().position(|field| *field == Email).unwrap_or(0);
-        let texts = self.text_columns(unknown);
+        let texts = self.text_columns(unknown, email);
         let (before, after): (Vec<usize>, Vec<usize>) =
             texts.iter().copied().partition(|column| *column < email);
         let columns = if before.is_empty() { after } else { before };
