@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { HTMLInputAttributes } from 'svelte/elements';
   import Field from '../parts/Field.svelte';
+  import { emailInput } from './emailInput.ts';
 
   interface Props {
     name: string;
@@ -53,6 +54,7 @@
         class="input"
         class:code
         {type}
+        {...type === 'email' && emailInput}
         {autocomplete}
         bind:value
       />

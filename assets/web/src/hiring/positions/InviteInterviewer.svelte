@@ -9,6 +9,7 @@
   import Notice from '../../parts/Notice.svelte';
   import { formText, t } from '#messages';
   import type { Colleague } from '../../positions/position.ts';
+  import { emailInput } from '../../ui/emailInput.ts';
 
   let { oninvited }: { oninvited: (colleague: Colleague) => void } = $props();
   const s = formText.invite;
@@ -77,7 +78,7 @@
           <input
             {...wiring}
             class="input"
-            type="email"
+            {...emailInput}
             autocomplete="off"
             bind:value={email}
             {onkeydown}
