@@ -54,3 +54,12 @@ test('a random list keeps every question in order', () => {
     );
   }
 });
+
+test('German, French and Spanish lists lose their markers and keep every request', () => {
+  const list = 'Équipe :\nPrésentez-vous\nStellen Sie sich vor\nFrage 2: Warum?\n3.- ¿Por qué?';
+  const texts = ['Présentez-vous', 'Stellen Sie sich vor', 'Warum?', '¿Por qué?'];
+  assert.deepEqual(
+    readQuestions(list),
+    texts.map((text) => ({ text, heading: 'Équipe', probes: [] })),
+  );
+});

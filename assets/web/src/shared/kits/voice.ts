@@ -21,6 +21,9 @@ const FIRST_PERSON = /^(?:I(?: am| was|'m)?|[Mm]y|[Ww]e|[Oo]ur|me|us|mine|myself
 // The words before "I" and "mine" decide, as in "Type I" and "a mine".
 const BEFORE_NUMERAL = /\b(?:[Tt]ype|[Pp]hase|[Cc]lass|[Ll]evel|[Pp]art|War) $/;
 const BEFORE_POSSESSIVE = /\b(?:of|was|is|were|are) $/;
+// "Me" is also French and Spanish, so it needs another English word beside it.
+const ENGLISH =
+  /(?:^|\P{L})(?:I|[Mm]y|[Ww]e|[Oo]urs?|[Tt]he|[Ii]t|and|to|of|for|with|what|that|was|is|myself|ourselves|\w+[^t]ed (?:me|us))(?!\p{L})/u;
 
 const IRREGULAR: Readonly<Record<string, string>> = {
   am: 'is',
@@ -48,6 +51,7 @@ const ADVERB = /^(?:\w{3,}ly|also|already|always|first|never|now|often|still|the
 // A point that is not in the first person only loses its full stop, so that a list looks even.
 export function inInterviewerVoice(point: string): string {
   const sentence = point.trim().replace(/^([^.]*[^.\s])\.$/, '$1');
+  if (!ENGLISH.test(sentence)) return sentence;
   return thirdPerson(withoutSubject(sentence) ?? sentence);
 }
 

@@ -18,9 +18,14 @@ interface Line {
 }
 
 // U+F0B7 and an "o" before a tab are the bullets of Word.
-const MARKER =
-  /^(?:[•◦▪●·\uf0b7]|[-*+–—](?=\s)|o(?=\t)|(?:Q|Question |\()?\d{1,3}(?:[.):](?!\d)|(?=\t))|\(?[a-z][.)](?=\s))/;
-const SENTENCE_END = /[.?!？。؟]["”’)]?$/;
+const BULLET = /[•◦▪●·・①-⑳\uf0b7]|[-*+–—](?=\s)|o(?=\t)|\(?[a-z][.)](?=\s)/u;
+const NUMBER =
+  /(?:Q|(?:Question|Frage|Pregunta) |[(（])?\p{Nd}{1,3}(?:(?:\.-|[°º]\)?| ?:|[.)、．）])(?!\d)|-(?= )|(?=\t))/u;
+const MARKER = new RegExp(`^(?:${BULLET.source}|${NUMBER.source})`, 'u');
+const SENTENCE_END = /[.?!？。！؟।](?:["“”’)]| ?»)?$/;
+// German, French and Spanish requests, by their polite verb form.
+const POLITE_REQUEST =
+  /^(?:\p{L}+n Sie\b|\p{L}+ez[ -]|¿|(?:Hábl|Cuént)e(?:me|nos) |Describa |Explique )/u;
 const REQUEST =
   /^(?:tell|describe|explain|give|walk|talk|what|why|how|when|where|who|which|do|are|can|have)\b/i;
 // A longer line is a question without its question mark.
@@ -40,7 +45,7 @@ export function readQuestions(pasted: string): ListedQuestion[] {
     } else if (open && isNested(line, open.line)) {
       open.question.probes.push(line.text);
     } else if (next && isHeading(line, next)) {
-      heading = line.text.replace(/:$/, '');
+      heading = line.text.replace(/ ?[:：]$/, '');
       open = null;
     } else {
       open = { question: { text: line.text, heading, probes: [] }, line };
@@ -84,9 +89,13 @@ function isNested(line: Line, parent: Line): boolean {
 function isHeading(line: Line, next: Line): boolean {
   if (SENTENCE_END.test(line.text)) return false;
   if (line.isMarkedHeading) return true;
-  if (REQUEST.test(line.text) || line.text.split(/\s+/).length > HEADING_WORDS_MAX) return false;
+  if (isRequest(line) || line.text.split(/\s+/).length > HEADING_WORDS_MAX) return false;
   if (line.marker) return isNested(next, line);
   if (line.text.endsWith(':') || next.marker || next.followsGap || next.isMarkedHeading)
     return true;
-  return !continues(next, line) && (SENTENCE_END.test(next.text) || REQUEST.test(next.text));
+  return !continues(next, line) && (SENTENCE_END.test(next.text) || isRequest(next));
+}
+
+function isRequest({ text }: Line): boolean {
+  return REQUEST.test(text) || POLITE_REQUEST.test(text);
 }
