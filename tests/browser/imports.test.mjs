@@ -66,7 +66,8 @@ test('an export is previewed, remapped and imported, and its bad row is correcte
   await dialog.getByLabel('Or import a file').setInputFiles(latin1('may.csv', EXPORT));
   await dialog.getByText('2 rows are ready to import. 1 row will be skipped.').waitFor();
   await see(browser, page, 'import-warning');
-  await dialog.getByLabel('Sippe').selectOption('Last name');
+  await dialog.getByText('Match columns').click();
+  await dialog.getByLabel('Sippe', { exact: true }).selectOption('Last name');
   await dialog.getByRole('cell', { name: 'Renée Müller' }).waitFor();
   await dialog.getByText('Match columns').click();
   await see(browser, page, 'import-preview', { dark: true });
@@ -119,6 +120,9 @@ test('an imported kit is edited in two browsers, and both edits are kept', async
   await dialog.getByLabel('File').setInputFiles(latin1('kit.csv', KIT));
   await dialog.getByText('is not imported into a kit').waitFor();
   await see(browser, first, 'import-kit');
+  await dialog.getByLabel('Owner').selectOption('competency');
+  await dialog.getByText('1 question found').click();
+  await dialog.getByRole('listitem').getByText('Ida', { exact: true }).waitFor();
   await button(dialog, 'Save as draft').click();
   await heading(first, 'Bäcker').waitFor();
   const second = await signedIn('/kits/backer');
@@ -137,4 +141,33 @@ test('an imported kit is edited in two browsers, and both edits are kept', async
   await second.locator('[data-save="saved"]').waitFor();
   const { title, description } = (await api('/kits/backer/draft')).kit;
   assert.deepEqual([title, description], ['Night baker', 'Baker']);
+});
+
+test('a German position gets its own questions, and a Welsh list asks for its columns', async () => {
+  const page = await signedIn('/positions');
+  const dialog = page.getByRole('dialog');
+  await button(page, 'New position').first().click();
+  const ad = 'Wir suchen eine Pflegekraft, die mit uns auf der Station arbeitet und nicht aufgibt.';
+  await dialog.getByLabel('Job ad').fill(ad);
+  await dialog.getByText('Drafted and built-in kits are in English').waitFor();
+  await dialog.locator('[name="title"]').fill('Pflegekraft');
+  await see(browser, page, 'import-foreign-ad');
+  await button(dialog, 'Write the questions').click();
+  await page.locator('textarea[name="questions"]').fill('Frage 1: Warum möchten Sie zu uns?');
+  await page.keyboard.press('Enter');
+  await see(browser, page, 'import-own-kit');
+  await button(page, 'Publish').click();
+  await button(dialog, 'Publish position').click();
+  await button(page, 'Add candidates').first().click();
+  const texts = (await api('/kits/pflegekraft')).questions.map(({ text }) => text);
+  assert.deepEqual(texts, ['Warum möchten Sie zu uns?']);
+
+  await dialog.getByLabel('Email').fill('İda＠maİl.example');
+  assert.equal(await dialog.getByLabel('Email').inputValue(), 'ida@mail.example');
+  const list = 'Swydd,Enw,Cyfenw,Gwaith,Cartref\nNyrs,Nia,Rhys,w1@example.org,h1@example.org';
+  await dialog.getByLabel('Or import a file').setInputFiles(latin1('rhestr.csv', list));
+  await dialog.getByRole('radio', { name: /Enw \+ Cyfenw/ }).check();
+  await dialog.getByRole('radio', { name: /Cartref/ }).check();
+  await dialog.getByRole('row', { name: /Nia Rhys h1@example.org/ }).waitFor();
+  await see(browser, page, 'import-unknown-headings');
 });

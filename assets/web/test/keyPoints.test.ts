@@ -20,6 +20,7 @@ test('a key point in the first person is reworded, and any other is left alone',
     'I said "I was wrong" to my team.': 'Said "I was wrong" to their team',
     'Explains I/O and a Type I error in the US': 'Explains I/O and a Type I error in the US',
     'Ich habe die Ursache gefunden': 'Ich habe die Ursache gefunden',
+    'Je me suis adapté': 'Je me suis adapté',
   };
   for (const [point, worded] of Object.entries(rows)) {
     assert.equal(inInterviewerVoice(point), worded);

@@ -18,8 +18,10 @@
     readKitFile,
     readKitText,
     saveDraft,
+    type KitColumnField,
     type Stored,
   } from '../hiring/kits/api.ts';
+  import ImportPreview from '../hiring/kits/ImportPreview.svelte';
   import Changes from './Changes.svelte';
   import { placeFor } from './ids.ts';
   import WrongList from './WrongList.svelte';
@@ -69,6 +71,10 @@
   }
   async function check(): Promise<void> {
     if (text.trim() !== '') await preview(() => readKitText(text, null));
+  }
+  async function remap(columns: KitColumnField[]): Promise<void> {
+    const sheets = reading?.sheets ?? [];
+    await preview(async () => ({ ...(await readKitText(text, format, columns)), sheets }));
   }
   async function preview(read: () => Promise<KitReading>): Promise<void> {
     if (busy) return;
@@ -136,7 +142,7 @@
       <textarea
         {...wiring}
         class="input code"
-        rows="6"
+        rows={kit && wrong.length === 0 ? 3 : 6}
         spellcheck="false"
         oninput={() => (reading = null)}
         bind:value={text}
@@ -155,6 +161,7 @@
     <p>{s.import.warnings}</p>
     <WrongList items={reading.warnings} />
   {/if}
+  {#if reading}<ImportPreview {reading} onchange={remap} />{/if}
   {#if draft && !same}
     <Notice kind="warn" text={s.import.replaces({ by: draft.by, when: dateTime(draft.at) })} />
   {/if}

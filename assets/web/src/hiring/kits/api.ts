@@ -72,8 +72,14 @@ export function isStale(error: unknown): boolean {
   return error instanceof ApiError && error.status === 412;
 }
 
-export function readKitText(text: string, format: string | null): Promise<KitReading> {
-  return http.post('/kits/read', { body: { text, format } });
+export type KitColumnField = KitReading['columns'][number]['field'];
+
+export function readKitText(
+  text: string,
+  format: string | null,
+  columns: KitColumnField[] = [],
+): Promise<KitReading> {
+  return http.post('/kits/read', { body: { text, format, columns } });
 }
 
 export function readKitFile(file: File, sheet: string | null): Promise<KitReading> {

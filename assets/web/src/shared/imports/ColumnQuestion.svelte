@@ -9,22 +9,32 @@
     fields: ColumnField[];
     // False for a list of staff.
     forCandidates: boolean;
+    // Set if another question decides the rest.
+    only?: 'name' | 'email' | undefined;
     onchange: (columns: ColumnField[]) => void;
   }
-  let { choice, fields, forCandidates, onchange }: Props = $props();
+  let { choice, fields, forCandidates, only, onchange }: Props = $props();
   const uid = $props.id();
   const IDENTITY: ColumnField[] = ['name', 'first_name', 'middle_name', 'last_name', 'email'];
 
   let topic = $derived<'email' | 'name'>(choice.field === 'email' ? 'email' : 'name');
 
-  const identity = (columns: ColumnField[]): string =>
-    columns.map((field) => (IDENTITY.includes(field) ? field : '')).join();
+  let decided = $derived(
+    IDENTITY.filter((field) => !only || (field === 'email') === (only === 'email')),
+  );
 
-  // A column that the user left out stays out, unless the answer needs it.
+  const identity = (columns: ColumnField[]): string =>
+    columns.map((field) => (decided.includes(field) ? field : '')).join();
+
+  // The answer to the other question stays, and so does a column that the user left out.
   function answer(columns: ColumnField[]): void {
-    const isLeftOut = (field: ColumnField, n: number): boolean =>
-      fields[n] === 'ignore' && !IDENTITY.includes(field);
-    onchange(columns.map((field, n) => (isLeftOut(field, n) ? 'ignore' : field)));
+    const merged = columns.map((field, n) => {
+      const current = fields[n] ?? 'other';
+      if (decided.includes(field)) return field;
+      if (only) return decided.includes(current) ? 'other' : current;
+      return current === 'ignore' ? current : field;
+    });
+    onchange(merged);
   }
 </script>
 

@@ -18,7 +18,7 @@
   let { list, preview, profiles }: Props = $props();
   const NAMES: ColumnField[] = ['name', 'first_name', 'middle_name', 'last_name', 'email'];
 
-  let open = $state(untrack(() => list.doubts.length > 0));
+  let open = $state(untrack(() => list.doubts.length > 0 && !preview.name_choice));
   let choices = $derived<ColumnField[]>(
     profiles ? [...NAMES, 'phone', 'source', 'other', 'ignore'] : [...NAMES, 'ignore'],
   );
@@ -74,9 +74,19 @@
     {/snippet}
   </Field>
 {/if}
+{#if preview.name_choice}
+  <ColumnQuestion
+    choice={preview.name_choice}
+    only="name"
+    {fields}
+    forCandidates={profiles}
+    onchange={(columns) => list.reread({ ...list.options, columns })}
+  />
+{/if}
 {#if preview.column_choice}
   <ColumnQuestion
     choice={preview.column_choice}
+    only={preview.name_choice ? 'email' : undefined}
     {fields}
     forCandidates={profiles}
     onchange={(columns) => list.reread({ ...list.options, columns })}

@@ -43,8 +43,8 @@ export class ListImport {
   // The warnings that no control of the preview asks about.
   get doubts(): string[] {
     if (!this.preview) return [];
-    const { questions, warnings, column_choice, hidden_rows } = this.preview;
-    const asked = [column_choice?.detail, hidden_rows?.detail];
+    const { questions, warnings, column_choice, name_choice, hidden_rows } = this.preview;
+    const asked = [column_choice?.detail, name_choice?.detail, hidden_rows?.detail];
     const all = [...questions.map(({ detail }) => detail), ...warnings];
     return all.filter((doubt) => !asked.includes(doubt));
   }

@@ -191,7 +191,7 @@
 
   {#if problem}<Notice kind="bad" text={problem} />{/if}
   <Meanwhile {saver} {text} ontake={(other) => editing.load(opened({ ...other.kit, id }))} />
-  {#if plan?.ad.trim() && editing.suggestions.value?.every((one) => one.ad_lines.length === 0)}
+  {#if plan?.screen && plan.ad.trim() && editing.suggestions.value?.every((one) => one.ad_lines.length === 0)}
     <Notice kind="warn" text={openingText.unmatched} />
   {/if}
   <form class="stack" novalidate bind:this={form} onsubmit={(event) => event.preventDefault()}>
@@ -206,7 +206,12 @@
       </ol>
     {/if}
     {#each kit.competencies as competency (competency.key)}
-      <CompetencyGroup {editing} {competency} {errors} isScreen={competency.id === plan?.screen} />
+      <CompetencyGroup
+        {editing}
+        {competency}
+        {errors}
+        isScreen={competency.id !== '' && competency.id === plan?.screen}
+      />
     {/each}
     <AddQuestions bind:this={input} {editing} {typed} />
     {#if showsErrors && wrong.length > 0}

@@ -3,6 +3,7 @@
   import { tick } from 'svelte';
   import { short } from '../../../kits/edit.ts';
   import { libraryText as s, t } from '#messages';
+  import { locale } from '../../../lib/locale.ts';
   import Button from '../../../ui/Button.svelte';
   import Loaded from '../../../ui/Loaded.svelte';
   import { Resource } from '../../../ui/resource.svelte.ts';
@@ -49,7 +50,7 @@
   {@const label = isUsed ? s.inKit : replaced ? s.use : s.add}
   <div class="entry">
     <div>
-      <p>{question.text}</p>
+      <p lang="en">{question.text}</p>
       <p class="small soft">
         {competency.name} · {(query && kit_title) || s.points({ n: question.looks_for.length })}
       </p>
@@ -66,6 +67,7 @@
 
 <section bind:this={root} aria-label={s.title}>
   <h2>{s.title}</h2>
+  {#if locale.language !== 'en'}<p class="small soft">{s.english}</p>{/if}
   <SearchField
     bind:this={field}
     label={s.search}

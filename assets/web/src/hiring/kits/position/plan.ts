@@ -1,5 +1,6 @@
 // A position that waits for its kit. This device keeps it until the kit is published.
 import { hiring } from '../../../api/hiring.ts';
+import { begun } from '../../../kits/begin.ts';
 import { closed, opened } from '../../../kits/edit.ts';
 import { free, slug, taken } from '../../../kits/ids.ts';
 import { ownDrafts } from '../../../lib/draft.svelte.ts';
@@ -43,5 +44,12 @@ export async function draftKit(input: PositionInput): Promise<string> {
   const id = free(slug(input.title) || 'kit', taken(list));
   await saveDraft(closed(opened({ ...kit, id })), null);
   planOf(id).write({ ...input, screen: kit.competencies[0]?.id ?? '' });
+  return id;
+}
+
+// Saves an empty kit for the position, and returns its id.
+export async function emptyKit(input: PositionInput): Promise<string> {
+  const id = await begun(input.title.trim());
+  planOf(id).write({ ...input, screen: '' });
   return id;
 }

@@ -3,6 +3,7 @@
   import { untrack } from 'svelte';
   import { hiring } from '../../../api/hiring.ts';
   import { ownDrafts } from '../../../lib/draft.svelte.ts';
+  import { locale } from '../../../lib/locale.ts';
   import { Form, needed } from '../../../parts/form.svelte.ts';
   import LanguageSelect from '../../../realtime/speech/LanguageSelect.svelte';
   import { go } from '../../../router.svelte.ts';
@@ -14,7 +15,7 @@
   import TextField from '../../../ui/TextField.svelte';
   import { suggestKit } from '../../kits/library.ts';
   import { createPosition } from '../../kits/position/create.ts';
-  import { draftKit, type PositionInput } from '../../kits/position/plan.ts';
+  import { draftKit, emptyKit, type PositionInput } from '../../kits/position/plan.ts';
   import { defaultRounds } from '../../kits/position/rounds.ts';
   import { accessText, formText as s, openingText } from '#messages';
   import { loadColleagues } from './colleagues.ts';
@@ -24,6 +25,8 @@
   let { kitId, onclose }: { kitId: string; onclose: () => void } = $props();
   // The ad is read once the user stops typing.
   const PAUSE_MS = 300;
+  // The two ways to a new kit. No kit's id has a space.
+  const [DRAFTED, EMPTY] = ['drafted kit', 'empty kit'];
   const form = new Form();
   const staff = loadColleagues();
   const slot = ownDrafts('position').slot<PositionInput & { kitId: string; suggested: string }>(
@@ -43,30 +46,40 @@
 
   const kits = new Resource(async () => {
     const { items } = await hiring.kits();
-    if (!items.some(({ id }) => id === input.kitId)) input.kitId = '';
+    if (![DRAFTED, EMPTY, ...items.map(({ id }) => id)].includes(input.kitId)) input.kitId = '';
     return items.sort((a, b) => +a.practice - +b.practice || a.title.localeCompare(b.title));
   });
   let kit = $derived(kits.value?.find(({ id }) => id === input.kitId));
+  let checked = $state.raw({ ad: '', isForeign: false });
+  // The library's questions are English, so such a position gets them only by choice.
+  let isForeign = $derived(input.ad.trim() ? checked.isForeign : locale.language !== 'en');
+  let choice = $derived(input.kitId || (isForeign ? EMPTY : DRAFTED));
+  let action = $derived(
+    { [DRAFTED]: openingText.submit, [EMPTY]: openingText.write }[choice] ?? s.create.submit,
+  );
 
   $effect(() => void slot.write(input));
   $effect(() => {
     const { ad } = input;
-    const timer = setTimeout(() => void suggestTitle(ad), PAUSE_MS);
+    const timer = setTimeout(() => void readAd(ad), PAUSE_MS);
     return () => clearTimeout(timer);
   });
 
   // A title that the user typed stays. If the request fails, they type one.
-  async function suggestTitle(ad: string): Promise<void> {
-    const isWanted = (): boolean => ad === input.ad && ['', input.suggested].includes(input.title);
-    if (!ad.trim() || !isWanted()) return;
+  async function readAd(ad: string): Promise<void> {
+    if (!ad.trim() || ad === checked.ad) return;
     const found = await suggestKit('', ad).catch(() => null);
-    if (!found || !isWanted()) return;
+    if (!found || ad !== input.ad) return;
+    checked = { ad, isForeign: found.ad_is_foreign };
+    if (!['', input.suggested].includes(input.title)) return;
     input.title = input.suggested = found.kit.title;
     if (input.title) delete form.errors['title'];
   }
 
   async function create(): Promise<string> {
-    if (!input.kitId) return `/kits/${await draftKit(input)}`;
+    if (!input.kitId) await readAd(input.ad);
+    if (choice === DRAFTED) return `/kits/${await draftKit(input)}`;
+    if (choice === EMPTY) return `/kits/${await emptyKit(input)}`;
     const rounds = defaultRounds(kit ?? (await hiring.kit(input.kitId)), input.interviewers);
     return `/positions/${await createPosition(input, input.kitId, rounds)}`;
   }
@@ -81,7 +94,7 @@
 
 <FormDialog
   title={s.create.title}
-  action={input.kitId ? s.create.submit : openingText.submit}
+  {action}
   focus="textarea"
   checks={{ title: needed(input.title) }}
   {form}
@@ -111,12 +124,16 @@
           name="kit_id"
           label={s.rounds.kit}
           options={[
-            { value: '', label: openingText.newKit },
+            { value: DRAFTED, label: openingText.newKit },
+            { value: EMPTY, label: openingText.ownKit },
             ...all.map((one) => ({ value: one.id, label: one.title })),
           ]}
           error={form.errors['kit_id']}
-          bind:value={input.kitId}
+          bind:value={() => choice, (id) => (input.kitId = id)}
         />
+        {#if isForeign && (!kit || kit.built_in)}<p class="small soft" role="status">
+            {openingText.english}
+          </p>{/if}
         {#if kit?.practice}<p class="small soft" role="status">{s.create.practice}</p>{/if}
       </div>
     {/snippet}
