@@ -15,6 +15,7 @@ mod layout;
 mod layout_job;
 mod linkedin;
 mod local_dates;
+mod local_layout;
 pub mod model_training;
 mod name_candidates;
 mod tagger;

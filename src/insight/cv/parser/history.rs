@@ -8,7 +8,7 @@ use greenroom_domain::career::CareerStageKind;
 use super::doubts::{Doubt, Evidence};
 use super::layout::{CvLine, CvPage, Gap};
 use super::layout_job::{LayoutJob, period_of};
-use super::{CareerEntry, MODELS, europass, linkedin, local_dates, untitled};
+use super::{CareerEntry, MODELS, europass, linkedin, local_dates, local_layout, untitled};
 use crate::text::{Document, cut};
 
 /// The entries of a CV with what is uncertain about them.
@@ -27,12 +27,15 @@ pub(crate) struct History {
 const HEADER_WORDS_MAX: usize = 16;
 
 pub(crate) fn read(document: &Document) -> History {
-    let page = CvPage::read(document);
+    let mut page = CvPage::read(document);
+    let has_headings = local_layout::mark_headings(&mut page);
     let local = local_dates::find(&page);
-    if local.is_empty() {
+    if local.is_empty() && !has_headings {
         return of_page(&page);
     }
-    let mut history = of_page(&CvPage::with_dates(document, &local));
+    let mut page = CvPage::with_dates(document, &local);
+    local_layout::mark_headings(&mut page);
+    let mut history = of_page(&page);
     for (entry, doubts) in history.entries.iter().zip(&mut history.doubts) {
         let mut guesses = local.iter().filter(|date| date.is_guess);
         if guesses.any(|date| entry.at.as_ref() == Some(&date.tokens))
@@ -59,6 +62,10 @@ fn of_page(page: &CvPage<'_>) -> History {
     let others = tagged.iter().filter(|entry| !is_replaced(entry));
     all.extend(others.map(|entry| (entry.clone(), evidence.doubts(entry))));
     untitled::complete(page, &mut all);
+    for (entry, doubts) in &mut all {
+        local_layout::split_names(page, entry, doubts);
+        local_layout::split_at_comma(page, entry, doubts);
+    }
     all.sort_by_key(|(entry, _)| entry.place.start);
     let (entries, doubts): (Vec<_>, _) = all.into_iter().unzip();
     let unread = page.lines.iter().filter(|line| is_unread(page, line, &entries));

@@ -13,7 +13,9 @@ pub(super) struct DateLine(pub(super) Vec<Word>);
 
 impl DateLine {
     pub(super) fn period(&self, start: usize) -> Option<(YearMonth, PeriodEnd, usize)> {
-        let since = self.after(start, Meaning::Since);
+        // Later in a line, the German "ab" may be the end of "Volvo AB".
+        let is_from = start == 0 && self.word(0) == "ab";
+        let since = self.after(start, Meaning::Since).or(is_from.then_some(1));
         let first = since.unwrap_or(start);
         let Some((from, next)) = self.date(first) else {
             return self.within_year(first).or_else(|| self.with_unknown_months(first));

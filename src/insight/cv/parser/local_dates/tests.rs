@@ -20,7 +20,7 @@ fn periods_are_read_in_other_languages_and_scripts() {
         2016年7月～2021年2月|平成28年7月〜令和3年2月|2016년 7월 ~ 2021년 2월|\
         июль 2016 г. — февраль 2021 г.|يوليو ٢٠١٦ - فبراير ٢٠٢١|TEM 2016 - ŞUB 2021";
     let open = "julio de 2016 - actualmente|07.2016 – nadal|2016年7月至今|07/2016 bis dato|\
-        juillet 2016 à ce jour|Temmuz 2016 - Devam ediyor";
+        ab 07/2016|juillet 2016 à ce jour|Temmuz 2016 - Devam ediyor";
     for (periods, begun, ended) in [
         (closed, "2016-07", Some("2021-02")),
         (open, "2016-07", None),
@@ -41,6 +41,15 @@ fn an_unknown_end_of_the_newest_job_is_read_as_now_and_marked() {
     assert!(newest.profile.goes_on && newest.doubts[0].contains(&Doubt::Dates));
     assert!(!read("07/2008 - hadi sasa").profile.goes_on);
     assert!(!read("07/2016 - London").profile.goes_on);
+}
+
+#[test]
+fn a_cv_in_another_script_has_its_jobs() {
+    let text = "山田 花\n\n職歴\n2021年3月～現在\n看護師長、柳病院\n2016年9月～2021年2月\n看護師、桜病院\n";
+    let jobs = Engine::built_in().reviewed_profile(text, None).profile.stages;
+    let starts: Vec<_> = jobs.iter().filter_map(|job| job.begun.as_deref()).collect();
+    assert_eq!(starts, ["2021-03", "2016-09"]);
+    assert_eq!(jobs[0].employer.as_ref().unwrap().text, "柳病院");
 }
 
 proptest! {

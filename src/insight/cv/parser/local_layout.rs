@@ -1,0 +1,95 @@
+//! Headings and job lines in other languages, which the tagger's released vocabulary lacks.
+
+use std::ops::Range;
+
+use greenroom_domain::career::CareerStageKind;
+use greenroom_domain::search::fold;
+
+use super::CareerEntry;
+use super::doubts::Doubt;
+use super::layout::{CvLine, CvPage};
+use crate::text::cut;
+use crate::text::lexicon::WordList;
+
+/// How the headings of work, studies and other sections start.
+const HEADINGS: [(char, &str); 3] = [
+    (
+        'W',
+        "situación profesional|situación laboral|actividad profesional|antecedentes laborales|\
+         situation professionnelle|activités professionnelles|berufliche tätigkeit|\
+         berufliche station|опыт работы|досвід роботи|επαγγελματική εμπειρία|الخبرة|الخبرات|\
+         ניסיון|職歴|職務経歴|工作经|工作經|实习经|경력|kinh nghiệm|pengalaman kerja",
+    ),
+    (
+        'S',
+        "образование|освіта|εκπαίδευση|التعليم|المؤهلات|השכלה|学歴|教育经|教育背景|學歷|학력|học vấn",
+    ),
+    (
+        'O',
+        "навыки|навички|δεξιότητες|المهارات|اللغات|כישורים|資格|スキル|技能|专业技能|项目经|자격|kỹ năng",
+    ),
+];
+
+const HEADING_WORDS_MAX: usize = 3;
+
+/// A longer line is a description.
+const HEADING_CHARS_MAX: u32 = 40;
+
+/// "At", between a title and its employer.
+const AT: WordList = WordList::of("bei beim chez presso bij hos");
+
+/// Starts a section at each such heading. Returns whether there was one.
+pub(super) fn mark_headings(page: &mut CvPage<'_>) -> bool {
+    let starts = HEADINGS.map(|(kind, starts)| (kind, fold(starts)));
+    let (mut section, mut is_changed) = (None, false);
+    for at in 0..page.lines.len() {
+        let line = &page.lines[at];
+        if line.heading {
+            section = None;
+        } else if line.units.len() <= HEADING_WORDS_MAX && may_be_heading(page, line) {
+            let words: Vec<&str> = line.units.clone().map(|at| page.word(Some(at))).collect();
+            let text = fold(&words.join(" "));
+            let found =
+                starts.iter().find(|(_, all)| all.split('|').any(|it| text.starts_with(it)));
+            if let Some((kind, _)) = found {
+                (section, is_changed, page.lines[at].heading) = (Some(*kind), true, true);
+            }
+        }
+        page.lines[at].section = section.unwrap_or(page.lines[at].section);
+    }
+    is_changed
+}
+
+fn may_be_heading(page: &CvPage<'_>, line: &CvLine) -> bool {
+    let (from, to) = page.document.span(page.tokens(&line.units));
+    !line.heading && !line.closed && line.time.is_none() && to - from <= HEADING_CHARS_MAX
+}
+
+/// Splits "Koch bei Adler" where it was read as one name.
+pub(super) fn split_names(page: &CvPage<'_>, entry: &mut CareerEntry, doubts: &[Doubt]) {
+    let split = |name: &Range<usize>| {
+        let at = (name.start + 1..name.end - 1).find(|at| AT.has(page.document.fold_at(*at)))?;
+        let is_link = !page.document.tokens[at].capital;
+        is_link.then_some((Some(name.start..at), Some(at + 1..name.end)))
+    };
+    let names = entry.role.iter().chain(&entry.employer).find_map(split);
+    // An employer's own name may have the word too: "Klinik bei Bonn".
+    if entry.kind == CareerStageKind::Work
+        && doubts.iter().any(|it| matches!(it, Doubt::Role | Doubt::Employer))
+        && let Some(names) = names
+    {
+        (entry.role, entry.employer) = names;
+    }
+}
+
+/// Splits a job's only name at a Chinese, Japanese or Arabic comma. Their order is a guess.
+pub(super) fn split_at_comma(page: &CvPage<'_>, entry: &mut CareerEntry, doubts: &mut Vec<Doubt>) {
+    let Some(name) = entry.role.clone().xor(entry.employer.clone()) else { return };
+    let (from, to) = page.document.span(name.clone());
+    let text = cut(&page.document.text, (from, to));
+    let Some(comma) = text.chars().position(|c| "、，،".contains(c)) else { return };
+    let at = page.document.tokens.partition_point(|token| token.from < from + comma as u32);
+    (entry.role, entry.employer) = (Some(name.start..at), Some(at..name.end));
+    doubts.retain(|doubt| !matches!(doubt, Doubt::Role | Doubt::Employer));
+    doubts.extend([Doubt::Role, Doubt::Employer]);
+}
