@@ -68,6 +68,8 @@ pub(crate) struct KitSuggestionResponse {
     /// The questions that suit the job, including the kit's: the best 80 for the ad, then those of
     /// the trade, then those for any job.
     questions: Vec<KitLibraryQuestion>,
+    /// Whether the ad is not in English. The questions always are, and do not follow such an ad.
+    ad_is_foreign: bool,
 }
 
 pub(crate) async fn search(
@@ -104,7 +106,8 @@ pub(crate) async fn suggest(
         let draft = kit_draft::draft(&engine, &sources, &title);
         let kit = catalog::whole(&draft.kit, &extras::built_in(&draft.kit));
         let questions = draft.suggestions.into_iter().map(|one| view(one.entry, one.lines));
-        KitSuggestionResponse { kit, questions: questions.collect() }
+        let ad_is_foreign = greenroom_insight::is_foreign(&engine, &ad);
+        KitSuggestionResponse { kit, questions: questions.collect(), ad_is_foreign }
     };
     Ok(Json(app.analyst.desk.compute(Some(person), work).await?))
 }
