@@ -28,6 +28,15 @@ const CASES = [
   ['PRIYA RAMANFeatured Resume', 'a.docx', 'Priya Raman', undefined],
   ['bo berg\nSkills: Python, C, Raspberry Pi', 'a.pdf', 'Bo Berg', undefined],
   ['', 'CV_SofiaRossi_2026 (1).pdf', 'Sofia Rossi', undefined],
+  ['HOJA DE VIDA\nAna Gil\na8@example.org', 'Hoja_de_vida.pdf', 'Ana Gil', 'a8@example.org'],
+  ['Lebenslauf von Jörg Weiß', 'a.pdf', 'Jörg Weiß', undefined],
+  ['السيرة الذاتية\nسارة منصور', 'a.pdf', 'سارة منصور', undefined],
+  [
+    'Wasifu Binafsi\nJuma Oti\njuma@example.org',
+    'wasifu-binafsi.pdf',
+    'Juma Oti',
+    'juma@example.org',
+  ],
   ['', 'scan0001.pdf', '', undefined],
 ] as const;
 

@@ -8,6 +8,7 @@
   import { operation, t } from '#messages';
   import { Act } from './act.svelte.ts';
   import Fault from './Fault.svelte';
+  import { matcher } from '../lib/search.ts';
 
   interface Props {
     of: Unowned;
@@ -48,7 +49,7 @@
 
   let found = $derived(
     people.filter(({ display_name, email }) =>
-      `${display_name} ${email}`.toLowerCase().includes(search.trim().toLowerCase()),
+      matcher(search)(`${display_name} ${email}`),
     ),
   );
   // Who is chosen stays in sight whatever is searched for.

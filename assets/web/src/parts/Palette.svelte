@@ -8,6 +8,7 @@
   import { t } from '#messages';
   import Modal from './Modal.svelte';
   import { keyName } from '../ui/keyName.ts';
+  import { matcher } from '../lib/search.ts';
 
   let { open = $bindable() }: { open: boolean } = $props();
   let query = $state('');
@@ -37,7 +38,7 @@
   let found = $derived(
     commands.all
       .filter((command) => !command.shownOnly)
-      .filter((command) => command.label.toLowerCase().includes(query.trim().toLowerCase()))
+      .filter((command) => matcher(query)(command.label))
       .concat(results?.items ?? []),
   );
   let chosen = $derived(found[Math.min(at, found.length - 1)]);

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { type Analysis, type Reading, SIGNALS } from '../api/types.ts';
   import { whole as rounded } from '../formats.ts';
-  import { reportText, signalText, t } from '#messages';
+  import { reportText, signalText, staffText, t } from '#messages';
   import { signalName } from '../shared/scores/signalName.ts';
   import AnswerText from './AnswerText.svelte';
   import Careful from './Careful.svelte';
@@ -107,8 +107,8 @@
 {/snippet}
 
 <div class="analysis" data-analysis={id}>
-  {#if !analysis}
-    <p class="soft">{t.analysis.pending}</p>
+  {#if !analysis || analysis.hints.some(({ code }) => code === 'content.not_english')}
+    <p class="soft">{analysis ? staffText.notEnglish : t.analysis.pending}</p>
     <AnswerText {id} {text} sentences={[]} marks={[]} />
   {:else}
     {#if reading}<Careful {reading} />{/if}

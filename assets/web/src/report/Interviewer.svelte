@@ -32,7 +32,7 @@
     <button class="button" type="button" onclick={read}>{t.retry}</button>
   </Notice>
 {:else if side}
-  <Section title={staffText.interviewer.title} about={side.about}>
+  <Section title={staffText.interviewer.title} about={staffText.interviewer.about}>
     {#if side.talk_share !== null}
       {@const share = side.talk_share / 100}
       <div>
@@ -46,6 +46,7 @@
         </svg>
       </div>
     {/if}
+    {#if side.english}
     <dl>
       {#each [[staffText.interviewer.open, side.open], [staffText.interviewer.closed, side.closed], [staffText.interviewer.leading, side.leading]] as const as [name, count] (name)}
         <div>
@@ -55,6 +56,7 @@
       {/each}
     </dl>
     {#if asked === 0}<p class="soft">{staffText.interviewer.none}</p>{/if}
+    {:else}<p class="soft">{staffText.interviewer.notEnglish}</p>{/if}
     {#if side.kit}
       <h3>{staffText.interviewer.kit}</h3>
       <p>
@@ -74,8 +76,8 @@
         {#each side.unlawful as one (`${one.seq} ${one.from}`)}
           <li class="flag">
             <blockquote>{t.quoted({ text: one.text })}</blockquote>
-            <p class="small">{one.why}</p>
-            <p class="small"><span class="soft">{staffText.interviewer.instead}</span> {one.instead}</p>
+            <p class="small" lang="en">{one.why}</p>
+            <p class="small"><span class="soft">{staffText.interviewer.instead}</span> <span lang="en">{one.instead}</span></p>
           </li>
         {/each}
       </ul>

@@ -6,11 +6,13 @@
 
   interface Props extends HTMLLiAttributes {
     title: string;
+    // Where it differs from the page's.
+    titleLanguage?: string;
     note?: string;
     badge?: Snippet;
     children: Snippet;
   }
-  let { title, note, badge, children, ...attributes }: Props = $props();
+  let { title, titleLanguage, note, badge, children, ...attributes }: Props = $props();
 </script>
 
 <li {...attributes}>
@@ -18,7 +20,7 @@
     <summary>
       <ChevronRight />
       <span class="text">
-        <span class="title">{title} {@render badge?.()}</span>
+        <span class="title" lang={titleLanguage}>{title} {@render badge?.()}</span>
         {#if note}<span class="small soft number">{note}</span>{/if}
       </span>
     </summary>

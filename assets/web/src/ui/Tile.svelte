@@ -6,15 +6,17 @@
   interface Props extends HTMLButtonAttributes {
     icon: Component;
     name: string;
+    // Where it differs from the page's.
+    nameLanguage?: string | undefined;
     detail: string;
   }
-  let { icon: Icon, name, detail, ...attributes }: Props = $props();
+  let { icon: Icon, name, nameLanguage, detail, ...attributes }: Props = $props();
 </script>
 
 <button {...attributes} type="button">
   <span class="icon"><Icon /></span>
   <span class="text">
-    <span class="name">{name}</span>
+    <span class="name" lang={nameLanguage}>{name}</span>
     <span class="small soft">{detail}</span>
   </span>
 </button>

@@ -1,14 +1,19 @@
 <!-- Labelled values in two columns. A list becomes bullets, and empty values are left out. -->
 <script lang="ts">
   type Value = string | readonly string[] | null | undefined;
-  let { values }: { values: readonly (readonly [label: string, value: Value])[] } = $props();
+  interface Props {
+    values: readonly (readonly [label: string, value: Value])[];
+    // Of the values, where it differs from the page's.
+    language?: string;
+  }
+  let { values, language }: Props = $props();
 </script>
 
 <dl>
   {#each values.filter(([, value]) => value?.length) as [label, value] (label)}
     <div>
       <dt class="soft">{label}</dt>
-      <dd>
+      <dd lang={language}>
         {#if typeof value === 'string'}
           {value}
         {:else}

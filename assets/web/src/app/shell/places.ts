@@ -16,6 +16,7 @@ import type { Command } from '../../commands.svelte.ts';
 import { decides, hires, showsHiring } from '../../lib/roles.ts';
 import { go, type Route } from '../../router.svelte.ts';
 import { navigation as s, t } from '#messages';
+import { inEnglish } from '../../lib/inEnglish.ts';
 
 export type Page = Route['page'];
 
@@ -136,7 +137,7 @@ export function placesOf(me: Me): Places {
   const { role } = me;
   const help: Place = {
     href: showsHiring(me) ? '/help' : '/help/practice',
-    label: s.help,
+    label: inEnglish(s.help),
     icon: CircleQuestionMark,
     pages: [],
   };

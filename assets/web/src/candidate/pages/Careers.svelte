@@ -10,6 +10,7 @@
   import Loaded from '../../ui/Loaded.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';
   import SearchField from '../../ui/SearchField.svelte';
+  import { matcher } from '../../lib/search.ts';
 
   // A shorter list fits on one screen.
   const SEARCH_FROM = 9;
@@ -17,12 +18,9 @@
   let query = $state(queryParam('q') ?? '');
   $effect(() => setQueryParam('q', query || null));
 
-  const fold = (text: string): string => text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase();
+  let isFound = $derived(matcher(query));
   function matches(opening: ListedOpening): boolean {
-    const text = fold(`${opening.title} ${workplace(opening)}`);
-    return fold(query)
-      .split(/\s+/)
-      .every((word) => text.includes(word));
+    return isFound(`${opening.title} ${workplace(opening)}`);
   }
 </script>
 

@@ -1,5 +1,7 @@
 // Suggests whose CV a text is. A person checks the result before it is stored.
 import { emailsIn, type FoundEmail } from './contactEmails.ts';
+import { fold } from '../../lib/search.ts';
+import { isDocumentTitle, isSectionHeading } from '../../shared/cv/headings.ts';
 
 export type Doubt = 'referee' | 'unclear' | 'owner' | 'name';
 
@@ -24,7 +26,8 @@ const SEPARATOR = /[|•·,;:/\t–—]| - | {3}/;
 const DECORATION =
   /[#*]|\(.*?\)|["“]\p{L}+["”] |^PERSONAL INFORMATION |^I['’]m |(Featured|Premium) (Resume|CV)/gu;
 const UNSPACED = /[\p{Script=Han}\p{Script=Hangul}]/u;
-const NAME_LABEL = /^(full name|name|nom|nombre|nome|naam|姓名|氏名)\s*[:：]\s*/i;
+const NAME_LABEL =
+  /^(full name|name|nom( et prénom)?|nombres?( completo| y apellidos)?|nome|naam|imię i nazwisko|adı? soyadı?|фио|الاسم|성명|姓名|氏名)\s*[:：]\s*/i;
 const DOCUMENT_WORD =
   /^(cv|surname|resume|curriculum|vitae|lebenslauf|europass|of|dr|mr|ms|mrs|bsc|msc|phd|final|copy)$/;
 const PARTICLE = /^(van|von|der?|den|d[aiou]s?|del|la|le|ter|y|e|bint?[ei]?|(al|el)-?.*|d['’].+)$/;
@@ -47,7 +50,12 @@ const NOT_IN_A_NAME = new Set(
 export function contactOf(text: string, fileName: string, links: readonly string[] = []): Contact {
   const normalised = text.normalize('NFKC');
   const found = emailsIn(normalised, links);
-  const stem = fileName.normalize('NFKC').replace(/\.\w+$/, '');
+  const stem = withoutTitle(
+    fileName
+      .normalize('NFKC')
+      .replace(/\.\w+$/, '')
+      .replace(/[_-]+/g, ' '),
+  );
   const first = found.find((email) => !email.isReferee)?.address ?? '';
   const written = nameIn(normalised, [localPart(first), stem]);
   const name = written.name || nameOfFile(stem);
@@ -103,7 +111,7 @@ interface WrittenName {
 function nameIn(text: string, hints: string[]): WrittenName {
   const lines = text
     .split('\n')
-    .map((line) => line.slice(0, WORD_CHARS_MAX).replace(DECORATION, '').trim())
+    .map((line) => withoutTitle(line.slice(0, WORD_CHARS_MAX).replace(DECORATION, '').trim()))
     .filter(Boolean)
     .slice(0, NAME_LINES_MAX);
   let best = { name: '', score: 0, isLabelled: false };
@@ -124,10 +132,22 @@ function nameIn(text: string, hints: string[]): WrittenName {
     }
   }
   const top = asName(lines[0] ?? '');
+  // A heading in an unknown language looks like a name, and may be the file's name too.
+  const isHeading = top === best.name && sharedWords(top, hints[0] ?? '') === 0;
+  const below = isHeading ? lines.slice(1, 3).map(asName) : [];
+  const owner = below.find((name) => sharedWords(name, hints[0] ?? '') > 0);
+  if (owner) return { name: owner, isLabelled: false, hasRival: true };
   return {
     ...best,
     hasRival: top !== '' && top !== best.name && sharedWords(top, best.name) === 0,
   };
+}
+
+// "Hoja de vida de Ana Gil" without its first four words.
+function withoutTitle(line: string): string {
+  const words = line.split(' ');
+  const length = [4, 3, 2, 1].find((n) => isDocumentTitle(words.slice(0, n).join(' ')));
+  return words.slice(length).join(' ');
 }
 
 function nameOfFile(stem: string): string {
@@ -137,8 +157,12 @@ function nameOfFile(stem: string): string {
 
 // The name at the start of a phrase, or nothing.
 function asName(phrase: string): string {
+  if (isDocumentTitle(phrase) || isSectionHeading(phrase)) return '';
   if (UNSPACED.test(phrase)) {
-    return /^(\p{Lo} ?){2,4}$/u.test(phrase) && !/简历|履歴|이력/.test(phrase) ? phrase.trim() : '';
+    return /^(\p{Lo} ?){2,4}$/u.test(phrase) &&
+      !/简历|簡歷|履[歴歷]|経歴|信息|이력/.test(phrase.replaceAll(' ', ''))
+      ? phrase.trim()
+      : '';
   }
   const all = phrase.split(/\s+/).filter((word) => word && !DOCUMENT_WORD.test(folded(word)));
   const end = all.findIndex(
@@ -175,6 +199,5 @@ function localPart(email: string): string {
 }
 
 function folded(text: string): string {
-  const letters = text.normalize('NFKD').toLowerCase().replace(/\P{L}/gu, '');
-  return letters.replaceAll('ł', 'l').replaceAll('ø', 'o').replaceAll('ı', 'i');
+  return fold(text).replace(/\P{L}/gu, '');
 }

@@ -1,5 +1,5 @@
 // Works out which colleagues a comment names with "@".
-import { fold } from '../../shared/cv/highlight.ts';
+import { foldLetters as fold } from '../../lib/search.ts';
 
 interface Named {
   display_name: string;

@@ -40,8 +40,9 @@
       {#each kit.questions as question, index (question.id)}
         {@const length = question.minutes && s.minutes({ n: question.minutes })}
         {@const note = [competencyOf(question), length].filter(Boolean).join(' · ')}
-        <DetailsRow title="{index + 1}. {question.text}" {note}>
+        <DetailsRow titleLanguage="en" title="{index + 1}. {question.text}" {note}>
           <Values
+            language="en"
             values={[
               [s.fields.looks_for, question.looks_for.map(inInterviewerVoice)],
               [s.fields.essential, question.essential?.map(inInterviewerVoice)],
@@ -63,11 +64,13 @@
       {#each kit.competencies as { id, name, about, anchors } (id)}
         {@const asked = kit.questions.filter(({ competency }) => competency === id)}
         <DetailsRow
+          titleLanguage="en"
           title={name}
           note={s.competencyNote({ n: asked.length, minutes: time(asked).minutes })}
         >
-          <p>{about}</p>
+          <p lang="en">{about}</p>
           <Values
+            language="en"
             values={LEVELS.map((level) => [s.level({ level: level + 1 }), anchors[level]] as const)}
           />
         </DetailsRow>

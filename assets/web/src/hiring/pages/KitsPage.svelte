@@ -19,16 +19,15 @@
   import SearchField from '../../ui/SearchField.svelte';
   import Table from '../../ui/Table.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
+  import { matcher } from '../../lib/search.ts';
+  import EnglishOnly from '../../shared/EnglishOnly.svelte';
 
   const list = new Resource(hiring.kits);
   let search = $state(queryParam('find') ?? '');
   let importing = $state(false);
   let deleting = $state.raw<WholeKit | null>(null);
+  let matches = $derived(matcher(search));
 
-  function matches(text: string): boolean {
-    const words = search.toLowerCase().split(/\s+/);
-    return words.every((word) => text.toLowerCase().includes(word));
-  }
   function actions(kit: WholeKit): Action[] {
     const run = () => editCopy(kit).catch((error) => toast.fail(saying(error)));
     const common = [{ label: s.list.duplicate, run }, ...downloads(kit)];
@@ -46,12 +45,15 @@
   {#if rows.length > 0}
     <section class="stack tight">
       <h2 class="eyebrow">{label}</h2>
+      {#if rows[0]?.built_in}<EnglishOnly what="kits" />{/if}
       <Table {label} columns={Object.values(s.list.columns)} {rows}>
         {#snippet cells(kit)}
           {@const Icon = iconOf(kit.id)}
           <th scope="row">
             <div class="row name">
-              <a href="/kits/{kit.id}"><Icon />{kit.title}</a>
+              <a href="/kits/{kit.id}" lang={kit.built_in ? 'en' : undefined}>
+                <Icon />{kit.title}
+              </a>
               {#if !kit.built_in && kit.role !== kit.title}<span class="soft">{kit.role}</span>{/if}
               {#if kit.practice && !kit.built_in}<Badge tone="info">{s.list.practice}</Badge>{/if}
             </div>

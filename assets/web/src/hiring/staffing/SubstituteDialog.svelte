@@ -12,6 +12,7 @@
   import SearchField from '../../ui/SearchField.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
   import StatusBadge from '../../shared/staffing/StatusBadge.svelte';
+  import { matcher } from '../../lib/search.ts';
 
   interface Props {
     interview: TodayInterview;
@@ -31,10 +32,8 @@
   let vacancy = $derived(panel.value?.vacancies[0]);
   let all = $derived(panel.value?.substitutes ?? []);
   let chosen = $derived(all.find(({ status }) => status === 'free')?.person.id ?? '');
-  const fold = (text: string): string => text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase();
-  let shown = $derived(
-    all.filter(({ person }) => fold(person.display_name).includes(fold(search.trim()))),
-  );
+  let isFound = $derived(matcher(search));
+  let shown = $derived(all.filter(({ person }) => isFound(person.display_name)));
   let joins = $derived(shown.find(({ person }) => person.id === chosen)?.person);
   let { at, minutes, title, round } = $derived(interview);
   let facts = $derived([

@@ -8,10 +8,12 @@
 
   interface Props {
     place: Place;
+    // Whether word overlap found the questions, and not the encoder.
+    isByWords: boolean;
     timeOf: (at: number) => string;
     competencyName: (id: string | null) => string;
   }
-  let { place, timeOf, competencyName }: Props = $props();
+  let { place, isByWords, timeOf, competencyName }: Props = $props();
   const uid = $props.id();
   let list = $state<HTMLElement>();
   let missing = $derived(place.sections.filter((one) => !isFound(one)));
@@ -80,6 +82,9 @@
 {/snippet}
 
 <nav aria-label={s.panes.outline} bind:this={list}>
+  {#if isByWords && place.sections.some(({ spoken }) => spoken?.source === 'matched')}
+    <p class="small soft guessed">{s.guessed}</p>
+  {/if}
   <ol>
     {#each place.sections.filter(isFound) as section (section.key)}{@render row(section)}{/each}
   </ol>
@@ -142,6 +147,9 @@
   }
   p {
     padding: var(--s4) var(--s2) 0;
+  }
+  .guessed {
+    padding-block: 0 var(--s2);
   }
   @media (forced-colors: active) {
     button[aria-current] {

@@ -137,7 +137,12 @@
 
 <Panes bind:pane={place.pane} {scorecard}>
   {#snippet search()}<SearchBar {place} />{/snippet}
-  {#snippet contents()}<OutlineList {place} {timeOf} {competencyName} />{/snippet}
+  {#snippet contents()}<OutlineList
+      {place}
+      isByWords={outline?.method === 'words' && !outline.pending}
+      {timeOf}
+      {competencyName}
+    />{/snippet}
   {#snippet status()}
     {#if source.problem || extras.problem}
       <Notice

@@ -3,6 +3,7 @@
 import type { Id } from '../../api/types.ts';
 import type { Line, Message } from '../../room/fold.ts';
 import { readerText as s } from '#messages';
+import { lookUp } from '../../lib/names.ts';
 import type { Outline, OutlineSection } from './api.ts';
 
 export interface Block {
@@ -91,9 +92,10 @@ function emptySection(title: string, at: number): Section {
 }
 
 function spokenSection(spoken: OutlineSection, blocks: Block[]): Section {
+  const name = lookUp({ ...s.kinds, other: s.otherTalk }, spoken.kind) ?? spoken.title;
   return {
     key: `section-${spoken.seqs[0]}`,
-    title: spoken.quoted ? s.inQuotes({ words: spoken.title }) : spoken.title,
+    title: spoken.quoted ? s.inQuotes({ words: spoken.title }) : name,
     questionId: spoken.question_id,
     competency: spoken.competency,
     at: Date.parse(spoken.at),

@@ -48,7 +48,7 @@
       {:else if band}
         <BandBadge {band} />
         {#if summary}
-          <span>{summary}</span>
+          <span lang="en">{summary}</span>
         {:else if points.length > 0}
           <span>{s.count({ made: answer.confirmed, points: points.length, claimed, unsure })}</span>
         {/if}
@@ -62,7 +62,7 @@
       {/if}
     </div>
     {#if !pending && !by_coach}
-      {#if deal_breakers}<p class="small soft" data-deal-breakers>{deal_breakers}</p>{/if}
+      {#if deal_breakers}<p class="small soft" lang="en" data-deal-breakers>{deal_breakers}</p>{/if}
       {#if answer.tests_fail}
         <p class="small soft">{s.code.failing}</p>
       {:else if band === 'developing' && lacksEssential}
@@ -94,7 +94,7 @@
     {#if praise}
       <div class="part" data-praise>
         <h3 class="eyebrow">{s.praise}</h3>
-        <p class="lead">{praise.text}</p>
+        <p class="lead" lang="en">{praise.text}</p>
       </div>
     {/if}
     <div class="part step" class:warns data-next={next.kind} data-about={next.about}>
@@ -102,7 +102,11 @@
         {#if warns}<Icon name="warning" />{s.warning}{:else}{lookUp(s.stepTitles, next.kind) ??
             adviceText.next}{/if}
       </h3>
-      <p class="lead advice">{next.text}</p>
+      {#if next.kind === 'language'}
+        <p class="lead advice">{s.compareYourself}</p>
+      {:else}
+        <p class="lead advice" lang="en">{next.text}</p>
+      {/if}
       {#if own}<StepActions {answer} {own} {onretry} children={afterStep} />{/if}
     </div>
   {/if}

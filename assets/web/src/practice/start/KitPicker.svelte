@@ -13,6 +13,7 @@
   import { featuredKits, generalKits, searchKits } from './kits.ts';
   import { Starter } from './starter.svelte.ts';
   import { type StyleChoice, STYLES } from './style.svelte.ts';
+  import EnglishOnly from '../../shared/EnglishOnly.svelte';
 
   interface Props {
     kits: readonly PracticeKit[];
@@ -75,6 +76,7 @@
       />
     </div>
   </div>
+  <EnglishOnly what="questions" />
   {#if starter.problem}
     <div {@attach (notice) => notice.scrollIntoView({ block: 'nearest' })}>
       <Notice kind="bad" text={starter.problem} />
@@ -91,6 +93,7 @@
       <Tile
         icon={iconOf(kit.id)}
         name={kit.title}
+        nameLanguage={kit.built_in ? 'en' : undefined}
         detail={isStarting
           ? s.starting
           : s.kitSize({ questions: kit.questions, minutes: kit.minutes })}

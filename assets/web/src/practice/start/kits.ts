@@ -1,5 +1,6 @@
 // Which kits the Practise page shows first, and which ones a search finds.
 import type { PracticeKit } from '../api/start.ts';
+import { fold, spellings } from '../../lib/search.ts';
 
 const COMMON = 'common-questions';
 const POPULAR = ['first-job', 'coding', 'backend-engineer', 'nurse-or-carer', 'customer-support'];
@@ -32,12 +33,12 @@ export function searchKits(kits: readonly PracticeKit[], search: string): Practi
 
 function countMatches(wanted: string[], words: string[]): number {
   const matches = (part: string, word: string): boolean =>
-    word.startsWith(part) || part === `${word}s`;
+    word.search(spellings(part)) === 0 || part === `${word}s`;
   return wanted.filter((part) => words.some((word) => matches(part, word))).length;
 }
 
 function wordsOf(text: string): string[] {
-  return text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
+  return fold(text).match(/[\p{L}\p{N}]+/gu) ?? [];
 }
 
 function withIds(kits: readonly PracticeKit[], ids: string[]): PracticeKit[] {

@@ -4,6 +4,7 @@
   import { cvText as s } from '#messages';
   import CvPhoto from './CvPhoto.svelte';
   import Highlighted from './Highlighted.svelte';
+  import { isSectionHeading } from './headings.ts';
 
   interface Props {
     name: string;
@@ -16,8 +17,6 @@
   let { name, cv, url, pdf, search }: Props = $props();
   const HEADING_LENGTH_MAX = 40;
   const CAPITALS = /^\p{Lu}[\p{Lu} &]{4,}:?$/u;
-  const SECTION =
-    /^((work|professional|technical|key|core|career) )?(summary|profile|experience|employment|history|education|skills|projects|languages|certifications|publications|awards|highlights|accomplishments|achievements|qualifications|training|licen[cs]es|interests|references):?$/i;
   // A PDF breaks its sentences at the edge of its own page, which is not the edge of this one.
   const WRAPPED = /^(.{60,})\n(?=\p{Ll}+[ ,.](?!\S*[@/]))/gmu;
   let lines = $derived(
@@ -30,7 +29,7 @@
   function styleOf(line: string, index: number): string {
     if (line.length > HEADING_LENGTH_MAX) return '';
     if (index === 0) return 'title';
-    return CAPITALS.test(line) || (SECTION.test(line) && line !== line.toLowerCase())
+    return CAPITALS.test(line) || (isSectionHeading(line) && line !== line.toLowerCase())
       ? 'section'
       : '';
   }

@@ -7,6 +7,7 @@
   import InviteInterviewer from '../InviteInterviewer.svelte';
   import type { Colleague } from '../../../positions/position.ts';
   import ChoiceGroup from './ChoiceGroup.svelte';
+  import { matcher } from '../../../lib/search.ts';
 
   interface Props {
     name: string;
@@ -26,12 +27,8 @@
   // An unticked checkbox stays, so that it keeps the focus.
   let touched = $state.raw<string[]>([]);
 
-  const fold = (text: string): string => text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase();
-  let matches = $derived(
-    people
-      .filter((one) => fold(one.display_name).includes(fold(search.trim())))
-      .map(({ id }) => id),
-  );
+  let isFound = $derived(matcher(search));
+  let matches = $derived(people.filter((one) => isFound(one.display_name)).map(({ id }) => id));
   let shown = $derived([...chosen, ...touched, ...matches.slice(0, SHOWN_MAX)]);
   let more = $derived(matches.filter((id) => !shown.includes(id)).length);
   let options = $derived(

@@ -17,6 +17,7 @@
   import AddPeople from '../joining/AddPeople.svelte';
   import Invited from '../joining/Invited.svelte';
   import { groupText as s } from '#messages';
+  import { matcher } from '../../../lib/search.ts';
 
   interface Props {
     group: Group;
@@ -39,7 +40,7 @@
   );
 
   function matches({ display_name, email }: Member): boolean {
-    return `${display_name} ${email}`.toLowerCase().includes(search.trim().toLowerCase());
+    return matcher(search)(`${display_name} ${email}`);
   }
   async function remove({ person_id, display_name }: Member): Promise<void> {
     await groupsApi.removeMember(group.id, person_id);

@@ -10,6 +10,7 @@
   import SearchField from '../../../ui/SearchField.svelte';
   import { groupsApi } from '../api.ts';
   import { panelText as s } from '#messages';
+  import { matcher } from '../../../lib/search.ts';
 
   interface Props {
     typed: string;
@@ -33,7 +34,7 @@
   );
 
   function matching(part: string): string[] {
-    return all.filter((text) => text.toLowerCase().includes(part.trim().toLowerCase()));
+    return all.filter(matcher(part));
   }
   // It completes what is typed, or else follows it.
   async function choose(text: string): Promise<void> {
