@@ -1,6 +1,7 @@
 //! The language in which the caller reads, and the `language` field of requests.
 
 use axum::http::{HeaderMap, header};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::language::Language;
 use greenroom_domain::refusal::FieldError;
 use greenroom_domain::text_validation::wrong;
@@ -40,8 +41,9 @@ fn accepted(headers: &HeaderMap) -> Vec<Language> {
 /// Validates a code from a request.
 pub(crate) fn parse(field: &str, code: &str) -> Result<Language, FieldError> {
     let codes = Language::ALL.map(Language::code);
-    Language::from_code(code)
-        .ok_or_else(|| wrong(field, format!("must be one of {}", codes.join(", "))))
+    Language::from_code(code).ok_or_else(|| {
+        wrong(field, format!("must be one of {}", codes.join(", "))).with_key(ErrorKey::NotAChoice)
+    })
 }
 
 /// Distinguishes a null language, which clears it, from an omitted one.

@@ -13,7 +13,7 @@ use greenroom_domain::command::{
     Command, CommandOutcome, Envelope, ImportedLine, InterviewCommand, TranscriptFileCommand,
     TranscriptImport,
 };
-use greenroom_domain::error_key::ErrorKey;
+use greenroom_domain::error_key::{ErrorKey, Reason};
 use greenroom_domain::id::PersonId;
 use greenroom_domain::limit;
 use greenroom_domain::permission::RoomPermission;
@@ -54,6 +54,10 @@ pub(crate) struct RecordingResponse {
     /// Why it failed or was lost, and what to do.
     #[schema(required)]
     detail: Option<String>,
+    /// The key of `detail`, if it says more than `code`.
+    reason: Option<Reason>,
+    /// The error code, if it failed.
+    code: Option<&'static str>,
 }
 
 /// The step that a recording's import is at.
@@ -236,7 +240,7 @@ fn response(import: &RecordingImport, speakers: Option<usize>) -> RecordingRespo
     let speakers_max = limit::RECORDING_SPEAKERS_MAX;
     let speakers = speakers.unwrap_or(import.speakers.len().clamp(2, speakers_max));
     let mut lines: Vec<RecordingLine> = Vec::new();
-    let mut detail = None;
+    let (mut detail, mut reason, mut code) = (None, None, None);
     let phase = import.phase.borrow().clone();
     let (state, progress) = match phase {
         ImportPhase::Uploading { received } => {
@@ -246,7 +250,9 @@ fn response(import: &RecordingImport, speakers: Option<usize>) -> RecordingRespo
             (RecordingState::Transcribing, (done_s / audio_s.max(1.0)).min(1.0))
         }
         ImportPhase::Failed(refusal) => {
+            code = Some(refusal.code.as_str());
             detail = Some(refusal.detail);
+            reason = refusal.reason.map(|reason| *reason);
             (RecordingState::Failed, 0.0)
         }
         ImportPhase::Ready(draft) => {
@@ -270,6 +276,8 @@ fn response(import: &RecordingImport, speakers: Option<usize>) -> RecordingRespo
         untranscribed,
         interrupted: false,
         detail,
+        reason,
+        code,
     }
 }
 

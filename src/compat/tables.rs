@@ -13,8 +13,8 @@ pub mod encoding {
 }
 pub mod people {
     pub use crate::compat::uploads::{from_bytes, from_sheets, from_text, with_ids};
-    pub use greenroom_formats::compat::PeopleList;
+    pub use greenroom_formats::compat::{ListedPerson, PeopleList};
     pub use greenroom_formats::tables::people::{
-        ColumnField, ListColumn, ListLine, ListOptions, ListedPerson, deliverable,
+        ColumnField, ListColumn, ListLine, ListOptions, deliverable,
     };
 }

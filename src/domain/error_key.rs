@@ -45,6 +45,27 @@ impl ErrorKey {
     pub fn over_bytes(text: &str, bytes_max: usize) -> ErrorKey {
         ErrorKey::TooLong { max: text[..text.floor_char_boundary(bytes_max)].chars().count() }
     }
+
+    /// For a name that is none of the `known` ones.
+    pub fn unknown_name(name: &str, known: &[&str]) -> ErrorKey {
+        let known = known.iter().map(|one| (*one).to_owned()).collect();
+        ErrorKey::UnknownName { name: name.to_owned(), known }
+    }
+
+    /// Pairs the key with its English text.
+    pub fn explain(self, detail: impl Into<String>) -> Explanation {
+        Explanation { detail: detail.into(), reason: self.into() }
+    }
+}
+
+/// An error or warning that belongs to no field, such as one about a file.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct Explanation {
+    /// The cause and the next step, in English.
+    pub detail: String,
+    /// Its key and arguments.
+    #[serde(flatten)]
+    pub reason: Reason,
 }
 
 /// A key with its arguments, as it is sent. A node passes on keys that it does not know.

@@ -11,7 +11,7 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::error_key::{ErrorArgument, ErrorKey, Reason};
+use super::error_key::{ErrorArgument, ErrorKey, Explanation, Reason};
 
 /// The fields that one refusal lists. A body of empty strings has an error every three bytes, and a
 /// list of all would take a hundred times its memory.
@@ -156,6 +156,24 @@ impl FieldError {
     #[must_use]
     pub fn about(self, field: &str) -> FieldError {
         FieldError { field: field.to_owned(), ..self }
+    }
+}
+
+impl Explanation {
+    /// As the error of a field.
+    pub fn about(self, field: &str) -> FieldError {
+        FieldError::new(field, self.detail).with_key(self.reason)
+    }
+
+    /// As a refusal without fields.
+    pub fn refuse(self, code: RefusalCode) -> Refusal {
+        Refusal::new(code, self.detail).with_key(self.reason)
+    }
+}
+
+impl From<FieldError> for Explanation {
+    fn from(FieldError { detail, key, args, .. }: FieldError) -> Explanation {
+        Explanation { detail, reason: Reason { key, args } }
     }
 }
 

@@ -17,6 +17,7 @@ mod spreadsheet;
 mod tables;
 pub mod uploads;
 
+use greenroom_domain::error_key::{ErrorKey, Explanation};
 use greenroom_domain::limit;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_runtime::Fault;
@@ -49,7 +50,7 @@ pub struct ExtractedText {
 }
 
 /// The child's output: the text, or an error message for the user.
-type ExtractResult = Result<ExtractedText, String>;
+type ExtractResult = Result<ExtractedText, Explanation>;
 
 /// The child's argument for a spreadsheet.
 const SPREADSHEET: &str = "spreadsheet";
@@ -142,8 +143,8 @@ async fn parse_in_child<T: DeserializeOwned>(
         Ok(output) => output,
         Err(refusal) => return Ok(Err(refusal)),
     };
-    let parsed: Result<T, String> = serde_json::from_slice(&output)?;
-    Ok(parsed.map_err(|why| Refusal::new(RefusalCode::InputUnreadable, why)))
+    let parsed: Result<T, Explanation> = serde_json::from_slice(&output)?;
+    Ok(parsed.map_err(|why| why.refuse(RefusalCode::InputUnreadable)))
 }
 
 /// The child's entry point: sets its limits, parses standard input and prints the result.
@@ -157,12 +158,14 @@ pub fn read(kind: &str) -> std::io::Result<()> {
 
 fn parse(kind: &str, bytes: &[u8]) -> std::io::Result<Vec<u8>> {
     Ok(match kind {
-        "pdf" => serde_json::to_vec(&text_of(DocumentKind::Pdf, bytes))?,
-        "docx" => serde_json::to_vec(&text_of(DocumentKind::Docx, bytes))?,
-        "odt" => serde_json::to_vec(&text_of(DocumentKind::Odt, bytes))?,
-        "rtf" => serde_json::to_vec(&text_of(DocumentKind::Rtf, bytes))?,
-        SPREADSHEET => serde_json::to_vec(&sheets_of(bytes))?,
-        DISPLAYED_SPREADSHEET => serde_json::to_vec(&displayed_sheets_of(bytes))?,
+        "pdf" => serde_json::to_vec(&read_text(DocumentKind::Pdf, bytes))?,
+        "docx" => serde_json::to_vec(&read_text(DocumentKind::Docx, bytes))?,
+        "odt" => serde_json::to_vec(&read_text(DocumentKind::Odt, bytes))?,
+        "rtf" => serde_json::to_vec(&read_text(DocumentKind::Rtf, bytes))?,
+        SPREADSHEET => serde_json::to_vec(&spreadsheet::read(bytes))?,
+        DISPLAYED_SPREADSHEET => {
+            serde_json::to_vec(&spreadsheet::read_displayed(bytes).map(|book| book.sheets))?
+        }
         _ => uploads::parse(kind, bytes)?,
     })
 }
@@ -173,7 +176,7 @@ fn parse(kind: &str, bytes: &[u8]) -> std::io::Result<Vec<u8>> {
 ///
 /// A message for the user, if the file cannot be parsed.
 pub fn sheets_of(bytes: &[u8]) -> Result<Vec<Sheet>, String> {
-    spreadsheet::read(bytes)
+    spreadsheet::read(bytes).map_err(|why| why.detail)
 }
 
 /// Like [`sheets_of`], with numbers as they are displayed instead of as they are stored.
@@ -182,7 +185,7 @@ pub fn sheets_of(bytes: &[u8]) -> Result<Vec<Sheet>, String> {
 ///
 /// A message for the user, if the file cannot be parsed.
 pub fn displayed_sheets_of(bytes: &[u8]) -> Result<Vec<Sheet>, String> {
-    spreadsheet::read_displayed(bytes).map(|workbook| workbook.sheets)
+    spreadsheet::read_displayed(bytes).map(|workbook| workbook.sheets).map_err(|why| why.detail)
 }
 
 /// Parses a file without any resource limit. Only the child and the fuzzer may call it.
@@ -191,6 +194,10 @@ pub fn displayed_sheets_of(bytes: &[u8]) -> Result<Vec<Sheet>, String> {
 ///
 /// A message for the user, if the file cannot be parsed.
 pub fn text_of(kind: DocumentKind, bytes: &[u8]) -> Result<ExtractedText, String> {
+    read_text(kind, bytes).map_err(|why| why.detail)
+}
+
+fn read_text(kind: DocumentKind, bytes: &[u8]) -> ExtractResult {
     let read = match kind {
         DocumentKind::Pdf => pdf::read(bytes),
         DocumentKind::Docx => docx::read(bytes),
@@ -221,20 +228,22 @@ fn fit(extract: ExtractedText) -> ExtractResult {
     let text = text.trim().to_owned();
     let letters = text.chars().filter(|c| c.is_alphanumeric()).count();
     if letters < LETTERS_MIN {
-        return Err(format!(
-            "there is no text in this file; it may contain only images; {INSTEAD}"
-        ));
+        let detail =
+            format!("there is no text in this file; it may contain only images; {INSTEAD}");
+        return Err(ErrorKey::FileWithoutText.explain(detail));
     }
     let lost = text.chars().filter(|c| *c == '\u{fffd}').count();
     if lost * 10 > letters {
-        return Err(format!("the text of this file cannot be decoded from its fonts; {INSTEAD}"));
+        let detail = format!("the text of this file cannot be decoded from its fonts; {INSTEAD}");
+        return Err(ErrorKey::FileFontsUnreadable.explain(detail));
     }
     if text.len() > limit::CV_BYTES_MAX {
-        return Err(format!(
+        let detail = format!(
             "its text has {} bytes, but at most {} are allowed; shorten it",
             text.len(),
             limit::CV_BYTES_MAX
-        ));
+        );
+        return Err(ErrorKey::FileTextTooLong.explain(detail));
     }
     Ok(ExtractedText { text, pages: extract.pages })
 }

@@ -193,6 +193,9 @@ impl Reply {
             let words = problem[field].as_str().unwrap_or_default();
             assert!(!words.is_empty(), "{}: {field} is missing in {problem}", self.what);
         }
+        for error in problem["errors"].as_array().into_iter().flatten() {
+            assert!(error["key"].is_string() && error["args"].is_object(), "{problem}");
+        }
         problem
     }
 

@@ -140,7 +140,7 @@ fn documents_parse_are_rejected_or_crash_only_the_parser_process() {
         let parsed: Option<Value> = serde_json::from_slice(&output.stdout).ok();
         let parsed = parsed.filter(|_| output.status.success()).unwrap_or_default();
         if let Some(why) = parsed.get("Err") {
-            assert!(!why.as_str().unwrap().is_empty(), "{name}: a reason");
+            assert!(!why["detail"].as_str().unwrap().is_empty(), "{name}: a reason");
         }
         assert_outcome_matches_name(&name, parsed.get("Ok").is_some());
     }

@@ -2,6 +2,7 @@
 
 use axum::Json;
 use axum::extract::{Path, State};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::language::{Language, LocaleCommand};
 use greenroom_domain::limit::CONSENT_TEXT_BYTES_MAX;
 use greenroom_domain::refusal::Refusal;
@@ -66,7 +67,10 @@ pub(crate) async fn replace(
     let command = async || {
         if is_stale {
             let detail = "the consent text has changed since you loaded it; load it again";
-            return Err(Refusal::conflict(detail).about("base_text").into());
+            return Err(Refusal::conflict(detail)
+                .about("base_text")
+                .with_key(ErrorKey::Stale)
+                .into());
         }
         Ok(LocaleCommand::SetConsentText { language: code, text }.into())
     };

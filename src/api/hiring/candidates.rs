@@ -8,6 +8,7 @@ use axum::extract::{Path, State};
 use greenroom_cluster::fresh;
 use greenroom_domain::application::ProfileScope;
 use greenroom_domain::command::{CommandOutcome, NewPerson, PositionCommand, ProfileCommand};
+use greenroom_domain::error_key::{ErrorKey, Explanation, Reason};
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::limit::{self, pools};
 use greenroom_domain::person::{BY_INTERVIEW, Role};
@@ -87,6 +88,10 @@ pub(crate) struct AddCandidatesResponse {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     warnings: Vec<String>,
+    /// The same warnings with their keys.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    keyed_warnings: Vec<Explanation>,
 }
 
 /// An input line that was skipped.
@@ -94,6 +99,8 @@ pub(crate) struct AddCandidatesResponse {
 pub(crate) struct RejectedLine {
     line: usize,
     detail: String,
+    /// The key of `detail`.
+    reason: Reason,
 }
 
 pub(crate) async fn add(
@@ -112,7 +119,8 @@ pub(crate) async fn add(
     let mut parts = parts_with_details(&rows);
     if !parts.is_empty() && !app.has_schema(RECRUITING).await? {
         let why = too_low(RECRUITING, app.replica.read(query::schema_version::current).await?);
-        warnings.push(format!("only names and email addresses were stored: {why}"));
+        let detail = format!("only names and email addresses were stored: {why}");
+        warnings.push(ErrorKey::DetailsNeedUpgrade.explain(detail));
         parts.clear();
     }
     let mut attempts = 1..limit::UPLOAD_ATTEMPTS_MAX;
@@ -142,20 +150,27 @@ pub(crate) async fn add(
             store_details(&app, &write, position, part),
         );
         if let Some(why) = failure(stored.await.ok()) {
-            warnings.push(format!(
+            let detail = format!(
                 "all candidates were added, but the details from {} on were not stored ({why}); \
                  import the same file again to complete them",
                 part[0].email
-            ));
+            );
+            let key = ErrorKey::DetailsIncomplete { email: part[0].email.clone() };
+            warnings.push(key.explain(detail));
             break;
         }
     }
     let CommandOutcome::Entered { added, known } = &done.outcome else {
         return Err(unexpected_outcome());
     };
-    let rejected =
-        skipped.into_iter().map(|(line, detail)| RejectedLine { line, detail }).collect();
-    let body = AddCandidatesResponse { added: *added, known: *known, wrong: rejected, warnings };
+    let rejected = |(line, Explanation { detail, reason })| RejectedLine { line, detail, reason };
+    let body = AddCandidatesResponse {
+        added: *added,
+        known: *known,
+        wrong: skipped.into_iter().map(rejected).collect(),
+        warnings: warnings.iter().map(|warning| warning.detail.clone()).collect(),
+        keyed_warnings: warnings,
+    };
     Ok(done.reply(Json(body)))
 }
 

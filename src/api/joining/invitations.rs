@@ -3,7 +3,7 @@
 use axum::Json;
 use axum::extract::{Path, Query, State};
 use greenroom_cluster::fresh;
-use greenroom_domain::error_key::ErrorKey;
+use greenroom_domain::error_key::{ErrorKey, Explanation, Reason};
 use greenroom_domain::group::Group;
 use greenroom_domain::joining::{INVITATIONS_MAX, Invitee, JoiningCommand};
 use greenroom_domain::limit::NAME_BYTES_MAX;
@@ -53,6 +53,8 @@ pub(crate) struct SkippedInvitee {
     #[schema(required)]
     email: Option<String>,
     problem: String,
+    /// The key of `problem`.
+    reason: Reason,
 }
 
 /// A page of the invited people who have not joined.
@@ -109,14 +111,20 @@ pub(crate) async fn add(
         return Err(Refusal::field("text", detail).with_key(ErrorKey::JoinLinkOff).into());
     }
     let list = parse(&write.body.text).await?;
-    let unread = |(line, problem)| SkippedInvitee { line: Some(line), email: None, problem };
+    let unread = |(line, Explanation { detail: problem, reason })| SkippedInvitee {
+        line: Some(line),
+        email: None,
+        problem,
+        reason,
+    };
     let mut skipped: Vec<_> = list.skipped.into_iter().map(unread).collect();
     let mut people = Vec::new();
     for row in list.people {
         match invitee(&group, &row) {
             Ok(person) => people.push(person),
-            Err(problem) => {
-                skipped.push(SkippedInvitee { line: None, email: Some(row.email), problem });
+            Err(Explanation { detail: problem, reason }) => {
+                let email = Some(row.email);
+                skipped.push(SkippedInvitee { line: None, email, problem, reason });
             }
         }
     }
@@ -151,13 +159,14 @@ async fn parse(text: &str) -> Result<CandidateList, ApiError> {
     Ok(list)
 }
 
-fn invitee(group: &Group, row: &ListedCandidate) -> Result<Invitee, String> {
-    let email = Email::new("email", &row.email).map_err(|error| error.detail)?;
+fn invitee(group: &Group, row: &ListedCandidate) -> Result<Invitee, Explanation> {
+    let email = Email::new("email", &row.email)?;
     if group.check_address(&email).is_err() {
-        return Err("this group does not allow addresses at that domain".to_owned());
+        let detail = "this group does not allow addresses at that domain";
+        return Err(ErrorKey::RowWrongDomain.explain(detail));
     }
     // A name that comes from the address can be longer than a typed one may be.
     let name = &row.name[..row.name.floor_char_boundary(NAME_BYTES_MAX)];
-    let name = text_validation::name("name", name).map_err(|error| error.detail)?;
+    let name = text_validation::name("name", name)?;
     Ok(Invitee { id: fresh(), name, email })
 }

@@ -71,8 +71,8 @@ impl KitBody {
         });
         let pairs = kit.questions.iter().zip(marks.clone()).enumerate();
         let warnings = pairs.filter_map(|(n, (question, marks))| {
-            let detail = essential::unmatched(&question.looks_for, marks)?;
-            Some(wrong(&format!("questions[{n}].essential"), detail))
+            let why = essential::unmatched(&question.looks_for, marks)?;
+            Some(why.about(&format!("questions[{n}].essential")))
         });
         (essential::by_question(kit, marks), warnings.collect())
     }

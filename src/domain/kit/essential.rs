@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 
 use super::Kit;
 use super::diff::{ChangeKind, ChangeTarget, KitChange};
+use crate::error_key::{ErrorKey, Explanation};
 use crate::limit;
 
 /// A kit's essential points, by the id of the question.
@@ -32,17 +33,22 @@ pub fn by_question<'a>(
 }
 
 /// The warning about marks that name no point, if there are any.
-pub fn unmatched(looks_for: &[String], marks: &[String]) -> Option<String> {
+pub fn unmatched(looks_for: &[String], marks: &[String]) -> Option<Explanation> {
     let max = limit::CONTENT_POINTS_MAX;
     let is_lost = |mark: &&String| !looks_for.iter().take(max).any(|point| is_same(mark, point));
     let lost: Vec<&str> = marks.iter().filter(is_lost).map(String::as_str).collect();
     let among = if looks_for.len() > max { format!("first {max} ") } else { String::new() };
     (!lost.is_empty()).then(|| {
-        format!(
+        let detail = format!(
             "“{}” was not found among this question's {among}key points, so it is not marked as \
              essential; repeat the text of the point",
             lost.join("”, “")
-        )
+        );
+        let key = ErrorKey::EssentialNotFound {
+            points: lost.iter().map(|mark| (*mark).to_owned()).collect(),
+            max,
+        };
+        key.explain(detail)
     })
 }
 

@@ -8,6 +8,7 @@ use std::borrow::Cow;
 use std::collections::HashMap;
 use std::io::{BufReader, Cursor, Read};
 
+use greenroom_domain::error_key::{ErrorKey, Explanation};
 use quick_xml::Reader;
 use quick_xml::events::{BytesRef, BytesStart, Event};
 use styles::DocxStyles;
@@ -51,7 +52,8 @@ fn read_nested(bytes: &[u8], depth: usize) -> ExtractResult {
     let named = part(&mut archive, PARTS)?.and_then(|xml| main_part(&xml));
     let document = named.as_deref().unwrap_or(DOCUMENT);
     if archive.by_name(document).is_err() {
-        return Err(format!("this archive contains no Word document; {INSTEAD}"));
+        let detail = format!("this archive contains no Word document; {INSTEAD}");
+        return Err(ErrorKey::FileNeedsOtherProgram.explain(detail));
     }
     let styles = match part(&mut archive, STYLES)? {
         Some(xml) => DocxStyles::read(&xml).map_err(|what| damaged_message(&what))?,
@@ -93,15 +95,15 @@ fn main_part(xml: &[u8]) -> Option<String> {
     }
 }
 
-fn damaged_message(what: &str) -> String {
-    format!("this DOCX file {what}; {INSTEAD}")
+fn damaged_message(what: &str) -> Explanation {
+    ErrorKey::FileDamaged.explain(format!("this DOCX file {what}; {INSTEAD}"))
 }
 
 /// The XML of a part, if the archive has it.
 pub(super) fn part(
     archive: &mut ZipArchive<Cursor<&[u8]>>,
     name: &str,
-) -> Result<Option<Vec<u8>>, String> {
+) -> Result<Option<Vec<u8>>, Explanation> {
     let Ok(entry) = archive.by_name(name) else { return Ok(None) };
     if entry.size() > XML_BYTES_MAX {
         return Err(damaged_message("is too large when it is unpacked"));

@@ -4,6 +4,7 @@
 use std::collections::HashSet;
 use std::io::{Cursor, Read};
 
+use greenroom_domain::error_key::ErrorKey;
 use quick_xml::Reader;
 use quick_xml::events::{BytesStart, Event};
 use zip::ZipArchive;
@@ -30,7 +31,8 @@ const SKIPPED: [&str; 9] = [
 const SPACES_MAX: usize = 80;
 
 pub(super) fn read(bytes: &[u8]) -> ExtractResult {
-    let broken = |what: &str| format!("this ODT file {what}; {INSTEAD}");
+    let broken =
+        |what: &str| ErrorKey::FileDamaged.explain(format!("this ODT file {what}; {INSTEAD}"));
     let mut archive = ZipArchive::new(Cursor::new(bytes)).map_err(|_| broken(DAMAGED))?;
     let mut part = |name: &str| {
         let mut xml = Vec::new();
@@ -44,13 +46,15 @@ pub(super) fn read(bytes: &[u8]) -> ExtractResult {
         }
     };
     if String::from_utf8_lossy(&part("META-INF/manifest.xml")?).contains("encryption-data") {
-        return Err("this file is password-protected; save it without a password".to_owned());
+        let detail = "this file is password-protected; save it without a password";
+        return Err(ErrorKey::FileProtected.explain(detail));
     }
     let mut parser = OdtParser::default();
     let margins = parser.read(&part("styles.xml")?).map_err(broken)?;
     let body = parser.read(&part("content.xml")?).map_err(broken)?;
     if !parser.has_body {
-        return Err(format!("this OpenDocument file is not a text document; {INSTEAD}"));
+        let detail = format!("this OpenDocument file is not a text document; {INSTEAD}");
+        return Err(ErrorKey::FileNeedsOtherProgram.explain(detail));
     }
     // Page styles often repeat the same header.
     let mut seen = HashSet::new();

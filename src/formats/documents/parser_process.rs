@@ -9,6 +9,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use greenroom_domain::availability::FEED_BYTES_MAX;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::limit::{self, pools};
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_runtime::Fault;
@@ -69,7 +70,7 @@ pub(super) async fn run(
     Ok(output.ok_or_else(|| {
         tracing::warn!(kind, "the parser process crashed or reached a limit on an uploaded file");
         let detail = format!("this file takes too much time or memory to read; {advice}");
-        Refusal::new(RefusalCode::InputUnreadable, detail)
+        Refusal::new(RefusalCode::InputUnreadable, detail).with_key(ErrorKey::FileTooComplex)
     }))
 }
 

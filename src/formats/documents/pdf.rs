@@ -12,6 +12,7 @@ use std::collections::{HashMap, HashSet};
 
 use accents::{accented, is_accent};
 use font_changes::Font;
+use greenroom_domain::error_key::ErrorKey;
 use pdfboss_core::{Document, Error, ObjRef, Page};
 use pdfboss_text::{ReadingOrder, TextSpan, extract_spans};
 use reading_order::{TextCell, TextRow};
@@ -46,7 +47,7 @@ const SPACED_LETTERS_MIN: usize = 4;
 const TYPED_TAB: usize = 6;
 
 pub(super) fn read(bytes: &[u8]) -> ExtractResult {
-    let broken = |what: &str| format!("this PDF {what}; {INSTEAD}");
+    let broken = |what: &str| ErrorKey::FileDamaged.explain(format!("this PDF {what}; {INSTEAD}"));
     // The parser repairs what it can, and would turn a truncated file into an empty document.
     let tail = &bytes[bytes.len().saturating_sub(TAIL_BYTES)..];
     if !tail.windows(5).any(|window| window == b"%%EOF") {
@@ -54,7 +55,8 @@ pub(super) fn read(bytes: &[u8]) -> ExtractResult {
     }
     // The empty password opens files that are only protected against editing.
     let document = Document::load(bytes.to_vec()).map_err(|error| match error {
-        Error::Encrypted => "this PDF is protected by a password; save it without one".to_owned(),
+        Error::Encrypted => ErrorKey::FileProtected
+            .explain("this PDF is protected by a password; save it without one"),
         _ => broken("is damaged or incomplete"),
     })?;
     let pages = document.page_count();
@@ -62,10 +64,12 @@ pub(super) fn read(bytes: &[u8]) -> ExtractResult {
         return Err(broken("has no pages"));
     }
     if pages > PAGES_MAX {
-        return Err(format!(
+        let detail = format!(
             "this PDF has {pages} pages, but at most {PAGES_MAX} are allowed; upload only the \
              relevant pages"
-        ));
+        );
+        let key = ErrorKey::TooManyPages { pages, max: PAGES_MAX };
+        return Err(key.explain(detail));
     }
     let fields = fields(&document);
     let all = (0..pages).filter_map(|at| document.page(at).ok()).map(|page| {

@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 
 use encoding_rs::{Encoding, WINDOWS_1252};
+use greenroom_domain::error_key::ErrorKey;
 
 use super::tables::{DEPTH_MAX, join_cells};
 use super::{ExtractResult, ExtractedText, INSTEAD};
@@ -21,7 +22,9 @@ const SYMBOL: i32 = 2;
 pub(super) fn read(bytes: &[u8]) -> ExtractResult {
     let start = bytes.iter().position(|byte| *byte == b'{').unwrap_or(0);
     let parser = RtfParser { rest: &bytes[start..], ..RtfParser::default() };
-    let text = parser.read().map_err(|what| format!("this RTF file {what}; {INSTEAD}"))?;
+    let text = parser.read().map_err(|what| {
+        ErrorKey::FileDamaged.explain(format!("this RTF file {what}; {INSTEAD}"))
+    })?;
     Ok(ExtractedText { text, pages: None })
 }
 

@@ -14,6 +14,7 @@ use std::io::{Cursor, Read};
 
 use appearance::Appearance;
 use calamine::{Data, Ods, Reader, SheetType, SheetVisible, Xls, XlsError, XlsOptions, Xlsx};
+use greenroom_domain::error_key::{ErrorKey, Explanation};
 use numbers::CellFormat;
 use zip::ZipArchive;
 
@@ -28,21 +29,17 @@ const UNPACKED_BYTES_MAX: u64 = 64 << 20;
 /// The filled rows of all sheets: four times the candidates of a position.
 const ROWS_MAX: usize = 20_000;
 
-const DAMAGED: &str = "this spreadsheet is damaged or incomplete; save it again as XLSX or CSV";
-const LOCKED: &str = "this spreadsheet is password-protected; save it without a password";
-const OTHER: &str = "this is not a spreadsheet; save the table as XLSX, ODS or CSV";
-
 /// The visible sheets that have cells, with numbers as they are stored.
-pub(super) fn read(bytes: &[u8]) -> Result<Vec<Sheet>, String> {
+pub(super) fn read(bytes: &[u8]) -> Result<Vec<Sheet>, Explanation> {
     read_into(Workbook::default(), bytes).map(|workbook| workbook.sheets)
 }
 
 /// A workbook as its user sees it, with numbers as they are displayed.
-pub(super) fn read_displayed(bytes: &[u8]) -> Result<Workbook, String> {
+pub(super) fn read_displayed(bytes: &[u8]) -> Result<Workbook, Explanation> {
     read_into(Workbook { is_displayed: true, ..Workbook::default() }, bytes)
 }
 
-fn read_into(mut workbook: Workbook, bytes: &[u8]) -> Result<Workbook, String> {
+fn read_into(mut workbook: Workbook, bytes: &[u8]) -> Result<Workbook, Explanation> {
     if bytes.starts_with(COMPOUND_FILE) {
         let mut options = XlsOptions::default();
         options.max_cells = CELLS_MAX;
@@ -54,25 +51,26 @@ fn read_into(mut workbook: Workbook, bytes: &[u8]) -> Result<Workbook, String> {
             }
             Err(XlsError::CellLimitExceeded { .. }) => return Err(too_many_cells()),
             Err(error) if matches!(error, XlsError::Password) || is_locked() => {
-                return Err(LOCKED.to_owned());
+                return Err(locked());
             }
-            Err(_) if contains_utf16(bytes, "Workbook") => return Err(DAMAGED.to_owned()),
-            Err(_) => return Err(OTHER.to_owned()),
+            Err(_) if contains_utf16(bytes, "Workbook") => return Err(damaged()),
+            Err(_) => return Err(other_format()),
         }
     } else if let Some(content) = inspect(bytes)? {
         let appearances = ods::scan(&content)?;
         drop(content);
         match Ods::new(Cursor::new(bytes)) {
             Ok(file) => workbook.read_ranges(file, || Some(appearances))?,
-            Err(calamine::OdsError::Password) => return Err(LOCKED.to_owned()),
-            Err(calamine::OdsError::InvalidMime(_)) => return Err(OTHER.to_owned()),
-            Err(_) => return Err(DAMAGED.to_owned()),
+            Err(calamine::OdsError::Password) => return Err(locked()),
+            Err(calamine::OdsError::InvalidMime(_)) => return Err(other_format()),
+            Err(_) => return Err(damaged()),
         }
     } else {
         workbook.read_xlsx(bytes)?;
     }
     if workbook.sheets.is_empty() {
-        Err("this spreadsheet is empty; check that it is the right file".to_owned())
+        let detail = "this spreadsheet is empty; check that it is the right file";
+        Err(ErrorKey::FileEmpty.explain(detail))
     } else {
         Ok(workbook)
     }
@@ -83,38 +81,54 @@ fn contains_utf16(bytes: &[u8], text: &str) -> bool {
     bytes.windows(wanted.len()).any(|window| window == wanted)
 }
 
-fn too_large(what: &str) -> String {
-    format!("this spreadsheet {what}; copy the rows that you need into a new file")
+fn too_large(what: &str) -> Explanation {
+    let detail = format!("this spreadsheet {what}; copy the rows that you need into a new file");
+    ErrorKey::TableTooLarge.explain(detail)
 }
 
-fn too_many_cells() -> String {
+fn damaged() -> Explanation {
+    let detail = "this spreadsheet is damaged or incomplete; save it again as XLSX or CSV";
+    ErrorKey::FileDamaged.explain(detail)
+}
+
+fn locked() -> Explanation {
+    let detail = "this spreadsheet is password-protected; save it without a password";
+    ErrorKey::FileProtected.explain(detail)
+}
+
+fn other_format() -> Explanation {
+    let detail = "this is not a spreadsheet; save the table as XLSX, ODS or CSV";
+    ErrorKey::NotATable.explain(detail)
+}
+
+fn too_many_cells() -> Explanation {
     too_large(&format!("spans more than {CELLS_MAX} cells"))
 }
 
 /// Checks an archive's unpacked size. Returns the content of an OpenDocument file; `None` for XLSX.
-fn inspect(bytes: &[u8]) -> Result<Option<Vec<u8>>, String> {
-    let mut archive = ZipArchive::new(Cursor::new(bytes)).map_err(|_| DAMAGED)?;
+fn inspect(bytes: &[u8]) -> Result<Option<Vec<u8>>, Explanation> {
+    let mut archive = ZipArchive::new(Cursor::new(bytes)).map_err(|_| damaged())?;
     let mut total = 0_u64;
     for index in 0..archive.len() {
-        total = total.saturating_add(archive.by_index_raw(index).map_err(|_| DAMAGED)?.size());
+        total = total.saturating_add(archive.by_index_raw(index).map_err(|_| damaged())?.size());
     }
     if total > UNPACKED_BYTES_MAX {
         let most = UNPACKED_BYTES_MAX >> 20;
         return Err(too_large(&format!("is larger than {most} MiB when it is unpacked")));
     }
     for index in 0..archive.len() {
-        let entry = archive.by_index(index).map_err(|_| DAMAGED)?;
+        let entry = archive.by_index(index).map_err(|_| damaged())?;
         // The declared size cannot be trusted.
         let declared = entry.size();
         let read = std::io::copy(&mut entry.take(declared + 1), &mut std::io::sink());
-        read.ok().filter(|length| *length <= declared).ok_or(DAMAGED)?;
+        read.ok().filter(|length| *length <= declared).ok_or_else(damaged)?;
     }
     if archive.by_name("word/document.xml").is_ok() || archive.by_name("xl/workbook.bin").is_ok() {
-        return Err(OTHER.to_owned());
+        return Err(other_format());
     }
     let Ok(mut entry) = archive.by_name("content.xml") else { return Ok(None) };
     let mut content = Vec::new();
-    entry.read_to_end(&mut content).map_err(|_| DAMAGED)?;
+    entry.read_to_end(&mut content).map_err(|_| damaged())?;
     Ok(Some(content))
 }
 
@@ -138,19 +152,21 @@ pub(super) struct Workbook {
 }
 
 impl Workbook {
-    fn read_xlsx(&mut self, bytes: &[u8]) -> Result<(), String> {
+    fn read_xlsx(&mut self, bytes: &[u8]) -> Result<(), Explanation> {
         let mut file = Xlsx::new(Cursor::new(bytes)).map_err(|error| match error {
-            calamine::XlsxError::FileNotFound(_) => OTHER,
-            _ => DAMAGED,
+            calamine::XlsxError::FileNotFound(_) => other_format(),
+            _ => damaged(),
         })?;
         let is_1904 = file.has_1904_epoch();
         let mut formats = HashMap::new();
         for (name, appearance) in self.visible(file.sheets_metadata(), || xlsx::scan(bytes)) {
             let mut cells = match file.worksheet_cells_reader(&name) {
                 Err(calamine::XlsxError::NotAWorksheet(_)) => continue,
-                cells => cells.map_err(|_| DAMAGED)?,
+                cells => cells.map_err(|_| damaged())?,
             };
-            while let Some((cell, style)) = cells.next_cell_with_style_id().map_err(|_| DAMAGED)? {
+            while let Some((cell, style)) =
+                cells.next_cell_with_style_id().map_err(|_| damaged())?
+            {
                 let (row, column) = cell.get_position();
                 let value = Data::from(cell.get_value().clone());
                 let style = cells.styles().get(style).filter(|_| self.is_displayed);
@@ -172,9 +188,9 @@ impl Workbook {
         &mut self,
         mut file: impl Reader<Cursor<&'a [u8]>>,
         scan: impl FnOnce() -> Option<Vec<Appearance>>,
-    ) -> Result<(), String> {
+    ) -> Result<(), Explanation> {
         for (name, appearance) in self.visible(file.sheets_metadata(), scan) {
-            let range = file.worksheet_range(&name).map_err(|_| DAMAGED)?;
+            let range = file.worksheet_range(&name).map_err(|_| damaged())?;
             let (top, left) = range.start().unwrap_or_default();
             for (row, column, value) in range.used_cells() {
                 let position = (top as usize + row, left as usize + column);
@@ -185,7 +201,7 @@ impl Workbook {
         Ok(())
     }
 
-    fn put(&mut self, row: usize, column: usize, text: String) -> Result<(), String> {
+    fn put(&mut self, row: usize, column: usize, text: String) -> Result<(), Explanation> {
         if text.trim().is_empty() {
             return Ok(());
         }

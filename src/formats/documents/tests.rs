@@ -18,7 +18,7 @@ fn odt_text(body: &str) -> Result<String, String> {
     let options = zip::write::SimpleFileOptions::default().compression_method(stored);
     zip.start_file("content.xml", options).unwrap();
     write!(zip, "<office:text>{body}</office:text>").unwrap();
-    odt::read(&zip.finish().unwrap().into_inner()).map(|read| read.text)
+    odt::read(&zip.finish().unwrap().into_inner()).map(|read| read.text).map_err(|why| why.detail)
 }
 
 #[test]
@@ -56,7 +56,7 @@ proptest! {
     ) {
         match rtf::read(format!("{{\\rtf1{{\\pict 0f0f}}{source}}}").as_bytes()) {
             Ok(read) => prop_assert!(!read.text.contains("0f0f")),
-            Err(why) => prop_assert!(why.contains("is incomplete")),
+            Err(why) => prop_assert!(why.detail.contains("is incomplete")),
         }
     }
 

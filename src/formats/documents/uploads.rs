@@ -18,6 +18,7 @@ pub mod wav;
 use std::io;
 
 use bytes::Bytes;
+use greenroom_domain::error_key::{ErrorKey, Explanation};
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_runtime::Fault;
 use serde::Serialize;
@@ -107,11 +108,11 @@ fn json(value: &impl Serialize) -> Vec<u8> {
     serde_json::to_vec(value).expect("invariant: results have only string keys")
 }
 
-fn unreadable(detail: impl Into<String>) -> Refusal {
-    Refusal::new(RefusalCode::InputUnreadable, detail)
+fn unreadable(why: Explanation) -> Refusal {
+    why.refuse(RefusalCode::InputUnreadable)
 }
 
 /// A text that arrived in a JSON body, and so is valid UTF-8.
 fn utf8(text: &[u8]) -> Result<&str, Refusal> {
-    str::from_utf8(text).map_err(|_| unreadable("the text is not UTF-8"))
+    str::from_utf8(text).map_err(|_| unreadable(ErrorKey::NotUtf8.explain("the text is not UTF-8")))
 }

@@ -25,6 +25,7 @@ mod yaml_parser;
 mod build;
 
 pub use build::KitDefaults;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::kit::code::QuestionCode;
 use greenroom_domain::kit::{Competency, Kit, KitExtras, KitQuestion};
 use greenroom_domain::refusal::{FieldError, Refusal};
@@ -192,8 +193,9 @@ fn first_of(mut found: Vec<KitFileError>, noun: &str) -> Vec<FieldError> {
     let more = found.len().saturating_sub(WRONG_MAX);
     found.truncate(WRONG_MAX);
     if more > 0 {
-        let detail = format!("has {more} more {noun}; correct these first");
-        found.push(KitFileError::new(FileLocation::default(), detail));
+        let key = ErrorKey::MoreProblems { count: more };
+        let why = key.explain(format!("has {more} more {noun}; correct these first"));
+        found.push(KitFileError::new(FileLocation::default(), why));
     }
     found.into_iter().map(KitFileError::into_field).collect()
 }
@@ -267,20 +269,23 @@ fn tree(
 ) -> Result<(TreeNode, Vec<KitFileError>), Vec<KitFileError>> {
     if text.len() > FILE_BYTES_MAX {
         let most = FILE_BYTES_MAX >> 10;
-        let detail = format!("is larger than {most} KiB; check that it is the right file");
-        return Err(vec![KitFileError::new(FileLocation::default(), detail)]);
+        let why = ErrorKey::KitFileTooLarge
+            .explain(format!("is larger than {most} KiB; check that it is the right file"));
+        return Err(vec![KitFileError::new(FileLocation::default(), why)]);
     }
     // Spreadsheets write a byte order mark.
     let text = text.strip_prefix('\u{FEFF}').unwrap_or(text);
     if text.starts_with("PK\u{3}\u{4}") {
-        let detail = "is a spreadsheet, not text; upload it as a file";
-        return Err(vec![KitFileError::new(FileLocation::default(), detail)]);
+        let why = ErrorKey::KitFileType.explain("is a spreadsheet, not text; upload it as a file");
+        return Err(vec![KitFileError::new(FileLocation::default(), why)]);
     }
     if let Some(at) = text.find(['\u{FFFD}', '\0']) {
         let line = 1 + text[..at].matches('\n').count();
-        let detail = "has unreadable characters because the file is not UTF-8; save it again as \
-             UTF-8 (in Excel: “CSV UTF-8”)";
-        return Err(vec![KitFileError::new(FileLocation::line(line), detail)]);
+        let why = ErrorKey::NotUtf8.explain(
+            "has unreadable characters because the file is not UTF-8; save it again as \
+             UTF-8 (in Excel: “CSV UTF-8”)",
+        );
+        return Err(vec![KitFileError::new(FileLocation::line(line), why)]);
     }
     let (root, wrong) = match format {
         KitFormat::Toml => (self::toml_parser::read(&with_line_feeds(text))?, Vec::new()),
@@ -290,9 +295,10 @@ fn tree(
         KitFormat::Csv => spreadsheet::read(text, chosen, columns).map_err(|wrong| vec![wrong])?,
     };
     if !matches!(root.value, TreeValue::Table(_)) {
-        let detail =
-            "does not look like a kit, which has lines such as `title: Baker`; check the format";
-        return Err(vec![KitFileError::new(root.place, detail)]);
+        let why = ErrorKey::NotAKit.explain(
+            "does not look like a kit, which has lines such as `title: Baker`; check the format",
+        );
+        return Err(vec![KitFileError::new(root.place, why)]);
     }
     Ok((root, wrong))
 }

@@ -33,7 +33,7 @@ use super::Sheet;
 ///
 /// A message for the user, if the file is no list or exceeds a limit.
 pub fn from_bytes(bytes: &[u8], options: &ListOptions) -> Result<PeopleList, String> {
-    ListReader { options, people_max: PEOPLE_MAX }.bytes(bytes)
+    ListReader { options, people_max: PEOPLE_MAX }.bytes(bytes).map_err(|why| why.detail)
 }
 
 /// Reads pasted or decoded text.
@@ -42,7 +42,7 @@ pub fn from_bytes(bytes: &[u8], options: &ListOptions) -> Result<PeopleList, Str
 ///
 /// A message for the user, if the text is no list or exceeds a limit.
 pub fn from_text(text: &str, options: &ListOptions) -> Result<PeopleList, String> {
-    ListReader { options, people_max: PEOPLE_MAX }.text(text)
+    ListReader { options, people_max: PEOPLE_MAX }.text(text).map_err(|why| why.detail)
 }
 
 /// Reads the sheet that has addresses.
@@ -51,5 +51,5 @@ pub fn from_text(text: &str, options: &ListOptions) -> Result<PeopleList, String
 ///
 /// A message for the user, if the sheet does not exist or exceeds a limit.
 pub fn from_sheets(sheets: &[Sheet], options: &ListOptions) -> Result<PeopleList, String> {
-    ListReader { options, people_max: PEOPLE_MAX }.sheets(sheets)
+    ListReader { options, people_max: PEOPLE_MAX }.sheets(sheets).map_err(|why| why.detail)
 }

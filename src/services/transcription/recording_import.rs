@@ -113,7 +113,8 @@ async fn transcribe(
     };
     let (is_repeated, terms) = app.replica.read(read).await.map_err(failed)?;
     if is_repeated {
-        return Err(Refusal::conflict("this file was already imported into this interview"));
+        let refusal = Refusal::conflict("this file was already imported into this interview");
+        return Err(refusal.with_key(ErrorKey::RecordingRepeated));
     }
     let language = SpokenLanguage::of(app, interview).await.map_err(failed)?;
     language.check()?;
@@ -218,5 +219,5 @@ fn failed(error: impl std::fmt::Display) -> Refusal {
     tracing::error!(%error, "cannot import a recording");
     let detail = "the server could not process this recording; try again, or ask an admin to check \
         the log";
-    Refusal::new(RefusalCode::SpeechUnavailable, detail)
+    Refusal::new(RefusalCode::SpeechUnavailable, detail).with_key(ErrorKey::RecordingFailed)
 }

@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 use std::io::Cursor;
 
+use greenroom_domain::error_key::Explanation;
 use quick_xml::Reader;
 use quick_xml::events::Event;
 use zip::ZipArchive;
@@ -19,7 +20,7 @@ pub(super) fn read(
     archive: &mut ZipArchive<Cursor<&[u8]>>,
     document: &str,
     depth: usize,
-) -> Result<HashMap<String, String>, String> {
+) -> Result<HashMap<String, String>, Explanation> {
     let (folder, name) = document.split_at(document.rfind('/').map_or(0, |at| at + 1));
     let xml =
         part(archive, &format!("{folder}_rels/{name}.rels")).ok().flatten().unwrap_or_default();

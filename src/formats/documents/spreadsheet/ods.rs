@@ -3,6 +3,7 @@
 use std::ops::Range;
 use std::rc::Rc;
 
+use greenroom_domain::error_key::Explanation;
 use quick_xml::Reader;
 use quick_xml::events::{BytesStart, Event};
 
@@ -14,7 +15,7 @@ use crate::tables::CELLS_MAX;
 const NUMBER_TYPES: [&str; 5] = ["float", "percentage", "currency", "date", "time"];
 
 /// The appearance of each sheet. Refuses repeated rows and cells that expand beyond the limits.
-pub(super) fn scan(content: &[u8]) -> Result<Vec<Appearance>, String> {
+pub(super) fn scan(content: &[u8]) -> Result<Vec<Appearance>, Explanation> {
     let mut reader = Reader::from_reader(content);
     reader.config_mut().expand_empty_elements = true;
     let mut sheets: Vec<Appearance> = Vec::new();
@@ -83,7 +84,7 @@ struct Extent {
 }
 
 impl Extent {
-    fn advance(&mut self, element: &BytesStart<'_>) -> Result<(), String> {
+    fn advance(&mut self, element: &BytesStart<'_>) -> Result<(), Explanation> {
         let next = |last: &Range<usize>, name| {
             let count = attribute(element, name).and_then(|count| count.parse().ok());
             last.end..last.end.saturating_add(count.unwrap_or(1).max(1))

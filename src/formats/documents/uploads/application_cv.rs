@@ -4,6 +4,7 @@
 use std::io::{self, Cursor, Read};
 
 use cfb::CompoundFile;
+use greenroom_domain::error_key::{ErrorKey, Explanation};
 use greenroom_domain::limit;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use pdfboss_core::{Document, Error};
@@ -63,20 +64,29 @@ pub enum CvProblem {
 impl From<CvProblem> for Refusal {
     fn from(problem: CvProblem) -> Refusal {
         unreadable(match problem {
-            CvProblem::Empty => "it is empty; choose the file that contains the CV",
-            CvProblem::Damaged => {
-                "it is damaged or incomplete; save or download it again, and upload the new copy"
+            CvProblem::Empty => {
+                ErrorKey::FileEmpty.explain("it is empty; choose the file that contains the CV")
             }
-            CvProblem::Password => "it is protected by a password; upload a copy without one",
-            CvProblem::Macros => "it contains macros; export a PDF and upload that",
+            CvProblem::Damaged => ErrorKey::FileDamaged.explain(
+                "it is damaged or incomplete; save or download it again, and upload the new copy",
+            ),
+            CvProblem::Password => ErrorKey::FileProtected
+                .explain("it is protected by a password; upload a copy without one"),
+            CvProblem::Macros => {
+                ErrorKey::FileHasMacros.explain("it contains macros; export a PDF and upload that")
+            }
             CvProblem::AppleDocument => {
-                "it needs an Apple app such as Pages; export a PDF there and upload that"
+                let detail =
+                    "it needs an Apple app such as Pages; export a PDF there and upload that";
+                ErrorKey::FileNeedsAppleApp.explain(detail)
             }
-            CvProblem::OtherContainer => {
-                "it is an archive or needs another program; export a PDF of the CV and upload that"
-            }
+            CvProblem::OtherContainer => ErrorKey::FileNeedsOtherProgram.explain(
+                "it is an archive or needs another program; export a PDF of the CV and upload that",
+            ),
             CvProblem::Shortcut => {
-                "it is only a link to an online document; export a PDF there and upload that"
+                let detail =
+                    "it is only a link to an online document; export a PDF there and upload that";
+                ErrorKey::FileIsShortcut.explain(detail)
             }
             CvProblem::Unsupported => {
                 let detail = "this type of file cannot be opened; export a PDF and upload that";
@@ -156,7 +166,7 @@ fn openable(format: FileFormat, text: Option<String>) -> OpenableCv {
     OpenableCv { format, text: extracted.map(|one| one.text).unwrap_or_default() }
 }
 
-fn parsed(format: FileFormat, result: Result<ExtractedText, String>) -> Opened {
+fn parsed(format: FileFormat, result: Result<ExtractedText, Explanation>) -> Opened {
     Ok(openable(format, Some(result.map_err(damaged)?.text)))
 }
 

@@ -1,5 +1,6 @@
 //! Reads a kit from TOML, YAML, CSV or a workbook. The result is a [`ParsedKit`].
 
+use greenroom_domain::error_key::{ErrorKey, Explanation};
 use greenroom_domain::kit::{Kit, KitExtras};
 use greenroom_domain::refusal::{FieldError, Refusal};
 use greenroom_domain::text_validation::wrong;
@@ -49,7 +50,7 @@ pub struct ParsedKit {
 struct FileText {
     text: String,
     sheets: Vec<String>,
-    warning: Option<String>,
+    warning: Option<Explanation>,
 }
 
 impl UploadParser for KitFile {
@@ -67,7 +68,7 @@ impl UploadParser for KitFile {
             if sheets.is_empty() { self.format.unwrap_or_else(detected) } else { KitFormat::Csv };
         let (KitPreview { kit, wrong: errors, mut warnings }, extras, columns) =
             file::preview_with_options(format, &text, &self.options);
-        warnings.extend(warning.map(|detail| wrong("the file", detail)));
+        warnings.extend(warning.map(|warning| warning.about("the file")));
         let text = (self.name.is_some() && text.len() <= FILE_BYTES_MAX).then_some(text);
         Ok(json(&ParsedKit { kit, extras, wrong: errors, warnings, format, text, sheets, columns }))
     }
@@ -76,26 +77,36 @@ impl UploadParser for KitFile {
 fn decoded(file: &[u8]) -> Result<FileText, Refusal> {
     // UTF-16 takes twice the space.
     if file.len() > 2 * FILE_BYTES_MAX {
-        return Err(unreadable("this is too large for a kit; check that it is the right file"));
+        let detail = "this is too large for a kit; check that it is the right file";
+        return Err(unreadable(ErrorKey::KitFileTooLarge.explain(detail)));
     }
-    let decoded = encoding::decode(file)
-        .map_err(|why| unreadable(format!("{why}; use TOML, YAML, CSV, XLSX or ODS")))?;
+    let decoded = encoding::decode(file).map_err(|why| {
+        unreadable(
+            ErrorKey::KitFileType.explain(format!("{why}; use TOML, YAML, CSV, XLSX or ODS")),
+        )
+    })?;
     let warning = decoded.alternative.map(|other| {
         let used = decoded.encoding;
-        format!("was read as {used} but could also be {other}; check the accented letters")
+        let detail =
+            format!("was read as {used} but could also be {other}; check the accented letters");
+        let key = ErrorKey::AmbiguousEncoding { used: used.into(), other: other.into() };
+        key.explain(detail)
     });
     Ok(FileText { text: decoded.text, sheets: Vec::new(), warning })
 }
 
 fn sheet_text(file: &[u8], sheet: Option<&str>) -> Result<FileText, Refusal> {
-    let all = documents::sheets_of(file).map_err(unreadable)?;
+    let all = documents::spreadsheet::read(file).map_err(unreadable)?;
     let chosen = match sheet {
-        Some(name) => tables::sheet_named(&all, name).map_err(|why| wrong("sheet", why))?,
-        None => file::best_sheet(&all).ok_or_else(|| unreadable("it is empty"))?,
+        Some(name) => tables::sheet_named(&all, name)
+            .map_err(|why| wrong("sheet", why).with_key(ErrorKey::UnknownSheet))?,
+        None => file::best_sheet(&all)
+            .ok_or_else(|| unreadable(ErrorKey::FileEmpty.explain("it is empty")))?,
     };
     let others = all.iter().map(|sheet| &sheet.name).filter(|name| **name != chosen.name);
     let sheets = [&chosen.name].into_iter().chain(others).cloned().collect();
-    let warning = format!("has several sheets; only “{}” was read", chosen.name);
+    let key = ErrorKey::OneSheetRead { sheet: chosen.name.clone() };
+    let warning = key.explain(format!("has several sheets; only “{}” was read", chosen.name));
     let warning = (all.len() > 1).then_some(warning);
     Ok(FileText { text: file::sheet_text(chosen), sheets, warning })
 }

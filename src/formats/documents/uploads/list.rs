@@ -2,6 +2,7 @@
 //! a [`CandidateList`] for an import.
 
 use greenroom_domain::candidate_profile::{self, ImportedProfile};
+use greenroom_domain::error_key::{ErrorKey, Explanation};
 use greenroom_domain::id::PersonId;
 use greenroom_domain::limit::CANDIDATES_PER_UPLOAD_MAX;
 use greenroom_domain::refusal::Refusal;
@@ -32,9 +33,9 @@ pub struct CandidateList {
     /// One entry per row.
     pub people: Vec<ListedCandidate>,
     /// The line and the problem of each row that is skipped.
-    pub skipped: Vec<(usize, String)>,
+    pub skipped: Vec<(usize, Explanation)>,
     /// Problems with the file as a whole.
-    pub warnings: Vec<String>,
+    pub warnings: Vec<Explanation>,
 }
 
 /// A row to import.
@@ -60,7 +61,7 @@ impl UploadParser for ListFile {
     fn parse(self, file: &[u8]) -> Result<Vec<u8>, Refusal> {
         let reader = ListReader { options: &self.options, people_max: CANDIDATES_PER_UPLOAD_MAX };
         let mut list = if !self.is_file {
-            reader.text(utf8(file)?).map_err(|why| Refusal::field("csv", why))?
+            reader.text(utf8(file)?).map_err(|why| why.about("csv"))?
         } else if documents::is_spreadsheet(file) {
             read_workbook(reader, file, self.skip_hidden).map_err(unreadable)?
         } else {
@@ -80,17 +81,19 @@ fn read_workbook(
     reader: ListReader<'_>,
     file: &[u8],
     skip_hidden: Option<bool>,
-) -> Result<PeopleList, String> {
+) -> Result<PeopleList, Explanation> {
     let workbook = spreadsheet::read_displayed(file)?;
     let mut list = reader.sheets(&workbook.sheets)?;
     if workbook.lacks_appearance {
         let doubt = "this file’s formatting could not be read";
-        list.warnings.push(format!("{doubt}; check for hidden rows and missing leading zeros"));
+        let detail = format!("{doubt}; check for hidden rows and missing leading zeros");
+        list.warn(ErrorKey::FormattingUnreadable.explain(detail));
     }
     // Templates hide their lookup tables, so a hidden sheet matters only if nobody was found.
     if !workbook.hidden_sheets.is_empty() && list.rows.iter().all(|row| row.problem.is_some()) {
         let names = quoted_list(workbook.hidden_sheets.iter().map(String::as_str));
-        list.warnings.push(format!("hidden sheets are not read; to import {names}, unhide it"));
+        let key = ErrorKey::HiddenSheets { sheets: workbook.hidden_sheets };
+        list.warn(key.explain(format!("hidden sheets are not read; to import {names}, unhide it")));
     }
     if let Some(lines) = list.sheet.as_ref().and_then(|name| workbook.hidden_rows.get(name)) {
         list.mark_hidden(lines, skip_hidden);
@@ -115,9 +118,9 @@ impl CandidateList {
         }
         list.reject_duplicates();
         let (mut people, mut skipped) = (Vec::new(), Vec::new());
-        for row in list.rows {
-            match row.problem {
-                Some(problem) => skipped.push((row.line, problem)),
+        for mut row in list.rows {
+            match row.problem.take().zip(row.reason.take()) {
+                Some((detail, reason)) => skipped.push((row.line, Explanation { detail, reason })),
                 None => people.push(ListedCandidate {
                     name: row.display_name().to_owned(),
                     details: EncodedDetails::of(&row)?,
@@ -125,7 +128,7 @@ impl CandidateList {
                 }),
             }
         }
-        Ok(CandidateList { people, skipped, warnings: list.warnings })
+        Ok(CandidateList { people, skipped, warnings: list.keyed_warnings })
     }
 }
 
@@ -156,10 +159,12 @@ impl EncodedDetails {
 /// Refuses an empty list, and one that is longer than a position can be.
 fn check_count(field: &str, rows: usize) -> Result<(), Refusal> {
     let most = CANDIDATES_PER_UPLOAD_MAX;
-    let detail = match rows {
-        0 => "nobody is listed; write lines such as Noor Haddad, noor@example.org".to_owned(),
-        n if n > most => format!("{n} rows are too many for one import; send at most {most}"),
+    let why = match rows {
+        0 => ErrorKey::ListEmpty
+            .explain("nobody is listed; write lines such as Noor Haddad, noor@example.org"),
+        n if n > most => ErrorKey::TooManyRows { max: most }
+            .explain(format!("{n} rows are too many for one import; send at most {most}")),
         _ => return Ok(()),
     };
-    Err(Refusal::field(field, detail))
+    Err(why.about(field).into())
 }

@@ -2,6 +2,7 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::intake::Logo;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use serde::{Deserialize, Serialize};
@@ -21,13 +22,18 @@ impl UploadParser for LogoFile {
         match image::inspect(file).filter(|(format, _)| format.is_web_image()) {
             Some((format, true)) => {
                 let picture = image_metadata::remove(format, file);
-                let picture =
-                    picture.ok_or_else(|| unreadable("the picture is damaged; save it again"))?;
+                let picture = picture.ok_or_else(|| {
+                    unreadable(
+                        ErrorKey::FileDamaged.explain("the picture is damaged; save it again"),
+                    )
+                })?;
                 let (media_type, content) =
                     (format.media_type().to_owned(), STANDARD.encode(picture));
                 Ok(json(&Logo { media_type, content }))
             }
-            Some((_, false)) => Err(unreadable("the picture is incomplete; save it again")),
+            Some((_, false)) => Err(unreadable(
+                ErrorKey::FileDamaged.explain("the picture is incomplete; save it again"),
+            )),
             None => {
                 let detail = format!("this type of file is not supported; {}", Self::ADVICE);
                 Err(Refusal::new(RefusalCode::InputUnsupportedType, detail))

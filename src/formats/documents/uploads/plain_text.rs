@@ -1,5 +1,6 @@
 //! Decodes a CV that is a text file. The result is its text.
 
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::limit;
 use greenroom_domain::refusal::Refusal;
 use serde::{Deserialize, Serialize};
@@ -24,17 +25,22 @@ impl UploadParser for PlainText {
 pub fn text_of(bytes: &[u8]) -> Result<String, Refusal> {
     let text = match encoding::decode(bytes) {
         Ok(decoded) => decoded.text.replace("\r\n", "\n").replace('\r', "\n"),
-        Err(why) => return Err(unreadable(format!("{why}; paste the text of the CV instead"))),
+        Err(why) => {
+            return Err(unreadable(
+                ErrorKey::NotATextFile.explain(format!("{why}; paste the text of the CV instead")),
+            ));
+        }
     };
     if text.trim().is_empty() {
-        return Err(unreadable("there is no text in the file"));
+        return Err(unreadable(ErrorKey::FileEmpty.explain("there is no text in the file")));
     }
     if text.len() > limit::CV_BYTES_MAX {
-        return Err(unreadable(format!(
+        let detail = format!(
             "the text has {} bytes and the limit is {}; shorten it",
             text.len(),
             limit::CV_BYTES_MAX
-        )));
+        );
+        return Err(unreadable(ErrorKey::FileTextTooLong.explain(detail)));
     }
     Ok(text)
 }

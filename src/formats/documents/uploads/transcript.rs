@@ -1,6 +1,7 @@
 //! Reads a meeting's transcript from WebVTT, SRT or a document. The result is a
 //! [`transcript_file::Transcript`].
 
+use greenroom_domain::error_key::{ErrorKey, Explanation};
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use serde::{Deserialize, Serialize};
 
@@ -41,11 +42,12 @@ impl UploadParser for TranscriptFile {
             text.matches("-->").nth(2 * LINES_MAX).is_some() || rows.nth(ROWS_MAX).is_some();
         if is_too_long {
             let detail = format!("this transcript has more than {LINES_MAX} lines; {SHORTEN}");
-            return Err(Refusal::new(RefusalCode::InputTooLarge, detail));
+            return Err(ErrorKey::TranscriptTooLong
+                .explain(detail)
+                .refuse(RefusalCode::InputTooLarge));
         }
         let speakers: Vec<&str> = self.speakers.iter().map(String::as_str).collect();
-        let transcript =
-            transcript_file::read(&text, &speakers).map_err(|why| unreadable(why.to_string()))?;
+        let transcript = transcript_file::read(&text, &speakers).map_err(refusal)?;
         let lines = &transcript.lines;
         check_length(lines.len(), lines.iter().map(|line| line.text.len()).sum())?;
         Ok(json(&transcript))
@@ -56,13 +58,28 @@ fn text_of(file: &[u8]) -> Result<String, Refusal> {
     let Some(kind) = DocumentKind::of(file) else {
         return encoding::decode(file).map(|decoded| decoded.text).map_err(|cause| {
             Refusal::new(RefusalCode::InputUnsupportedType, format!("{cause}; {EXPORT_AGAIN}"))
+                .with_key(ErrorKey::TranscriptUnsupported)
         });
     };
-    documents::text_of(kind, file).map(|document| document.text).map_err(|why| {
+    documents::read_text(kind, file).map(|document| document.text).map_err(|why| {
         // The document parser's own advice is about CVs.
-        let cause = why.split("; ").next().unwrap_or_default();
-        unreadable(format!("{cause}; {}", TranscriptFile::ADVICE))
+        let cause = why.detail.split("; ").next().unwrap_or_default();
+        let detail = format!("{cause}; {}", TranscriptFile::ADVICE);
+        unreadable(Explanation { detail, ..why })
     })
+}
+
+fn refusal(error: transcript_file::TranscriptReadError) -> Refusal {
+    use transcript_file::TranscriptFileError::{CueTime, Empty};
+    use transcript_file::TranscriptReadError::{Chat, File, Notes, UnknownLayout};
+    let key = match error {
+        File(Empty) => ErrorKey::TranscriptUnsupported,
+        File(CueTime(line)) => ErrorKey::TranscriptCueTime { line },
+        UnknownLayout => ErrorKey::TranscriptLayout,
+        Notes => ErrorKey::TranscriptIsNotes,
+        Chat => ErrorKey::TranscriptIsChat,
+    };
+    unreadable(key.explain(error.to_string()))
 }
 
 /// Refuses a transcript with too many lines or bytes of text.
@@ -74,5 +91,5 @@ pub fn check_length(lines: usize, bytes: usize) -> Result<(), Refusal> {
         "this transcript has {lines} lines and {bytes} bytes of text, and the limits are \
          {LINES_MAX} and {TEXT_BYTES_MAX}; {SHORTEN}"
     );
-    Err(Refusal::new(RefusalCode::InputTooLarge, detail))
+    Err(ErrorKey::TranscriptTooLong.explain(detail).refuse(RefusalCode::InputTooLarge))
 }

@@ -1,5 +1,6 @@
 //! Decodes a WAV recording. The result is its samples as little-endian floats.
 
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::limit;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_inference::speech::{self, RATE, audio};
@@ -24,7 +25,8 @@ impl UploadParser for WavFile {
                 "this recording lasts {minutes} minutes, and the limit is {most}; split it into \
                  parts"
             );
-            return Err(Refusal::new(RefusalCode::InputTooLarge, detail));
+            let key = ErrorKey::RecordingTooLong { minutes: minutes as usize, max: most as usize };
+            return Err(key.explain(detail).refuse(RefusalCode::InputTooLarge));
         }
         Ok(samples.into_iter().flat_map(f32::to_le_bytes).collect())
     }

@@ -9,6 +9,7 @@ use std::str::FromStr;
 
 use greenroom_config::did_you_mean;
 use greenroom_domain::analysis::QuestionType;
+use greenroom_domain::error_key::{ErrorKey, Explanation};
 use greenroom_domain::kit::code::{self, QuestionCode};
 use greenroom_domain::kit::{Competency, Kit, KitExtras, KitQuestion, essential};
 use greenroom_domain::limit;
@@ -95,9 +96,9 @@ struct KitBuilder {
 }
 
 impl KitBuilder {
-    fn wrong(&mut self, path: &str, detail: impl Into<String>) {
+    fn wrong(&mut self, path: &str, why: Explanation) {
         self.paths.insert(path.to_owned());
-        self.wrong.push(KitFileError::new(self.place(path), detail));
+        self.wrong.push(KitFileError::new(self.place(path), why));
     }
 
     /// The location of a path, or of its nearest ancestor if it is missing.
@@ -132,19 +133,26 @@ impl KitBuilder {
         let mut values = [const { TreeValue::Nothing }; N];
         for (name, node) in entries {
             let Some(n) = names.iter().position(|known| plain(known) == plain(&name)) else {
-                let detail = match did_you_mean::nearest(&name, names.into_iter()) {
+                let why = match did_you_mean::nearest(&name, names.into_iter()) {
                     Some(meant) => {
-                        format!("`{name}` is not a known field; did you mean `{meant}`?")
+                        let detail =
+                            format!("`{name}` is not a known field; did you mean `{meant}`?");
+                        let key =
+                            ErrorKey::MisspeltName { name: name.clone(), meant: meant.into() };
+                        key.explain(detail)
                     }
-                    None => format!("`{name}` is not a known field; use {}", names.join(", ")),
+                    None => ErrorKey::unknown_name(&name, &names).explain(format!(
+                        "`{name}` is not a known field; use {}",
+                        names.join(", ")
+                    )),
                 };
-                self.wrong.push(KitFileError::new(node.place, detail));
+                self.wrong.push(KitFileError::new(node.place, why));
                 continue;
             };
             let path =
                 if path.is_empty() { names[n].to_owned() } else { [path, names[n]].join(".") };
             if self.places.insert(path.clone(), node.place).is_some() {
-                self.wrong(&path, "appears twice; keep only one");
+                self.wrong(&path, ErrorKey::Duplicate.explain("appears twice; keep only one"));
             }
             values[n] = node.value;
         }
@@ -159,9 +167,12 @@ impl KitBuilder {
             value => vec![TreeNode { place: self.place(path), value }],
         };
         if items.len() > most {
-            let detail =
-                format!("there are {} but at most {most} are allowed; remove some", items.len());
-            self.wrong(path, detail);
+            let key = ErrorKey::TooMany { max: most };
+            let why = key.explain(format!(
+                "there are {} but at most {most} are allowed; remove some",
+                items.len()
+            ));
+            self.wrong(path, why);
             items.truncate(most);
         }
         items
@@ -172,7 +183,8 @@ impl KitBuilder {
             TreeValue::Text(text) => with_line_feeds(&text),
             TreeValue::Nothing => String::new(),
             TreeValue::List(_) | TreeValue::Table(_) => {
-                self.wrong(path, "must be a single text, not a list or table");
+                let detail = "must be a single text, not a list or table";
+                self.wrong(path, ErrorKey::NotASingleText.explain(detail));
                 String::new()
             }
         }
@@ -202,7 +214,8 @@ impl KitBuilder {
         let number = prose::minutes(&text).map(|number| number.to_string());
         let parsed = number.as_deref().unwrap_or(text.trim()).parse().ok();
         if parsed.is_none() && !text.is_empty() {
-            self.wrong(path, format!("must be {expected}, not “{text}”"));
+            let key = ErrorKey::NotAWholeNumber { text: text.clone() };
+            self.wrong(path, key.explain(format!("must be {expected}, not “{text}”")));
         }
         parsed
     }
@@ -210,7 +223,8 @@ impl KitBuilder {
     fn boolean(&mut self, path: &str, value: TreeValue) -> bool {
         let text = self.text(path, value).to_lowercase();
         if !["", "yes", "no", "true", "false"].contains(&text.as_str()) {
-            self.wrong(path, format!("must be yes or no, not “{text}”"));
+            let detail = format!("must be yes or no, not “{text}”");
+            self.wrong(path, ErrorKey::unknown_name(&text, &["yes", "no"]).explain(detail));
         }
         text == "yes" || text == "true"
     }
@@ -254,8 +268,10 @@ impl KitBuilder {
         let text = self.text(path, value);
         let parsed = QuestionType::ALL.into_iter().find(|asks| asks.name() == plain(&text));
         if parsed.is_none() && !text.is_empty() {
-            let names = QuestionType::ALL.map(QuestionType::name).join(", ");
-            self.wrong(path, format!("must be one of {names}, not “{text}”"));
+            let known = QuestionType::ALL.map(QuestionType::name);
+            let names = known.join(", ");
+            let detail = format!("must be one of {names}, not “{text}”");
+            self.wrong(path, ErrorKey::unknown_name(&text, &known).explain(detail));
         }
         parsed
     }
@@ -274,8 +290,9 @@ impl KitBuilder {
             kit.competencies.push(Competency { id, name: name.to_owned(), about, anchors });
         }
         if kit.competencies.is_empty() {
-            let detail = "none found; enter the competency that each question assesses";
-            self.wrong("competencies", detail);
+            let why = ErrorKey::CompetencyRequired
+                .explain("none found; enter the competency that each question assesses");
+            self.wrong("competencies", why);
         }
     }
 
@@ -287,8 +304,9 @@ impl KitBuilder {
             if id.is_empty() {
                 without.push((id, text));
             } else if !taken.insert(id.clone()) {
-                let detail = format!("“{id}” is already used above; choose another id");
-                self.wrong(&format!("{list}[{n}].id"), detail);
+                let key = ErrorKey::IdTaken { id: id.clone() };
+                let why = key.explain(format!("“{id}” is already used above; choose another id"));
+                self.wrong(&format!("{list}[{n}].id"), why);
             }
         }
         for (id, text) in without {
@@ -317,16 +335,19 @@ impl KitBuilder {
             match exact.or_else(named).or_else(alike) {
                 Some(found) => question.competency.clone_from(&found.id),
                 None if normalised.is_empty() => {
-                    self.wrong(&path, "enter the competency that this question assesses")
+                    let detail = "enter the competency that this question assesses";
+                    self.wrong(&path, ErrorKey::CompetencyRequired.explain(detail))
                 }
                 None => {
                     let names: Vec<&str> = competencies.iter().map(|one| &*one.name).collect();
-                    let detail = format!(
+                    let known = competencies.iter().map(|one| one.name.clone()).collect();
+                    let name = question.competency.clone();
+                    let why = ErrorKey::CompetencyNotInKit { name, known }.explain(format!(
                         "“{}” is not a competency of this kit; use one of these: {}",
                         question.competency,
                         names.join(", ")
-                    );
-                    self.wrong(&path, detail);
+                    ));
+                    self.wrong(&path, why);
                 }
             }
         }
@@ -337,12 +358,15 @@ impl KitBuilder {
             let path = format!("competencies[{n}].anchors");
             let (name, levels) = (&competency.name, competency.anchors.len());
             if levels != 5 {
-                self.wrong(&path, format!("has {levels} levels but needs five"));
+                let detail = format!("has {levels} levels but needs five");
+                self.wrong(&path, ErrorKey::FiveLevels.explain(detail));
             }
             for (level, anchor) in competency.anchors.iter().enumerate() {
                 if anchor.trim().is_empty() {
-                    let detail = format!("describe “{name}” at level {}", level + 1);
-                    self.wrong(&format!("{path}[{level}]"), detail);
+                    let key =
+                        ErrorKey::LevelRequired { competency: name.clone(), level: level + 1 };
+                    let why = key.explain(format!("describe “{name}” at level {}", level + 1));
+                    self.wrong(&format!("{path}[{level}]"), why);
                 }
             }
         }
@@ -355,7 +379,7 @@ impl KitBuilder {
             let follows = error.field == "id" && kit.id.is_empty()
                 || error.field == "role" && kit.role.is_empty();
             if !follows && !self.paths.contains(&error.field) {
-                self.wrong(&error.field, error.detail);
+                self.wrong(&error.field.clone(), error.into());
             }
         }
     }

@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 
 use greenroom_config::did_you_mean;
+use greenroom_domain::error_key::ErrorKey;
 
 use super::mapping::{self, KitColumnField};
 use super::prose::{ends_sentence, is_phrase, is_sentence};
@@ -157,9 +158,10 @@ pub(super) fn layout<'a>(
     };
     let place = FileLocation::row(header.number);
     if wide > COLUMNS_MAX {
-        let detail =
-            format!("has {wide} columns, too many for a kit; check that it is the right sheet");
-        return Err(KitFileError::new(place, detail));
+        let why = ErrorKey::KitFileTooLarge.explain(format!(
+            "has {wide} columns, too many for a kit; check that it is the right sheet"
+        ));
+        return Err(KitFileError::new(place, why));
     }
     let values =
         |n: usize| below.iter().map(move |row| row.cell(n)).filter(|cell| !cell.is_empty());
@@ -186,11 +188,17 @@ pub(super) fn layout<'a>(
     for (n, SheetColumn { heading, standard, is_guessed }) in columns.iter().enumerate() {
         let is_same = |column: &&SheetColumn| standard.is_some() && column.standard == *standard;
         if let Some(same) = columns[..n].iter().find(is_same) {
-            let detail = format!("means the same as “{}”; keep one of them", same.heading);
-            wrong.push(KitFileError::new(place.column(heading), detail));
+            let key = ErrorKey::ColumnRepeated { other: same.heading.clone() };
+            let why =
+                key.explain(format!("means the same as “{}”; keep one of them", same.heading));
+            wrong.push(KitFileError::new(place.column(heading), why));
         } else if *is_guessed {
-            let detail = format!("has no known heading for column {}; check how it is read", n + 1);
-            wrong.push(KitFileError::warning(place.clone(), detail));
+            let key = ErrorKey::ColumnGuessed { number: n + 1 };
+            let why = key.explain(format!(
+                "has no known heading for column {}; check how it is read",
+                n + 1
+            ));
+            wrong.push(KitFileError::warning(place.clone(), why));
         } else if standard.is_none()
             && is_filled(n)
             && chosen.get(n) != Some(&KitColumnField::Ignore)
@@ -209,7 +217,11 @@ fn is_row_kind(cell: &str) -> bool {
 /// Accepts a list of questions without a header, below an optional title.
 fn question_list(rows: &[Row]) -> Result<SheetLayout<'_>, KitFileError> {
     let Some((first, below)) = rows.split_first() else {
-        return Err(KitFileError::new(FileLocation::default(), "is empty"));
+        let detail = "is empty";
+        return Err(KitFileError::new(
+            FileLocation::default(),
+            ErrorKey::FileEmpty.explain(detail),
+        ));
     };
     let is_sentence = |row: &Row| ends_sentence(row.cell(0));
     let words = plain(first.cell(0));
@@ -223,8 +235,9 @@ fn question_list(rows: &[Row]) -> Result<SheetLayout<'_>, KitFileError> {
             || !is_phrase(&words) && below.iter().all(|row| is_phrase(row.cell(0)))
             || is_short && below.iter().all(is_sentence));
     if first.width() > 1 || !is_title && !words.contains(' ') && !is_sentence(first) {
-        let detail = "must contain the column headings, for example “question” and “competency”";
-        return Err(KitFileError::new(FileLocation::row(first.number), detail));
+        let why = ErrorKey::HeadingsRequired
+            .explain("must contain the column headings, for example “question” and “competency”");
+        return Err(KitFileError::new(FileLocation::row(first.number), why));
     }
     let (titles, rows) = rows.split_at(usize::from(is_title));
     let columns = vec![SheetColumn {
@@ -238,21 +251,28 @@ fn question_list(rows: &[Row]) -> Result<SheetLayout<'_>, KitFileError> {
 /// A misspelt heading is an error. Any other column is left out with a warning.
 fn unknown(header: &FileLocation, n: usize, heading: &str, is_english: bool) -> KitFileError {
     if heading.is_empty() {
-        let detail = format!("has no heading for column {}, which is not imported", n + 1);
-        return KitFileError::warning(header.clone(), detail);
+        let key = ErrorKey::ColumnUnnamed { number: n + 1 };
+        let why =
+            key.explain(format!("has no heading for column {}, which is not imported", n + 1));
+        return KitFileError::warning(header.clone(), why);
     }
     let name = plain(heading);
     if name.contains("essential") {
-        let detail = format!("is not imported; to mark key points, name it “{ESSENTIAL}”");
-        return KitFileError::warning(header.column(heading), detail);
+        let why = ErrorKey::ColumnNotEssential
+            .explain(format!("is not imported; to mark key points, name it “{ESSENTIAL}”"));
+        return KitFileError::warning(header.column(heading), why);
     }
     let known = HEADINGS.into_iter().chain(ALIASES.into_iter().flat_map(|(_, all)| all).copied());
     match did_you_mean::nearest(&name, known).filter(|meant| is_english && *meant != name) {
         Some(meant) => {
-            let detail = format!("is not a kit column; did you mean “{meant}”?");
-            KitFileError::new(header.column(heading), detail)
+            let key = ErrorKey::MisspeltName { name: heading.into(), meant: meant.into() };
+            let why = key.explain(format!("is not a kit column; did you mean “{meant}”?"));
+            KitFileError::new(header.column(heading), why)
         }
-        None => KitFileError::warning(header.column(heading), "is not imported into a kit"),
+        None => KitFileError::warning(
+            header.column(heading),
+            ErrorKey::ColumnIgnored.explain("is not imported into a kit"),
+        ),
     }
 }
 

@@ -3,6 +3,8 @@
 //!
 //! It reads lines and not CommonMark, because lists pasted from a word processor are not Markdown.
 
+use greenroom_domain::error_key::ErrorKey;
+
 use super::columns;
 use super::prose::{self, chinese_section, ends_question, ends_sentence};
 use super::tree::{FileLocation, KitFileError, TreeNode, TreeValue, with_line_feeds};
@@ -61,7 +63,9 @@ pub(super) fn read(text: &str) -> (TreeNode, Vec<KitFileError>) {
                 }
             }
             _ if is_plain && is_itemised && !ends_question(&words) => {
-                warnings.push(KitFileError::warning(place, "is no list item and is not imported"));
+                let detail = "is no list item and is not imported";
+                warnings
+                    .push(KitFileError::warning(place, ErrorKey::ParagraphIgnored.explain(detail)));
             }
             _ => {
                 let (competency, probes) = (competency.clone(), Vec::new());

@@ -1,5 +1,7 @@
 //! Picks the questions from a sheet that also has totals, section names or a repeated header.
 
+use greenroom_domain::error_key::ErrorKey;
+
 use super::columns::{NAME, SheetColumn, has_kinds};
 use super::totals;
 use super::tree::{FileLocation, KitFileError};
@@ -24,9 +26,11 @@ pub(super) fn select(
     for (row, is_total) in rows.iter().zip(totals::find(columns, rows)) {
         let place = FileLocation::row(row.number);
         if is_total {
-            wrong.push(KitFileError::warning(place, "is a total and is not imported"));
+            let detail = "is a total and is not imported";
+            wrong.push(KitFileError::warning(place, ErrorKey::TotalIgnored.explain(detail)));
         } else if question.is_some_and(|n| row.cell(n).is_empty()) {
-            wrong.push(KitFileError::warning(place, "has no question and is not imported"));
+            let detail = "has no question and is not imported";
+            wrong.push(KitFileError::warning(place, ErrorKey::RowWithoutQuestion.explain(detail)));
         } else if !is_header(row) && !row.cell(0).starts_with("```") {
             selected.push(row.clone());
         }

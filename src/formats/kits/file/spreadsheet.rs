@@ -5,6 +5,7 @@
 
 use greenroom_domain::analysis::QuestionType;
 use greenroom_domain::csv::CsvWriter;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::kit::Kit;
 use greenroom_domain::kit::essential::EssentialPoints;
 
@@ -48,12 +49,14 @@ pub(super) fn read(
     described: &mut Vec<KitColumn>,
 ) -> Result<(TreeNode, Vec<KitFileError>), KitFileError> {
     let parsed = delimited::read(text, columns::rating);
-    let parsed = parsed.map_err(|detail| KitFileError::new(FileLocation::default(), detail))?;
+    let parsed = parsed.map_err(|detail| {
+        KitFileError::new(FileLocation::default(), ErrorKey::KitFileTooLarge.explain(detail))
+    })?;
     if markdown::is_list(text, &parsed.rows) {
         return Ok(markdown::read(text));
     }
     if let Some((row, detail)) = parsed.misquoted {
-        return Err(KitFileError::new(FileLocation::row(row), detail));
+        return Err(KitFileError::new(FileLocation::row(row), ErrorKey::Misquoted.explain(detail)));
     }
     let mut wrong = Vec::new();
     let SheetLayout { titles, columns, rows } = columns::layout(&parsed.rows, chosen, &mut wrong)?;
@@ -85,10 +88,14 @@ pub(super) fn read(
             own => match KIT.iter().find(|known| **known == own) {
                 Some(known) => root.extend(entries(cells, &[(NAME, known)], &mut wrong)),
                 None => {
-                    let detail = format!(
+                    let why = ErrorKey::unknown_name(
+                        &kind,
+                        &["title", "role", "competency", "question"],
+                    )
+                    .explain(format!(
                         "“{kind}” is not a row kind; use title, role, competency or question"
-                    );
-                    wrong.push(KitFileError::new(place.column("kind"), detail));
+                    ));
+                    wrong.push(KitFileError::new(place.column("kind"), why));
                 }
             },
         }
@@ -113,10 +120,13 @@ fn use_titles(titles: &[Row], root: &mut Vec<(String, TreeNode)>, wrong: &mut Ve
             _ => (String::new(), ""),
         };
         if KIT.contains(&name.as_str()) && root.iter().all(|(known, _)| *known != name) {
-            wrong.push(KitFileError::warning(place.clone(), format!("is read as the {name}")));
+            let detail = format!("is read as the {name}");
+            let key = ErrorKey::TitleUsed { field: name.clone() };
+            wrong.push(KitFileError::warning(place.clone(), key.explain(detail)));
             root.push((name, TreeNode { place, value: TreeValue::Text(cell_text(text)) }));
         } else {
-            wrong.push(KitFileError::warning(place, "is above the header and is not imported"));
+            let detail = "is above the header and is not imported";
+            wrong.push(KitFileError::warning(place, ErrorKey::TitleIgnored.explain(detail)));
         }
     }
 }
@@ -125,8 +135,9 @@ fn use_titles(titles: &[Row], root: &mut Vec<(String, TreeNode)>, wrong: &mut Ve
 fn cells(row: &Row, columns: &[SheetColumn], wrong: &mut Vec<KitFileError>) -> (String, RowCells) {
     let place = FileLocation::row(row.number);
     if row.cells.iter().skip(columns.len()).any(|cell| !cell.trim().is_empty()) {
-        let detail = "has more cells than there are headings; a text with a comma needs quotes";
-        wrong.push(KitFileError::new(place.clone(), detail));
+        let why = ErrorKey::TooManyCells
+            .explain("has more cells than there are headings; a text with a comma needs quotes");
+        wrong.push(KitFileError::new(place.clone(), why));
     }
     let mut kind = String::new();
     let mut cells = RowCells::new();
@@ -195,8 +206,9 @@ fn entries(
             }
             (None, TreeValue::Nothing) => {}
             (None, _) => {
-                let detail = "does not apply to this kind of row; clear the cell";
-                wrong.push(KitFileError::new(node.place, detail));
+                let why = ErrorKey::CellNotApplicable
+                    .explain("does not apply to this kind of row; clear the cell");
+                wrong.push(KitFileError::new(node.place, why));
             }
         }
     }

@@ -1,13 +1,14 @@
 //! Parses TOML into the kit tree.
 
+use greenroom_domain::error_key::ErrorKey;
 use toml::de::{DeTable, DeValue};
 
 use super::tree::{FileLocation, KitFileError, TreeNode, TreeValue};
 
 pub(super) fn read(text: &str) -> Result<TreeNode, Vec<KitFileError>> {
     if let Some(line) = greenroom_domain::toml_depth::too_deep(text) {
-        let detail = "is nested too deeply for a kit";
-        return Err(vec![KitFileError::new(FileLocation::line(line), detail)]);
+        let why = ErrorKey::NestedTooDeeply.explain("is nested too deeply for a kit");
+        return Err(vec![KitFileError::new(FileLocation::line(line), why)]);
     }
     let (root, errors) = DeTable::parse_recoverable(text);
     let lines = LineIndex { ends: text.match_indices('\n').map(|(at, _)| at).collect() };
@@ -16,7 +17,9 @@ pub(super) fn read(text: &str) -> Result<TreeNode, Vec<KitFileError>> {
     }
     let wrong = errors.iter().map(|error| {
         let start = error.span().map_or(0, |span| span.start);
-        KitFileError::new(lines.place(start), format!("is not valid TOML: {}", error.message()))
+        let detail = format!("is not valid TOML: {}", error.message());
+        let key = ErrorKey::Syntax { format: "TOML".into() };
+        KitFileError::new(lines.place(start), key.explain(detail))
     });
     Err(wrong.collect())
 }

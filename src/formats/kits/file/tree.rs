@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use greenroom_domain::error_key::Explanation;
 use greenroom_domain::refusal::FieldError;
 
 /// A location as the user sees it. The default is the whole file.
@@ -13,6 +14,8 @@ pub(super) struct FileLocation {
     sheet: bool,
     /// The field or column.
     part: String,
+    /// The heading or name in `part`, without English words.
+    name: String,
 }
 
 /// A value with its location.
@@ -38,7 +41,7 @@ pub(super) enum TreeValue {
 #[derive(Clone, Debug)]
 pub(super) struct KitFileError {
     pub(super) place: FileLocation,
-    pub(super) detail: String,
+    pub(super) why: Box<Explanation>,
     /// Whether it only says that something in the file was not used.
     pub(super) is_warning: bool,
 }
@@ -55,19 +58,23 @@ impl FileLocation {
 
     /// The cell of this row under a heading.
     pub(super) fn column(&self, heading: &str) -> FileLocation {
-        FileLocation { part: format!("column “{heading}”"), ..self.clone() }
+        FileLocation {
+            part: format!("column “{heading}”"),
+            name: heading.to_owned(),
+            ..self.clone()
+        }
     }
 
     /// The location where a field is or should be.
     pub(super) fn part(&self, name: &str) -> FileLocation {
         let part = match (self.sheet, self.number) {
-            _ if !self.part.is_empty() => self.part.clone(),
+            _ if !self.part.is_empty() => return self.clone(),
             // Kit properties have their own rows.
             (true, 0) => format!("a row of the kind “{name}”"),
             (true, _) => return self.column(&name.replace('_', " ")),
             (false, _) => name.to_owned(),
         };
-        FileLocation { part, ..self.clone() }
+        FileLocation { part, name: name.to_owned(), ..self.clone() }
     }
 }
 
@@ -84,16 +91,24 @@ impl fmt::Display for FileLocation {
 }
 
 impl KitFileError {
-    pub(super) fn new(place: FileLocation, detail: impl Into<String>) -> KitFileError {
-        KitFileError { place, detail: detail.into(), is_warning: false }
+    pub(super) fn new(place: FileLocation, why: Explanation) -> KitFileError {
+        KitFileError { place, why: Box::new(why), is_warning: false }
     }
 
-    pub(super) fn warning(place: FileLocation, detail: impl Into<String>) -> KitFileError {
-        KitFileError { is_warning: true, ..KitFileError::new(place, detail) }
+    pub(super) fn warning(place: FileLocation, why: Explanation) -> KitFileError {
+        KitFileError { is_warning: true, ..KitFileError::new(place, why) }
     }
 
     pub(super) fn into_field(self) -> FieldError {
-        FieldError::new(self.place.to_string(), self.detail)
+        let mut error = self.why.about(&self.place.to_string());
+        let FileLocation { number, sheet, name, .. } = self.place;
+        if number > 0 {
+            error.args.insert(if sheet { "row" } else { "line" }.to_owned(), number.into());
+        }
+        if !name.is_empty() {
+            error.args.insert("part".to_owned(), name.into());
+        }
+        error
     }
 }
 

@@ -4,6 +4,7 @@
 
 use std::collections::BTreeMap;
 
+use greenroom_domain::error_key::ErrorKey;
 use serde_saphyr::granit_parser::{ErrorKind, Event, Parser, ScalarStyle, ScanError, Span};
 
 use super::FILE_BYTES_MAX;
@@ -22,8 +23,10 @@ pub(super) fn read(text: &str) -> Result<(TreeNode, Vec<KitFileError>), KitFileE
     let root = reading.node(0)?.unwrap_or_default();
     // Expect the end of the document, then the end of the file.
     if reading.node(0)?.is_some() || reading.node(0)?.is_some() {
-        let detail = "has another document after a line `---`; put each kit into a file of its own";
-        return Err(KitFileError::new(FileLocation::default(), detail));
+        let why = ErrorKey::YamlSecondDocument.explain(
+            "has another document after a line `---`; put each kit into a file of its own",
+        );
+        return Err(KitFileError::new(FileLocation::default(), why));
     }
     Ok((TreeNode { place: FileLocation::default(), ..root }, reading.wrong))
 }
@@ -72,8 +75,9 @@ impl<'a, I: Iterator<Item = Result<(Event<'a>, Span), ScanError>>> YamlReader<'a
             let node = TreeNode { place, value };
             self.size += own_size(&node.value);
             if self.size > SIZE_MAX {
-                let detail = "expands too much through `*` aliases; write the values out instead";
-                return Err(KitFileError::new(node.place, detail));
+                let why = ErrorKey::YamlAlias
+                    .explain("expands too much through `*` aliases; write the values out instead");
+                return Err(KitFileError::new(node.place, why));
             }
             if name > 0 {
                 self.named.insert(name, node.clone());
@@ -93,10 +97,11 @@ impl<'a, I: Iterator<Item = Result<(Event<'a>, Span), ScanError>>> YamlReader<'a
         let continues = comment.starts_with(char::is_numeric)
             || is_prose && (comment.starts_with(char::is_alphabetic) || comment.ends_with('?'));
         if continues && !is_complete {
-            let detail = format!(
+            let key = ErrorKey::YamlComment { text: format!("#{comment}") };
+            let why = key.explain(format!(
                 "loses “#{comment}”, because # starts a comment; put quotes around the text"
-            );
-            self.wrong.push(KitFileError::new(FileLocation::line(span.end.line()), detail));
+            ));
+            self.wrong.push(KitFileError::new(FileLocation::line(span.end.line()), why));
         }
     }
 
@@ -116,7 +121,8 @@ impl<'a, I: Iterator<Item = Result<(Event<'a>, Span), ScanError>>> YamlReader<'a
                 TreeValue::Text(key) => key,
                 TreeValue::Nothing => String::new(),
                 TreeValue::List(_) | TreeValue::Table(_) => {
-                    return Err(KitFileError::new(place, "has a list where a name is expected"));
+                    let detail = "has a list where a name is expected";
+                    return Err(KitFileError::new(place, ErrorKey::NotASingleText.explain(detail)));
                 }
             };
             entries.push((key, TreeNode { place, value }));
@@ -131,7 +137,8 @@ impl<'a, I: Iterator<Item = Result<(Event<'a>, Span), ScanError>>> YamlReader<'a
         place: &FileLocation,
     ) -> Result<TreeValue, KitFileError> {
         let Some(node) = self.named.get(&name) else {
-            return Err(KitFileError::new(place.clone(), "has an alias that refers to itself"));
+            let detail = "has an alias that refers to itself";
+            return Err(KitFileError::new(place.clone(), ErrorKey::YamlAlias.explain(detail)));
         };
         let (size, height) = measure(&node.value);
         if depth + height > DEPTH_MAX {
@@ -144,7 +151,7 @@ impl<'a, I: Iterator<Item = Result<(Event<'a>, Span), ScanError>>> YamlReader<'a
 }
 
 fn too_deep(place: FileLocation) -> KitFileError {
-    KitFileError::new(place, "is nested too deeply for a kit")
+    KitFileError::new(place, ErrorKey::NestedTooDeeply.explain("is nested too deeply for a kit"))
 }
 
 fn own_size(value: &TreeValue) -> usize {
@@ -174,17 +181,21 @@ fn scalar(text: &str, style: ScalarStyle) -> TreeValue {
 }
 
 fn syntax(error: &ScanError) -> KitFileError {
-    let detail = match error.kind() {
+    let why = match error.kind() {
         ErrorKind::MappingValueNotAllowed => {
-            "has a colon inside a text; put quotes around the whole text".to_owned()
+            let key = ErrorKey::YamlNeedsQuotes { character: ":".into() };
+            key.explain("has a colon inside a text; put quotes around the whole text")
         }
         ErrorKind::UnknownAnchor => {
-            "has a text that begins with `*`; put quotes around the whole text".to_owned()
+            let detail = "has a text that begins with `*`; put quotes around the whole text";
+            let key = ErrorKey::YamlNeedsQuotes { character: "*".into() };
+            key.explain(detail)
         }
         ErrorKind::TabInBlockIndentation | ErrorKind::TabInIndentation => {
-            "begins with a tab; use spaces there".to_owned()
+            ErrorKey::YamlTab.explain("begins with a tab; use spaces there")
         }
-        _ => format!("is not valid YAML: {}", error.info()),
+        _ => ErrorKey::Syntax { format: "YAML".into() }
+            .explain(format!("is not valid YAML: {}", error.info())),
     };
-    KitFileError::new(FileLocation::line(error.marker().line()), detail)
+    KitFileError::new(FileLocation::line(error.marker().line()), why)
 }

@@ -9,6 +9,7 @@ use std::cmp::Reverse;
 
 use ColumnField::{Email, FirstName, Id, LastName, Name, Other, Phone, Source};
 use contacts::{Contacts, EmailColumn, Owner};
+use greenroom_domain::error_key::{ErrorKey, Explanation};
 use greenroom_domain::limit::NAME_BYTES_MAX;
 use greenroom_domain::text_validation::in_one_line;
 use table::Table;
@@ -27,9 +28,9 @@ const EXAMPLES: usize = 3;
 pub(super) struct Mapping {
     pub(super) fields: Vec<ColumnField>,
     /// Guesses that the user should check.
-    pub(super) warnings: Vec<String>,
+    pub(super) warnings: Vec<Explanation>,
     /// A choice that only the user can make.
-    pub(super) question: Option<String>,
+    pub(super) question: Option<Explanation>,
     /// The answers to the question or to one of the warnings.
     pub(super) choice: Option<ColumnChoice>,
     /// The readings of a name that was guessed.
@@ -68,7 +69,8 @@ pub(super) fn map(header: Option<&Row>, rows: &[Row]) -> Mapping {
     if rivals.len() > 1 {
         let detail = table.first_is_used(&rivals, "names");
         let option = |&n: &usize| table.option(n, table.map_with_name(Some(n), &names).fields);
-        mapping.warnings.push(detail.clone());
+        let (columns, used) = (table.references(&rivals), table.reference(rivals[0]));
+        mapping.warnings.push(ErrorKey::SeveralNameColumns { columns, used }.explain(&detail));
         let options = rivals.iter().map(option).collect();
         mapping.name_choice = None;
         mapping.choice = Some(ColumnChoice { field: Name, options, detail });
@@ -109,10 +111,13 @@ impl Table<'_> {
             let is_unknown = self.header.is_some() && self.known.iter().all(Option::is_none);
             if rivals[0].rank.is_some() || self.has_email_heading() || is_unknown {
                 detail += " unless you choose the email column";
-                best.warnings.push(detail.clone());
+                let (columns, used) = (self.references(&columns), self.reference(columns[0]));
+                best.warnings
+                    .push(ErrorKey::SeveralEmailColumns { columns, used }.explain(&detail));
             } else {
                 detail = self.labels(&columns) + " have addresses; choose the email column";
-                best.question = Some(detail.clone());
+                let key = ErrorKey::ChooseEmailColumn { columns: self.references(&columns) };
+                best.question = Some(key.explain(&detail));
             }
             let option = |one: &EmailColumn| self.option(one.index, with_email(Some(one)).fields);
             let options = rivals.iter().map(option).collect();
@@ -160,7 +165,9 @@ impl Table<'_> {
         };
         if is_unfit {
             let doubt = format!("the addresses in {} may be other people’s", label());
-            mapping.warnings.push(format!("{doubt}; to use them, make it the email column"));
+            let detail = format!("{doubt}; to use them, make it the email column");
+            let key = ErrorKey::ThirdPartyColumn { column: self.reference(best.index) };
+            mapping.warnings.push(key.explain(detail));
             return Vec::new();
         }
         let is_rival = |other: &&EmailColumn| {
@@ -185,7 +192,8 @@ impl Table<'_> {
             |row: &&&Row| emails.iter().any(|n| row.cell(*n).matches(AT_SIGNS).count() > 1);
         if let Some(row) = self.rows.iter().filter(|row| row.filled().count() > 1).find(has_two) {
             let warning = format!("line {} has several addresses in one cell", row.line);
-            mapping.warnings.push(format!("{warning}; the first one is used"));
+            let key = ErrorKey::SeveralAddresses { line: row.line };
+            mapping.warnings.push(key.explain(format!("{warning}; the first one is used")));
         }
         let lists_third_parties = emails.iter().any(|column| self.is_third_party[*column]);
         let is_unknown = |&column: &usize| {
@@ -202,10 +210,10 @@ impl Table<'_> {
         } else if !self.complete_name(&unknown, mapping) {
             if !has_last && self.headed(LastName).is_empty() {
                 let warning = "no column with last names was recognised; check the names";
-                mapping.warnings.push(warning.to_owned());
+                mapping.warnings.push(ErrorKey::NoLastNames.explain(warning));
             } else if !has_first && self.headed(FirstName).is_empty() {
                 let warning = "no column with first names was recognised; check the names";
-                mapping.warnings.push(warning.to_owned());
+                mapping.warnings.push(ErrorKey::NoFirstNames.explain(warning));
             }
         }
     }

@@ -2,6 +2,8 @@
 
 use std::collections::HashMap;
 
+use greenroom_domain::error_key::ErrorKey;
+
 use super::addresses::{before_correction, unusual_character};
 use super::values::{are_unrelated, is_full_name, resembles};
 use super::{ListedPerson, PeopleList};
@@ -19,7 +21,12 @@ impl PeopleList {
             let are_two = name != other && is_full_name(name) && is_full_name(other);
             if are_two && are_unrelated(name, other) && !resembles(email, name) {
                 let doubt = format!("{name} and {other} both have the address {email}");
-                self.warnings.push(format!("{doubt}; check whose it is"));
+                let key = ErrorKey::AddressShared {
+                    name: name.clone(),
+                    other: other.clone(),
+                    email: email.clone(),
+                };
+                self.warn(key.explain(format!("{doubt}; check whose it is")));
                 return;
             }
         }
@@ -35,13 +42,20 @@ impl PeopleList {
         let valid = || self.rows.iter().filter(|person| person.problem.is_none());
         let name = valid().find(|person| is_damaged(&person.name)).map(|person| {
             let ListedPerson { name, line, .. } = person;
-            format!("the name “{name}” on line {line} looks damaged; save the list as XLSX")
+            let detail =
+                format!("the name “{name}” on line {line} looks damaged; save the list as XLSX");
+            let key = ErrorKey::NameDamaged { line: *line, name: name.clone() };
+            key.explain(detail)
         });
         let lacks_dot = |email: &str| email.rsplit('@').next().is_some_and(|h| !h.contains('.'));
         let address = valid().find(|person| lacks_dot(&person.email)).map(|person| {
-            format!("the address “{}” on line {} looks incomplete", person.email, person.line)
+            let detail =
+                format!("the address “{}” on line {} looks incomplete", person.email, person.line);
+            let key =
+                ErrorKey::AddressIncomplete { line: person.line, email: person.email.clone() };
+            key.explain(detail)
         });
-        self.warnings.extend(name.into_iter().chain(address));
+        name.into_iter().chain(address).for_each(|doubt| self.warn(doubt));
     }
 
     /// Warns of addresses that were corrected, or that have an unusual character.
@@ -49,15 +63,29 @@ impl PeopleList {
         let valid = self.rows.iter().filter(|person| person.problem.is_none());
         let mut doubts = valid.filter_map(|ListedPerson { line, text, email, .. }| {
             if let Some(written) = before_correction(text, email) {
-                return Some(format!("the address “{written}” on line {line} is read as {email}"));
+                let detail = format!("the address “{written}” on line {line} is read as {email}");
+                let key = ErrorKey::AddressCorrected {
+                    line: *line,
+                    written: written.into(),
+                    email: email.clone(),
+                };
+                return Some(key.explain(detail));
             }
             let character = unusual_character(email)?;
-            Some(format!("the address {email} on line {line} has an unusual “{character}”"))
+            let detail = format!("the address {email} on line {line} has an unusual “{character}”");
+            let key = ErrorKey::AddressUnusual {
+                line: *line,
+                email: email.clone(),
+                character: character.into(),
+            };
+            Some(key.explain(detail))
         });
-        self.warnings.extend(doubts.by_ref().take(ADDRESS_WARNINGS_MAX));
+        let first: Vec<_> = doubts.by_ref().take(ADDRESS_WARNINGS_MAX).collect();
         let count = doubts.count();
+        first.into_iter().for_each(|doubt| self.warn(doubt));
         if count > 0 {
-            self.warnings.push(format!("check {count} more corrected or unusual addresses"));
+            let key = ErrorKey::MoreAddressesUnusual { count };
+            self.warn(key.explain(format!("check {count} more corrected or unusual addresses")));
         }
     }
 }

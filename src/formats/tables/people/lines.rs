@@ -1,6 +1,8 @@
 //! Reads typed or pasted lines that do not form a table. Each line has its own layout, and may list
 //! several people.
 
+use greenroom_domain::error_key::{ErrorKey, Explanation};
+
 use super::addresses::{Mailbox, has_address, has_brackets, is_bare_address, mailboxes};
 use super::columns;
 use super::person::{self, ListedPerson};
@@ -9,7 +11,7 @@ use crate::tables::delimited::{self, SEPARATORS};
 use crate::tables::{COLUMNS_MAX, Row};
 
 /// The people of one line, and a warning if its layout was guessed.
-pub(super) fn read(line: usize, text: &str) -> (Vec<ListedPerson>, Option<String>) {
+pub(super) fn read(line: usize, text: &str) -> (Vec<ListedPerson>, Option<Explanation>) {
     let entry = without_bullet(text.trim());
     if has_brackets(entry) {
         return (listed(line, mailboxes(entry), text), None);
@@ -28,7 +30,12 @@ pub(super) fn read(line: usize, text: &str) -> (Vec<ListedPerson>, Option<String
     let labels: Vec<String> = (0..row.width()).map(|n| columns::label(None, n)).collect();
     let person = person::from_row(&row, &mapping.fields, &labels);
     let warning = mapping.warnings.first().map(|_| {
-        format!("line {line} has more than a name and an address; check the name “{}”", person.name)
+        let detail = format!(
+            "line {line} has more than a name and an address; check the name “{}”",
+            person.name
+        );
+        let key = ErrorKey::NameGuessed { line, name: person.name.clone() };
+        key.explain(detail)
     });
     (vec![ListedPerson { text: text.trim().to_owned(), ..person }], warning)
 }
@@ -93,7 +100,8 @@ fn listed(line: usize, mailboxes: Vec<Mailbox>, whole: &str) -> Vec<ListedPerson
         };
         let person = ListedPerson::new(line, &text, &name, &address);
         people.push(if has_lone_name && name.is_empty() {
-            person.rejected("the row has a second address; put each person on a new line")
+            let detail = "the row has a second address; put each person on a new line";
+            person.rejected(ErrorKey::RowSecondAddress.explain(detail))
         } else {
             person
         });

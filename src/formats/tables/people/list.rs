@@ -2,6 +2,7 @@
 
 use std::collections::HashMap;
 
+use greenroom_domain::error_key::{ErrorKey, Explanation};
 use greenroom_domain::refusal::FieldError;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -45,6 +46,8 @@ pub struct PeopleList {
     pub encoding: Option<String>,
     /// Guesses that the user should check.
     pub warnings: Vec<String>,
+    /// The same warnings with their keys.
+    pub keyed_warnings: Vec<Explanation>,
     /// The options that must be given before the list can be imported.
     pub questions: Vec<FieldError>,
     /// Set if several columns fit the name or the address, even once `columns` is given.
@@ -78,13 +81,20 @@ pub struct ListLine {
 }
 
 impl PeopleList {
+    pub(crate) fn warn(&mut self, warning: Explanation) {
+        self.warnings.push(warning.detail.clone());
+        self.keyed_warnings.push(warning);
+    }
+
     /// Rejects each row whose address an earlier row has.
     pub fn reject_duplicates(&mut self) {
         let mut first_lines = HashMap::new();
         for person in self.rows.iter_mut().filter(|person| person.problem.is_none()) {
-            if let Some(line) = first_lines.get(&person.email) {
+            if let Some(&line) = first_lines.get(&person.email) {
                 let email = &person.email;
-                person.problem = Some(format!("{email} is listed twice, first on line {line}"));
+                let detail = format!("{email} is listed twice, first on line {line}");
+                let key = ErrorKey::RowDuplicate { email: email.clone(), line };
+                person.reject(key.explain(detail));
             } else {
                 first_lines.insert(person.email.clone(), person.line);
             }

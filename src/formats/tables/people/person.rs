@@ -1,6 +1,7 @@
 //! Builds a person from a row whose columns are mapped.
 
 use greenroom_domain::csv::unescape;
+use greenroom_domain::error_key::{ErrorKey, Explanation, Reason};
 use greenroom_domain::text_validation::{self, in_one_line};
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -39,6 +40,9 @@ pub struct ListedPerson {
     /// Why the row cannot be imported.
     #[schema(required)]
     pub problem: Option<String>,
+    /// The key of `problem`.
+    #[schema(required)]
+    pub reason: Option<Reason>,
 }
 
 impl ListedPerson {
@@ -55,12 +59,18 @@ impl ListedPerson {
         match deliverable(address) {
             Ok(email) => {
                 email.as_str().clone_into(&mut person.email);
-                person.problem = name_problem(&person.name);
+                if let Some(problem) = name_problem(&person.name) {
+                    person.reject(problem);
+                }
             }
             Err(_) if person.email.is_empty() => {
-                person.problem = Some("the row has no email address".to_owned());
+                let detail = "the row has no email address";
+                person.reject(ErrorKey::RowWithoutAddress.explain(detail));
             }
-            Err(problem) => person.problem = Some(problem),
+            Err(detail) => {
+                let key = ErrorKey::RowAddressInvalid { text: person.email.clone() };
+                person.reject(key.explain(detail));
+            }
         }
         person
     }
@@ -74,22 +84,32 @@ impl ListedPerson {
         }
     }
 
-    pub(super) fn rejected(self, problem: impl Into<String>) -> ListedPerson {
-        ListedPerson { problem: Some(problem.into()), ..self }
+    pub(super) fn rejected(mut self, problem: Explanation) -> ListedPerson {
+        self.reject(problem);
+        self
+    }
+
+    pub(super) fn reject(&mut self, Explanation { detail, reason }: Explanation) {
+        (self.problem, self.reason) = (Some(detail), Some(reason));
     }
 }
 
-fn name_problem(name: &str) -> Option<String> {
-    let detail = if name.contains('\u{fffd}') {
-        "has characters that cannot be read; save the file as “CSV UTF-8”".to_owned()
+fn name_problem(name: &str) -> Option<Explanation> {
+    let Explanation { detail, reason } = if name.contains('\u{fffd}') {
+        let key = ErrorKey::RowNameUnreadable { name: name.into() };
+        key.explain("has characters that cannot be read; save the file as “CSV UTF-8”")
     } else if name.split(' ').any(|word| ERRORS.contains(&word)) {
-        "is a spreadsheet error; correct the formula".to_owned()
+        let key = ErrorKey::RowNameFormula { name: name.into() };
+        key.explain("is a spreadsheet error; correct the formula")
     } else if name.starts_with('"') && name.matches('"').count() == 1 {
-        "has an opening quote (\") without a closing one".to_owned()
+        let key = ErrorKey::RowNameMisquoted { name: name.into() };
+        key.explain("has an opening quote (\") without a closing one")
     } else {
-        text_validation::optional_name("name", Some(name)).err()?.detail
+        let detail = text_validation::optional_name("name", Some(name)).err()?.detail;
+        ErrorKey::RowNameInvalid { name: name.into() }.explain(detail)
     };
-    Some(format!("the name “{name}” {}", detail.replace("too long:", "is too long:")))
+    let detail = format!("the name “{name}” {}", detail.replace("too long:", "is too long:"));
+    Some(Explanation { detail, reason })
 }
 
 /// Reads a row. `labels` has a heading for each field.

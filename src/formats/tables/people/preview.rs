@@ -1,5 +1,6 @@
 //! What a page needs to ask about a list.
 
+use greenroom_domain::error_key::ErrorKey;
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -49,10 +50,11 @@ impl PeopleList {
         };
         if skip == Some(true) {
             for row in hidden {
-                row.problem = Some("the row is hidden in the sheet".to_owned());
+                let detail = "the row is hidden in the sheet";
+                row.reject(ErrorKey::RowHidden.explain(detail));
             }
         } else if skip.is_none() {
-            self.warnings.push(detail.clone());
+            self.warn(ErrorKey::HiddenRows { first, more: lines.len() - 1 }.explain(&detail));
         }
         self.hidden_rows = Some(HiddenRows { lines, detail });
     }

@@ -1,5 +1,6 @@
 //! Turns text, a text file or a workbook into a list of people.
 
+use greenroom_domain::error_key::{ErrorKey, Explanation};
 use greenroom_domain::text_validation::wrong;
 
 use super::columns::{self, row_has_address};
@@ -39,13 +40,15 @@ pub(crate) struct ListReader<'a> {
 
 impl ListReader<'_> {
     /// Reads a text file.
-    pub(crate) fn bytes(self, bytes: &[u8]) -> Result<PeopleList, String> {
+    pub(crate) fn bytes(self, bytes: &[u8]) -> Result<PeopleList, Explanation> {
         let options = self.options;
         let decoded = match &options.encoding {
-            Some(name) => encoding::decode_as(bytes, name)?,
-            None => {
-                encoding::decode(bytes).map_err(|why| format!("{why}; use CSV, XLSX or ODS"))?
+            Some(name) => {
+                encoding::decode_as(bytes, name).map_err(|why| ErrorKey::NotATable.explain(why))?
             }
+            None => encoding::decode(bytes).map_err(|why| {
+                ErrorKey::NotATable.explain(format!("{why}; use CSV, XLSX or ODS"))
+            })?,
         };
         let mut list = self.text(&decoded.text)?;
         if decoded.is_guessed || options.encoding.is_some() {
@@ -54,25 +57,29 @@ impl ListReader<'_> {
         if let Some(alternative) = decoded.alternative {
             let used = decoded.encoding;
             let detail = format!("the file could be {used} or {alternative}; choose its encoding");
-            list.questions.push(wrong("encoding", detail));
+            let key = ErrorKey::ChooseEncoding { used: used.into(), other: alternative.into() };
+            list.questions.push(wrong("encoding", detail).with_key(key));
         }
         Ok(list)
     }
 
     /// Reads pasted or decoded text.
-    pub(crate) fn text(self, text: &str) -> Result<PeopleList, String> {
+    pub(crate) fn text(self, text: &str) -> Result<PeopleList, Explanation> {
         let options = self.options;
         let text = text.trim_start_matches('\u{feff}');
         let start = text.chars().filter(|c| !c.is_whitespace()).take(20).collect::<String>();
         let start = start.to_lowercase();
         let is_format = |(mark, _): &&(&str, &str)| start.starts_with(mark);
         if let Some((_, format)) = OTHER_FORMATS.iter().find(is_format) {
-            return Err(format!("this is {format}; export or save the list as CSV, XLSX or ODS"));
+            let detail = format!("this is {format}; export or save the list as CSV, XLSX or ODS");
+            return Err(ErrorKey::NotATable.explain(detail));
         }
         let parse = |text| {
             let parsed =
                 delimited::read_within(text, self.people_max, |rows| rating(rows, options));
-            parsed.map(|parsed| parsed.rows).map_err(|why| format!("the list {why}"))
+            parsed
+                .map(|parsed| parsed.rows)
+                .map_err(|why| ErrorKey::TableTooLarge.explain(format!("the list {why}")))
         };
         let rows = parse(text)?;
         // A spreadsheet that opened a CSV with the wrong separator saves each line as one cell.
@@ -88,7 +95,7 @@ impl ListReader<'_> {
     }
 
     /// Reads the sheet that has addresses.
-    pub(crate) fn sheets(self, sheets: &[Sheet]) -> Result<PeopleList, String> {
+    pub(crate) fn sheets(self, sheets: &[Sheet]) -> Result<PeopleList, Explanation> {
         let options = self.options;
         let has_people = |sheet: &&Sheet| sheet.rows.iter().any(row_has_address);
         let mut lists: Vec<&Sheet> = sheets.iter().filter(has_people).collect();
@@ -100,8 +107,14 @@ impl ListReader<'_> {
             lists.retain(|sheet| has_header(sheet) || addresses(sheet) > 1);
         }
         let sheet = match &options.sheet {
-            Some(name) => sheet_named(sheets, name)?,
-            None => lists.first().copied().or(sheets.first()).ok_or("the workbook is empty")?,
+            Some(name) => {
+                sheet_named(sheets, name).map_err(|why| ErrorKey::UnknownSheet.explain(why))?
+            }
+            None => lists
+                .first()
+                .copied()
+                .or(sheets.first())
+                .ok_or_else(|| ErrorKey::FileEmpty.explain("the workbook is empty"))?,
         };
         let is_one_column = sheet.rows.iter().all(|row| row.filled().count() == 1);
         let mut list = if is_one_column {
@@ -113,8 +126,9 @@ impl ListReader<'_> {
         list.sheet = Some(sheet.name.clone());
         if options.sheet.is_none() && lists.len() > 1 {
             let names = quoted_list(lists.iter().map(|sheet| sheet.name.as_str()));
-            list.questions
-                .push(wrong("sheet", format!("{names} have addresses; choose one sheet")));
+            let detail = format!("{names} have addresses; choose one sheet");
+            let sheets = lists.iter().map(|sheet| sheet.name.clone()).collect();
+            list.questions.push(wrong("sheet", detail).with_key(ErrorKey::ChooseSheet { sheets }));
         }
         Ok(list)
     }
@@ -124,14 +138,15 @@ impl ListReader<'_> {
         self,
         mut rows: Vec<Row>,
         lines: impl Iterator<Item = (usize, String)>,
-    ) -> Result<PeopleList, String> {
+    ) -> Result<PeopleList, Explanation> {
         let options = self.options;
         // Rules such as `-----` count as blank.
         let is_content = |text: &str| text.contains(|c: char| c.is_alphanumeric() || c == '@');
         rows.retain(|row| row.filled().any(is_content));
         let header = header_index(&rows, options);
         if let Some(line) = options.header.filter(|line| *line > 0 && header.is_none()) {
-            return Err(format!("line {line} is empty, so it cannot be the header"));
+            let key = ErrorKey::HeaderEmpty { line };
+            return Err(key.explain(format!("line {line} is empty, so it cannot be the header")));
         }
         let is_bulleted = |row: &Row| lines::without_bullet(row.cell(0)) != row.cell(0);
         let is_table = columns::is_regular(&rows) && !rows.iter().any(is_bulleted);
@@ -148,10 +163,12 @@ impl ListReader<'_> {
         Ok(list)
     }
 
-    fn check_count(self, people: usize) -> Result<(), String> {
+    fn check_count(self, people: usize) -> Result<(), Explanation> {
         let most = self.people_max;
         if people > most {
-            return Err(format!("the list has more than {most} rows; split it into smaller files"));
+            let detail = format!("the list has more than {most} rows; split it into smaller files");
+            let key = ErrorKey::TooManyRows { max: most };
+            return Err(key.explain(detail));
         }
         Ok(())
     }
@@ -181,17 +198,22 @@ fn header_index(rows: &[Row], options: &ListOptions) -> Option<usize> {
 }
 
 impl PeopleList {
-    fn read_line(&mut self, line: usize, text: &str, reader: ListReader<'_>) -> Result<(), String> {
+    fn read_line(
+        &mut self,
+        line: usize,
+        text: &str,
+        reader: ListReader<'_>,
+    ) -> Result<(), Explanation> {
         // One line can list any number of people.
         // Outlook repeats each address, so this is only a bound.
         reader
             .check_count(text.matches(addresses::AT_SIGNS).count() / delimited::ROWS_PER_RECORD)?;
         let (people, warning) = lines::read(line, text);
         self.rows.extend(people);
-        match self.warnings.len() {
-            0..LINE_WARNINGS_MAX => self.warnings.extend(warning),
-            LINE_WARNINGS_MAX => {
-                self.warnings.extend(warning.map(|_| "check the names on later lines too".into()));
+        match (warning, self.warnings.len()) {
+            (Some(warning), 0..LINE_WARNINGS_MAX) => self.warn(warning),
+            (Some(_), LINE_WARNINGS_MAX) => {
+                self.warn(ErrorKey::MoreNamesGuessed.explain("check the names on later lines too"));
             }
             _ => {}
         }
@@ -203,32 +225,19 @@ impl PeopleList {
         rows: &[Row],
         header: Option<usize>,
         reader: ListReader<'_>,
-    ) -> Result<Option<ColumnChoice>, String> {
+    ) -> Result<Option<ColumnChoice>, Explanation> {
         let options = reader.options;
         if let Some(row) = rows.iter().find(|row| row.width() > COLUMNS_MAX) {
-            return Err(format!("line {} has more than {COLUMNS_MAX} columns", row.line));
+            let detail = format!("line {} has more than {COLUMNS_MAX} columns", row.line);
+            return Err(ErrorKey::TableTooLarge.explain(detail));
         }
         let (header, span) = header.map(|index| header::read(rows, index)).unzip();
         let header = header.as_ref();
         let span = span.unwrap_or_default();
         let above = &rows[..span.start];
         let body = &rows[span.end..];
-        let as_line = |row: &Row| ListLine { line: row.line, text: delimited::row_text(row) };
-        self.header = header.map(as_line);
-        if let Some(Row { line, .. }) = header
-            && options.header.is_none()
-            && header::find(rows).is_none()
-        {
-            self.warnings.push(format!("line {line} is read as the header, and is not imported"));
-        }
-        for row in above {
-            if row_has_address(row) {
-                let person = ListedPerson::new(row.line, &delimited::row_text(row), "", "");
-                self.rows.push(person.rejected("the row is above the header; move it below"));
-            } else {
-                self.titles.push(as_line(row));
-            }
-        }
+        let is_guessed = options.header.is_none() && header::find(rows).is_none();
+        self.read_header(header, above, is_guessed);
         let (fields, choice) = self.map_columns(header, body, options);
         let labels: Vec<String> = self.columns.iter().map(|one| one.heading.clone()).collect();
         // Below a plain "Name, Email", people also type lines in other layouts.
@@ -249,20 +258,21 @@ impl PeopleList {
             bytes +=
                 person.other.iter().map(|(label, text)| label.len() + text.len()).sum::<usize>();
             if bytes > FILE_BYTES_MAX {
-                return Err("the list has too many details; remove some columns or rows".to_owned());
+                let detail = "the list has too many details; remove some columns or rows";
+                return Err(ErrorKey::TableTooLarge.explain(detail));
             }
             let is_list = row.filled().count() == 1 && !addresses::is_bare_address(row.cell(0));
             if is_plain && row_has_address(row) && (is_list || !person.email.contains('@')) {
                 self.read_line(row.line, &tabbed(row).1, reader)?;
             } else if header.is_some_and(|header| is_shifted(row, header, &fields)) {
-                self.rows.push(person.rejected(
+                self.rows.push(person.rejected(ErrorKey::TooManyCells.explain(
                     "the row has more cells than there are headings; put quotes around the name",
-                ));
+                )));
             } else if let Some(n) = third_parties.iter().find(|n| borrows(&person, row.cell(**n))) {
                 let problem = format!("the address matches “{}”", labels[*n]);
-                self.rows.push(
-                    person.rejected(problem + "; enter the person’s own, or clear that cell"),
-                );
+                let detail = problem + "; enter the person’s own, or clear that cell";
+                let key = ErrorKey::RowThirdParty { column: labels[*n].clone() };
+                self.rows.push(person.rejected(key.explain(detail)));
             } else {
                 self.rows.push(person);
             }
@@ -272,6 +282,28 @@ impl PeopleList {
             self.warn_of_shared_address();
         }
         Ok(choice)
+    }
+
+    /// Records the header and the rows above it.
+    fn read_header(&mut self, header: Option<&Row>, above: &[Row], is_guessed: bool) {
+        let as_line = |row: &Row| ListLine { line: row.line, text: delimited::row_text(row) };
+        self.header = header.map(as_line);
+        if let Some(Row { line, .. }) = header
+            && is_guessed
+        {
+            let detail = format!("line {line} is read as the header, and is not imported");
+            let key = ErrorKey::HeaderGuessed { line: *line };
+            self.warn(key.explain(detail));
+        }
+        for row in above {
+            if row_has_address(row) {
+                let person = ListedPerson::new(row.line, &delimited::row_text(row), "", "");
+                let detail = "the row is above the header; move it below";
+                self.rows.push(person.rejected(ErrorKey::RowAboveHeader.explain(detail)));
+            } else {
+                self.titles.push(as_line(row));
+            }
+        }
     }
 
     fn map_columns(
@@ -288,8 +320,8 @@ impl PeopleList {
             mapping =
                 columns::Mapping { fields, choice: mapping.choice, ..columns::Mapping::default() };
         }
-        self.warnings.extend(mapping.warnings);
-        self.questions.extend(mapping.question.map(|question| wrong("columns", question)));
+        mapping.warnings.into_iter().for_each(|warning| self.warn(warning));
+        self.questions.extend(mapping.question.map(|question| question.about("columns")));
         let column = |(n, field): (usize, &ColumnField)| {
             let example = body.iter().map(|row| row.cell(n)).find(|cell| !cell.is_empty());
             let heading = columns::label(header, n);

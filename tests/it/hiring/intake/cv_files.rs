@@ -31,16 +31,17 @@ async fn a_refused_file_keeps_the_link_and_an_accepted_one_is_served_as_its_real
         file_form(&site.org.node.api(), CONFIRM, &[("token", token)], (name, bytes)).send()
     };
     let mut token = site.link("first@example.org").await;
-    for (name, next_step) in [
-        ("bad-password.pdf", "a copy without one"),
-        ("bad-password.docx", "a copy without one"),
-        ("bad-cut.pdf", "download it again"),
-        ("bad-stub.pages", "Pages; export a PDF"),
-        ("bad-macros.docm", "macros; export a PDF"),
-        ("bad-archive.zip", "export a PDF"),
+    for (name, next_step, key) in [
+        ("bad-password.pdf", "a copy without one", "file_protected"),
+        ("bad-password.docx", "a copy without one", "file_protected"),
+        ("bad-cut.pdf", "download it again", "file_damaged"),
+        ("bad-stub.pages", "Pages; export a PDF", "file_needs_apple_app"),
+        ("bad-macros.docm", "macros; export a PDF", "file_has_macros"),
+        ("bad-archive.zip", "export a PDF", "file_needs_other_program"),
     ] {
         let problem = send(&token, name, &sample(name)).await.refused(422, "input.unreadable");
         assert!(text(&problem["detail"]).contains(next_step), "{name}: {problem}");
+        assert_eq!(problem["key"], key, "{name}");
     }
     let admin = &site.org.admin.api;
     for (name, media_type, disposition) in [

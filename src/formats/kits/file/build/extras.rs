@@ -1,5 +1,6 @@
 //! Builds the parts of a question that are stored beside the kit: code and essential points.
 
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::kit::code::{self, CodeTemplate, QuestionCode};
 use greenroom_domain::kit::essential;
 use greenroom_domain::limit;
@@ -26,10 +27,14 @@ impl KitBuilder {
                 }
             }
             TreeValue::Nothing => {}
-            _ => self.wrong(path, "must have an entry for each language, such as `python`"),
+            _ => self.wrong(
+                path,
+                ErrorKey::CodeNeedsLanguage
+                    .explain("must have an entry for each language, such as `python`"),
+            ),
         }
         for error in code::errors(self.code.len(), &found) {
-            self.wrong(&error.field, error.detail);
+            self.wrong(&error.field.clone(), error.into());
         }
         self.code.push(found);
     }
@@ -45,9 +50,9 @@ impl KitBuilder {
             }
         }
         marks.extend(points.iter().zip(numbered).filter(|(_, is)| *is).map(|(one, _)| one.clone()));
-        if let Some(detail) = essential::unmatched(looks_for, &marks) {
-            let detail = format!("{detail}, or give its number, counted from 1");
-            self.wrong.push(KitFileError::warning(self.place(path), detail));
+        if let Some(mut why) = essential::unmatched(looks_for, &marks) {
+            why.detail += ", or give its number, counted from 1";
+            self.wrong.push(KitFileError::warning(self.place(path), why));
         }
         self.essential.push(marks);
     }

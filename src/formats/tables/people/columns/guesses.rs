@@ -1,5 +1,7 @@
 //! Finds names and phone numbers by content, where the headings are missing or unknown.
 
+use greenroom_domain::error_key::{ErrorKey, Explanation};
+
 use super::table::{COMPARED_COLUMNS_MAX, Table};
 use super::{EXAMPLES, Mapping};
 use crate::tables::Row;
@@ -33,7 +35,8 @@ impl Table<'_> {
             mapping.fields[column] = Phone;
             if self.header.is_some() {
                 let label = self.labels(&[column]);
-                mapping.warnings.push(format!("{label} is read as the phone number"));
+                let key = ErrorKey::PhoneColumnGuessed { column: self.reference(column) };
+                mapping.warnings.push(key.explain(format!("{label} is read as the phone number")));
             }
         }
     }
@@ -94,8 +97,9 @@ impl Table<'_> {
         let Some(best) = options.first() else { return };
         mapping.fields.clone_from(&best.columns);
         let used: Vec<usize> = self.columns().filter(|n| best.columns[*n] <= LastName).collect();
-        let detail = self.guessed_name(&used);
-        mapping.warnings.push(detail.clone());
+        let warning = self.guessed_name(&used);
+        let detail = warning.detail.clone();
+        mapping.warnings.push(warning);
         if options.len() > 1 {
             mapping.name_choice = Some(ColumnChoice { field: Name, options, detail });
         }
@@ -183,9 +187,12 @@ impl Table<'_> {
     }
 
     /// The warning for a name that was found by content.
-    pub(super) fn guessed_name(&self, columns: &[usize]) -> String {
+    pub(super) fn guessed_name(&self, columns: &[usize]) -> Explanation {
         let labels = self.labels(columns);
-        format!("no heading identifies the name, so it is read from {labels}; check the names")
+        let detail =
+            format!("no heading identifies the name, so it is read from {labels}; check the names");
+        let key = ErrorKey::NameColumnGuessed { columns: self.references(columns) };
+        key.explain(detail)
     }
 
     /// Whether most addresses contain a column's value, as they often contain a last name.

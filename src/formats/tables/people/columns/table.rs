@@ -92,6 +92,19 @@ impl<'a> Table<'a> {
         quoted_list(labels.iter().map(String::as_str))
     }
 
+    /// A column's name in any language: its heading, or its number if that is empty or not unique.
+    pub(super) fn reference(&self, column: usize) -> String {
+        let heading = self.heading(column);
+        if heading.is_empty() || self.columns().any(|n| n != column && self.heading(n) == heading) {
+            return format!("{heading} #{}", column + 1).trim_start().to_owned();
+        }
+        label(self.header, column)
+    }
+
+    pub(super) fn references(&self, columns: &[usize]) -> Vec<String> {
+        columns.iter().map(|n| self.reference(*n)).collect()
+    }
+
     /// A heading, with its column's number if another column has the same one.
     pub(super) fn distinct_label(&self, column: usize) -> String {
         let label = label(self.header, column);
