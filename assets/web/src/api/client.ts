@@ -2,7 +2,7 @@
 // place.
 import type { FieldProblem, Problem } from './types.ts';
 import { freshId } from './id.ts';
-import { explain } from '../lib/errors.ts';
+import { explain, explainCode } from '../lib/errors.ts';
 import { t } from '#messages';
 
 // Two retries bridge a leader change or a dropped packet; a person should not wait longer unasked.
@@ -24,8 +24,7 @@ export class ApiError extends Error {
   readonly fields: FieldProblem[];
   readonly retryAfterMs: number | undefined;
 
-  constructor(problem: Problem, request = '') {
-    const { message, fields } = explain(problem, request);
+  constructor(problem: Problem, { message, fields } = explainCode(problem)) {
     super(message);
     this.status = problem.status;
     this.code = problem.code;
@@ -138,23 +137,22 @@ async function once(
     });
     return text ? read(text, response) : undefined;
   }
-  throw new ApiError(await problemOf(response), `${init.method} ${path}`);
+  throw await errorOf(response, `${init.method} ${path}`);
 }
 
-export async function problemOf(response: Response): Promise<Problem> {
+export async function errorOf(response: Response, request: string): Promise<ApiError> {
   const problem = (await response.json().catch(() => ({}))) as Partial<Problem>;
   const after = Number(response.headers.get('Retry-After'));
   const full: Problem = {
+    ...problem,
     status: response.status,
     code: problem.code ?? (response.status === 413 ? 'input.too_large' : 'fault'),
     detail: problem.detail ?? '',
   };
   const id = problem.request_id ?? response.headers.get('X-Request-Id');
   if (id) full.request_id = id;
-  if (problem.errors) full.errors = problem.errors;
-  if (problem.retry_after_ms !== undefined) full.retry_after_ms = problem.retry_after_ms;
-  else if (after > 0) full.retry_after_ms = after * 1000;
-  return full;
+  if (after > 0) full.retry_after_ms ??= after * 1000;
+  return new ApiError(full, await explain(full, request));
 }
 
 function worthRetrying(error: ApiError): boolean {

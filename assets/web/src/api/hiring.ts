@@ -13,7 +13,7 @@ export type KitText = Omit<Schemas['KitDefinition'], 'version'>;
 export type KitList = Required<Schemas['KitListResponse']>;
 // The server stores any object as a draft; this client saves only parts of a kit.
 export type KitDraft = Omit<Schemas['KitDraftResponse'], 'kit'> & { kit: Partial<KitText> };
-export type Wrong = Schemas['FieldError'];
+export type Wrong = NonNullable<Schemas['Problem']['errors']>[number];
 export type KitChange = Schemas['KitChange'];
 export type KitReading = Schemas['KitPreviewResponse'];
 export type KitFormat = 'toml' | 'yaml' | 'csv';

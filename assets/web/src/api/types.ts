@@ -37,7 +37,8 @@ export type SignalName = (typeof SIGNALS)[number];
 
 // The client also makes up a problem when a request gets no response.
 export type Problem = Pick<Schemas['Problem'], 'status' | 'detail' | 'code'> & Partial<Schemas['Problem']>;
-export type FieldProblem = Schemas['FieldError'];
+export type Refusal = Omit<Problem, 'status'>;
+export type FieldProblem = NonNullable<Problem['errors']>[number];
 
 // Accounts
 export type Me = Schemas['MeResponse'];
@@ -175,7 +176,7 @@ export type ServerFrame =
     }
   | ({ type: 'event' } & RoomEvent)
   | { type: 'ack'; id: string; seq?: number | null; question_id?: Id; answer_id?: Id; note_id?: Id }
-  | { type: 'refused'; id?: string; code: string; detail: string; retry_after_ms?: number }
+  | ({ type: 'refused'; id?: string } & Refusal)
   | { type: 'meters'; question_id?: Id; signals: Meters }
   | ({ type: 'hint' } & LiveHint)
   | { type: 'pong'; at: unknown }

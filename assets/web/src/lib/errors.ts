@@ -1,7 +1,8 @@
-// Turns the server's error responses and socket refusals into the app's own text.
+// Turns the server's error responses into the app's own text. Every page loads this module, so it
+// has one text for each code, and loads the more specific ones when an error needs them.
 import type { FieldProblem, Problem } from '../api/types.ts';
 import { errorText as text } from '#messages';
-import { lookUp, plain } from './names.ts';
+import { lookUp } from './names.ts';
 
 export interface Explanation {
   message: string;
@@ -9,34 +10,33 @@ export interface Explanation {
 }
 
 const GATEWAY_STATUSES = [502, 503, 504];
+// Pages expect other reads to be refused, such as that of the session before signing in.
+const HAS_OWN_TEXT = /^(?!GET )|\/(report|scorecards\/me|substitutes)(\?|$)/;
+// On a stalled connection, a general text is better than a form that stays busy.
+const LOAD_TIMEOUT_MS = 5000;
 
-// `request` is `METHOD /path`, relative to the API's root, or `SOCKET frame-type`.
-export function explain(problem: Problem, request: string): Explanation {
-  const { code, status, detail } = problem;
-  const isConflict = code === 'conflict.state';
-  const fields = (problem.errors ?? []).map(({ field, detail }) => ({
-    field,
-    detail: (isConflict ? lookUp(text.byConflictingField, field) : undefined) ?? asSentence(detail),
-  }));
-  if (fields.length > 0 && code !== 'input.unknown_field') {
-    const sentences = fields.map((one) => (isConflict ? one.detail : labelled(one)));
-    return { message: sentences.join(' '), fields };
-  }
-  // Only the server knows what is wrong inside a file, such as a scan without text.
-  if (code === 'input.unreadable' && detail !== '') {
-    return { message: `${text.unreadable} ${asSentence(detail)}`, fields };
-  }
+export function explainCode({ code, status, errors = [] }: Problem): Explanation {
   const fallback = GATEWAY_STATUSES.includes(status) ? text.gateway : text.unexpected;
-  return { message: forRequest(code, request) ?? lookUp(text.byCode, code) ?? fallback, fields };
+  const message = lookUp(text.byCode, code) ?? fallback;
+  const fields = errors.map((one) => ({ ...one, detail: message }));
+  return { message, fields };
 }
 
-// A refused socket frame names no fields, so the detail of a validation error is passed on.
-export function explainFrame(code: string, detail: string, frameType = ''): string {
-  if (code === 'input.invalid' && detail !== '') return `${text.invalid} ${asSentence(detail)}`;
-  return explain({ status: 0, code, detail }, `SOCKET ${frameType}`).message;
+// `request` is `METHOD /path`, relative to the API's root.
+export async function explain(problem: Problem, request = ''): Promise<Explanation> {
+  const { errors, key, status } = problem;
+  if (!errors && !key && (status >= 500 || !HAS_OWN_TEXT.test(request)))
+    return explainCode(problem);
+  const wording = await Promise.race([
+    import('./requestErrors.ts').catch(() => null),
+    new Promise<null>((resolve) => {
+      AbortSignal.timeout(LOAD_TIMEOUT_MS).onabort = () => resolve(null);
+    }),
+  ]);
+  return wording?.explainRequest(problem, request) ?? explainCode(problem);
 }
 
-// Validation details arrive as fragments such as "must be at least 1".
+// The server's English arrives as fragments such as "must be at least 1".
 export function asSentence(detail: string): string {
   const fragment = detail.trim();
   if (fragment === '') return '';
@@ -45,27 +45,4 @@ export function asSentence(detail: string): string {
   // An identifier such as `time_zone` keeps its spelling.
   const whole = start.replace(/^\p{Ll}(?=[\p{L}-]*([\s,:;]|$))/u, (first) => first.toUpperCase());
   return /[.!?…]$/.test(whole) ? whole : `${whole}.`;
-}
-
-function labelled({ field, detail }: FieldProblem): string {
-  const name =
-    field
-      .split('.')
-      .at(-1)
-      ?.replace(/\[\d+\]/g, '') ?? '';
-  return name === '' ? detail : `${lookUp(text.fieldLabels, name) ?? plain(name)}: ${detail}`;
-}
-
-function forRequest(code: string, request: string): string | undefined {
-  const segments = request.replace(/\?.*/, '').split('/');
-  const matches = (pattern: string): boolean => {
-    const wanted = pattern.split('/');
-    return (
-      wanted.length === segments.length &&
-      wanted.every((segment, n) => segment === '*' || segment === segments[n])
-    );
-  };
-  return Object.entries(lookUp<Record<string, string>>(text.byRequest, code) ?? {}).find(
-    ([pattern]) => matches(pattern),
-  )?.[1];
 }

@@ -278,12 +278,7 @@ export class Connection implements SpeechLine {
     for (const event of held) this.event(event);
   }
 
-  private refused(frame: {
-    id?: string;
-    code: string;
-    detail: string;
-    retry_after_ms?: number;
-  }): void {
+  private refused(frame: ServerFrame & { type: 'refused' }): void {
     const known = this.outbox.waiting().find((waiting) => waiting.id === frame.id);
     const later = frame.code === 'rate.limited' || frame.code === 'cluster.no_leader';
     if (known && later) {
@@ -295,7 +290,7 @@ export class Connection implements SpeechLine {
       return;
     }
     if (frame.id) this.outbox.settle(frame.id);
-    if (known || !frame.id) this.on.refused(known ?? null, frame.code, frame.detail);
+    if (known || !frame.id) this.on.refused(known ?? null, frame.code, frame);
   }
 
   private bye(frame: { code: string; detail: string; retry_after_ms?: number }): void {

@@ -10,8 +10,10 @@ import type {
   Present,
   Question,
   ServerFrame,
+  Refusal,
 } from '../api/types.ts';
-import { explainFrame } from '../lib/errors.ts';
+import { explain } from '../lib/errors.ts';
+import { explainFrame } from '../lib/frameErrors.ts';
 import { announce } from '../parts/announce.svelte.ts';
 import { answerInReview, isCatchingUp } from '../realtime/room/steps.ts';
 import { session } from '../session.svelte.ts';
@@ -109,7 +111,7 @@ export class Room {
       view: (view, fresh) => this.take(view, fresh),
       meters: (question, signals) => this.measure(question, signals),
       hint: (hint) => this.advise(hint),
-      refused: (frame, code, detail) => this.refuse(frame, code, detail),
+      refused: (frame, code, refusal) => this.refuse(frame, code, refusal),
       resumed: (missed) => (this.resumed = missed),
       kept: (frame, note_id) => this.keepOwn(frame, note_id),
       frame: (frame) => this.listeners.forEach((listener) => listener(frame as never)),
@@ -347,10 +349,16 @@ export class Room {
     }, REPAINT_MS);
   }
 
-  private refuse(frame: DurableFrame | null, code: string, detail: string): void {
+  private refuse(frame: DurableFrame | null, code: string, refusal: Refusal): void {
     this.waiting = this.outbox.waiting();
     // The draft was kept, so that the words are still in the box.
-    this.refusal = explainFrame(code, detail, frame?.type);
+    const general = explainFrame(code, frame?.type);
+    this.refusal = general;
+    if (refusal.errors ?? refusal.key) {
+      void explain({ ...refusal, status: 0 }).then(({ fields, message }) => {
+        if (this.refusal === general) this.refusal = fields[0]?.detail ?? message;
+      });
+    }
     if (frame?.type === 'answer' && frame.question_id === this.draftOf && this.draft === '') {
       this.draft = frame.text;
     }

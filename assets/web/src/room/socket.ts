@@ -1,7 +1,7 @@
 // The browser and the server in the shape that a room's connection wants.
 import { api } from '../api/routes.ts';
 import type { Id } from '../api/types.ts';
-import { explainFrame } from '../lib/errors.ts';
+import { explainFrame } from '../lib/frameErrors.ts';
 import type { Socket, World } from './world.ts';
 
 const PROTOCOL = 'greenroom.v1';
@@ -11,7 +11,7 @@ export function browserWorld(id: Id): World {
     ticket: () => api.ticket(id),
     events: (after) => api.events(id, after),
     socket: browserSocket,
-    whyNot: async (path) => ((await api.whyNoSocket(path)) ? explainFrame('room.blocked', '') : ''),
+    whyNot: async (path) => ((await api.whyNoSocket(path)) ? explainFrame('room.blocked') : ''),
     now: () => Date.now(),
     random: () => Math.random(),
     later: (ms, act) => {

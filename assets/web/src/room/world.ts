@@ -11,6 +11,7 @@ import type {
   RoomEvent,
   ServerFrame,
   Ticket,
+  Refusal,
 } from '../api/types.ts';
 import type { Pcm } from '../speech/kept.ts';
 import type { RoomView } from './fold.ts';
@@ -51,7 +52,7 @@ export interface Listeners {
   view(view: RoomView, fresh: boolean): void;
   meters(question: Id | null, signals: Meters): void;
   hint(hint: LiveHint): void;
-  refused(frame: DurableFrame | null, code: string, detail: string): void;
+  refused(frame: DurableFrame | null, code: string, refusal: Refusal): void;
   // An interviewer's notes: one's own when it is kept, those of others as they come.
   kept?(frame: DurableFrame, note_id: Id): void;
   note?(note: Note): void;

@@ -2,7 +2,7 @@
 // again from there after a lost connection. It knows no microphone and no page.
 import { freshId } from '../api/id.ts';
 import type { Id, ServerFrame, TimedWord } from '../api/types.ts';
-import { explainFrame } from '../lib/errors.ts';
+import { explainFrame } from '../lib/frameErrors.ts';
 import type { Speaker, SpeechLine } from '../room/world.ts';
 import { type Guess, guessed, settled } from './guesses.ts';
 import { Kept, KEPT_MAX, type Pcm, RATE } from './kept.ts';
@@ -174,7 +174,7 @@ export class Voice implements Speaker {
   private refused(talk: Talk, frame: ServerFrame & { type: 'refused' }): void {
     if (frame.code !== 'rate.limited' && frame.code !== 'cluster.no_leader') {
       this.close(talk);
-      return this.on.refused(explainFrame(frame.code, frame.detail, 'listen'));
+      return this.on.refused(explainFrame(frame.code, 'listen'));
     }
     // Only a not now: it is said again after a while.
     talk.told = 'nothing';

@@ -6,6 +6,7 @@
   import { ApiError, saying } from '../../api/client.ts';
   import { http } from '../../lib/api/http.ts';
   import type { Schemas } from '../../lib/api/schemas.ts';
+  import { explain } from '../../lib/errors.ts';
   import type { Interview } from '../../api/types.ts';
   import Field from '../../parts/Field.svelte';
   import { type Checks, Form } from '../../parts/form.svelte.ts';
@@ -166,7 +167,9 @@
     try {
       const done = await step;
       if (!done) return;
-      [lines, fileError] = [done.lines, done.detail ? sentence(done.detail) : ''];
+      fileError = done.detail ? await failure(done) : '';
+      // No await from here on: the effect would overwrite the choices before they are restored.
+      lines = done.lines;
       detected = lines.map(({ speaker }) => speaker);
       const count = lines.reduce((most, { speaker }) => Math.max(most, speaker + 1), 0);
       speakers = Array.from({ length: count }, (_, n) => {
@@ -189,8 +192,12 @@
     recording.stop();
     [speakers, lines, fileError] = [[], [], explained(error, true) ?? saying(error)];
   }
-  function sentence(detail: string): string {
-    return `${detail.charAt(0).toUpperCase()}${detail.slice(1).replaceAll('`', '')}.`;
+  async function failure(done: Schemas['RecordingResponse']): Promise<string> {
+    const { interrupted, code, reason } = done;
+    if (interrupted) return s.recordingLost;
+    const problem = { status: 0, code: code ?? 'fault', detail: '', ...reason };
+    const error = new ApiError(problem, await explain(problem));
+    return (reason ? undefined : explained(error, true)) ?? error.message;
   }
   async function discard(): Promise<void> {
     form.problem = null;

@@ -1,5 +1,5 @@
 // Posts a form and reports its progress, which `fetch` cannot. A slow line does not time out.
-import { ApiError, cookie, problemOf } from '../../api/client.ts';
+import { ApiError, cookie, errorOf } from '../../api/client.ts';
 import { pathOf } from './http.ts';
 import type { Options, OptionsOf, Result, Route } from './routeTypes.ts';
 
@@ -30,5 +30,5 @@ export async function upload<R extends Route<'post'>>(
   const { status, responseText } = request;
   if (status === 0) throw new ApiError({ status, code: 'offline', detail: '' });
   if (status < 300) return JSON.parse(responseText) as Result<'post', R>;
-  throw new ApiError(await problemOf(new Response(responseText, { status })), `POST ${path}`);
+  throw await errorOf(new Response(responseText, { status }), `POST ${path}`);
 }

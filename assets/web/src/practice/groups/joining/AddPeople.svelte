@@ -2,6 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { Draft } from '../../../lib/draft.svelte.ts';
+  import { explain } from '../../../lib/errors.ts';
   import { Form, needed } from '../../../parts/form.svelte.ts';
   import Notice from '../../../parts/Notice.svelte';
   import FormDialog from '../../../ui/FormDialog.svelte';
@@ -57,12 +58,20 @@
     <Notice kind="warn" text={s.skipped}>
       <ul class="small">
         {#each result.skipped as row, index (index)}
-          <li>
-            {t.labelled({
-              label: row.email ?? s.line({ line: row.line ?? 0 }),
-              value: row.problem ?? '',
-            })}
-          </li>
+          {@const problem = {
+            status: 0,
+            code: 'input.invalid',
+            detail: row.problem,
+            ...row.reason,
+          }}
+          {#await explain(problem) then { message }}
+            <li>
+              {t.labelled({
+                label: row.email ?? s.line({ line: row.line ?? 0 }),
+                value: message,
+              })}
+            </li>
+          {/await}
         {/each}
       </ul>
     </Notice>
