@@ -72,6 +72,8 @@ pub(crate) struct CandidateAnswer {
     /// Why the caller may not read this interview's scorecards, and so its answers, yet.
     #[schema(required)]
     hidden_because: Option<String>,
+    /// How many scorecards are still due.
+    cards_missing: usize,
     /// Whether a model is still matching the transcript to the guide.
     pending: bool,
     /// Certain matches first. Empty if the question was not found in the transcript.
@@ -157,6 +159,7 @@ fn answer(
         interview_id: used.interview,
         round: None,
         hidden_because: open.err().map(|refusal| refusal.detail),
+        cards_missing: progress.missing(&room).len(),
         pending: false,
         passages: Vec::new(),
         truncated: false,
