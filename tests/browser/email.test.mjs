@@ -4,6 +4,7 @@ import { after, before } from 'node:test';
 import { Browser, screenshot } from './browser.mjs';
 import { button, link, PASSWORD, PHONE, story } from './hiring.mjs';
 import { MailServer } from './mail-server.mjs';
+import { positionAction } from './pipeline-steps.mjs';
 import { Server } from './server.mjs';
 
 const ADMIN = 'maya@example.org';
@@ -105,4 +106,30 @@ step('the emails fit a phone, and a new interviewer gets from theirs into the ro
   await page.waitForURL(`**/rooms/${room}`);
   await page.goto(url);
   await page.waitForURL(`**/rooms/${room}`);
+});
+
+step('each language has its own template, and dialogs use that of the position', async () => {
+  const page = pages.admin;
+  const preview = page.getByRole('figure');
+  await page.getByLabel('Language').selectOption('de');
+  await preview.getByText('Guten Tag Sam Rivera,').waitFor();
+  await preview.getByText('Zum Gespräch').waitFor();
+  await button(page, 'Copy from English').click();
+  await preview.getByText('meet us at Lighthouse').waitFor();
+  await page.getByLabel('Message').fill('Moin {name}');
+  await button(page, 'Save').click();
+  await button(page, 'Reset to default').waitFor();
+  await page.reload();
+  await preview.getByText('Moin Sam Rivera').waitFor();
+  await page.getByLabel('Language').selectOption('en');
+  await preview.getByText('meet us at Lighthouse').waitFor();
+
+  const rounds = [{ id: 'first', title: 'Entretien', minutes: 30, interviewers: [] }];
+  const path = `/positions/${(await call('POST', '/positions', { title: 'Comptable', language: 'fr', rounds })).id}`;
+  await call('POST', `${path}/candidates`, { candidates: [{ email: 'lea@example.org', name: 'Léa Roux' }] });
+  await page.goto(server.url + path);
+  await positionAction(page, 'Close position');
+  await button(page, 'Close and email 1 candidate').click();
+  const { html } = await mail.read('lea@example.org', /^Votre candidature/);
+  assert.match(html, /lang="fr".*Bonjour Léa Roux,.*Répondre à Maya Chen/s);
 });

@@ -5,7 +5,7 @@
   import { date } from '../../formats.ts';
   import Modal from '../../parts/Modal.svelte';
   import { goesOn } from '../../positions/position.ts';
-  import type { EmailText } from '../../shared/api/mail.ts';
+  import { type EmailText, mailApi } from '../../shared/api/mail.ts';
   import { type Closing, type ClosingCandidate, pipeline } from '../../shared/api/pipeline.ts';
   import Composer from '../../shared/mail/Composer.svelte';
   import { MessageDraft } from '../../shared/mail/draft.svelte.ts';
@@ -30,8 +30,11 @@
   const title = closes
     ? s.title({ position: position.title })
     : s.tellTitle({ position: position.title });
-  const resource = new Resource(() => pipeline.closing(id));
-  const draft = new MessageDraft('closing', id, s.message);
+  const language = position.language ?? 'en';
+  const resource = new Resource(async () => {
+    const [state, texts] = await Promise.all([pipeline.closing(id), mailApi.templates(language)]);
+    return { ...state, draft: new MessageDraft('closing', id, texts.closing) };
+  });
   const waitingIn = ({ items, not_told }: Closing): ClosingCandidate[] => [...items, ...not_told];
   // Missing scorecards hide a colleague's offer.
   const mayHaveOffer = ({ stage }: ClosingCandidate): boolean =>
@@ -89,17 +92,17 @@
       onprogress(n);
       left = await pipeline.conclude(id, people.slice(n, n + BATCH), message);
     }
-    if (waitingIn(left).length === 0) draft.forget();
+    if (waitingIn(left).length === 0) closing?.draft.forget();
     const result = emailText[message ? 'queued' : 'marked']({ n: before - chosenIn(left) });
     await finish(before === 0 ? s.alreadyDone : result);
   }
 </script>
 
 {#if closing && position.may_decide && waiting.length > 0}
-  {@const state = closing}
+  {@const { draft, ...state } = closing}
   <Composer
     {title}
-    context={{ ...state, title: position.title }}
+    context={{ ...state, title: position.title, language }}
     people={waiting.map(addressee)}
     unselected={waiting.filter(mayHaveOffer).map((one) => one.person_id)}
     {draft}

@@ -1,9 +1,9 @@
-<!-- Edits one template beside its preview. Mount it again for another template. -->
+<!-- Edits one template beside its preview. Mount it again for another template or language. -->
 <script lang="ts">
   import { untrack } from 'svelte';
   import { ownDrafts } from '../../lib/draft.svelte.ts';
   import { ApiError, saying } from '../../api/client.ts';
-  import { type EmailText, mailApi, type Template } from '../../shared/api/mail.ts';
+  import { type EmailText, type Language, mailApi, type Template } from '../../shared/api/mail.ts';
   import { Form, needed } from '../../parts/form.svelte.ts';
   import FormTrouble from '../../parts/FormTrouble.svelte';
   import Notice from '../../parts/Notice.svelte';
@@ -21,18 +21,30 @@
   }
   interface Props {
     template: Template;
+    language: Language;
+    // The same template in English, which also applies where no language is set.
+    general: Template | undefined;
     organisation: string;
-    onsaved: (template: Template) => void;
+    onsaved: (template: Template, language: Language) => void;
     reload: () => Promise<void>;
   }
-  let { template, organisation, onsaved, reload }: Props = $props();
+  let { template, language: given, general, organisation, onsaved, reload }: Props = $props();
   const name = untrack(() => template.name);
+  // Undo outlives the editor.
+  const language = untrack(() => given);
   const form = new Form();
   // Changes stay on this device: saving as one types would send half a sentence.
-  const slot = ownDrafts('templates').slot<Draft>(name);
+  const slot = ownDrafts('templates').slot<Draft>(language === 'en' ? name : `${name}.${language}`);
   let draft = $state.raw(slot.read());
   let element = $state<HTMLFormElement>();
   let shown = $derived(draft?.edited ?? template.current);
+  let untranslated = $derived(
+    general &&
+      !isSame(general.current, general.default) &&
+      isSame(template.current, template.default)
+      ? general.current
+      : null,
+  );
 
   function keep(next: Draft | null): void {
     draft = next;
@@ -50,12 +62,12 @@
     const before = template.current;
     const sent = draft;
     try {
-      const saved = await mailApi.saveTemplate(name, text, before);
-      onsaved(saved);
+      const saved = await mailApi.saveTemplate(language, name, text, before);
+      onsaved(saved, language);
       // What was typed during the request stays a draft.
       keep(draft && draft !== sent ? { ...draft, base: saved.current } : null);
       toast.show(message, async () =>
-        onsaved(await mailApi.saveTemplate(name, before, saved.current)),
+        onsaved(await mailApi.saveTemplate(language, name, before, saved.current), language),
       );
     } catch (error) {
       if (error instanceof ApiError && error.status === 409) await reload();
@@ -71,6 +83,12 @@
     void form.submit(event, checks, () => save(shown, s.saved));
   }
 
+  function copy(text: EmailText): void {
+    const typed = draft;
+    edit(text);
+    if (typed) toast.show(s.copied, () => Promise.resolve(keep(typed)));
+  }
+
   function revert(): void {
     form.errors = {};
     form.problem = null;
@@ -84,8 +102,18 @@
   <form class="stack" novalidate bind:this={element} onsubmit={submit}>
     <div>
       <h2>{s.templates[name].title}</h2>
-      <p class="small soft">{s.templates[name].about}</p>
+      <p class="small soft">
+        {s.templates[name].about}
+        {#if template.placeholders.includes('position')}{language === 'en'
+            ? s.forOthers
+            : s.forPositions}{/if}
+      </p>
     </div>
+    {#if untranslated}
+      <Notice text={s.untranslated}>
+        <div><Button onclick={() => copy(untranslated)}>{s.copy}</Button></div>
+      </Notice>
+    {/if}
     <MessageFields
       message={shown}
       placeholders={template.placeholders}
@@ -109,7 +137,7 @@
       <span class="small soft" role="status">{draft ? s.draft : ''}</span>
     </div>
   </form>
-  <TemplatePreview {template} text={shown} {organisation} />
+  <TemplatePreview {template} text={shown} {language} {organisation} />
 </div>
 
 <style>

@@ -1,7 +1,6 @@
 <!-- A template with sample data, laid out like the email. The CSP forbids the email's own styles. -->
 <script lang="ts">
-  import type { EmailText, Template } from '../../shared/api/mail.ts';
-  import { dateTime } from '../../formats.ts';
+  import type { EmailText, Language, Template } from '../../shared/api/mail.ts';
   import { session } from '../../session.svelte.ts';
   import { emailTemplates as s } from '#messages';
   import { fill } from '../../shared/mail/placeholders.ts';
@@ -10,50 +9,46 @@
     template: Template;
     text: EmailText;
     organisation: string;
+    language: Language;
   }
-  let { template, text, organisation }: Props = $props();
+  let { template, text, organisation, language }: Props = $props();
   const sender = session.me?.display_name ?? '';
-  const INTERVIEW = ['position', 'round', 'when', 'duration', 'interviewers'] as const;
-  // What the server adds below the message.
-  const DETAILS: Partial<Record<Template['name'], readonly (typeof INTERVIEW)[number][]>> = {
-    application_confirmation: ['position'],
-    application_receipt: ['position'],
-    booking_link: ['position', 'round', 'duration'],
-    invitation: INTERVIEW,
-    update: INTERVIEW,
-    reminder: INTERVIEW,
-    cancellation: ['position', 'round', 'when'],
-  };
-  const HOUR_MS = 3_600_000;
-  const when = dateTime(new Date((Math.ceil(Date.now() / HOUR_MS) + 24) * HOUR_MS).toISOString());
-  let sample = $derived({ ...s.sample, organisation, sender, when });
+  const [firstName = ''] = s.sampleName.split(' ');
+  let { position, round, details, button } = $derived(template.preview);
+  let sample = $derived({
+    first_name: firstName,
+    name: s.sampleName,
+    position,
+    round,
+    interview: `${position} (${round})`,
+    organisation,
+    sender,
+  });
   let allowed = $derived(
     Object.entries(sample).filter(([name]) => template.placeholders.includes(name)),
   );
   let email = $derived(fill(text, Object.fromEntries(allowed)));
-  let info = $derived(s.templates[template.name]);
-  let details = $derived(DETAILS[template.name]);
 </script>
 
 <figure aria-label={s.preview}>
   <figcaption>
     <p class="small soft">{s.preview}</p>
-    <strong>{email.subject}</strong>
+    <strong lang={language}>{email.subject}</strong>
   </figcaption>
-  <div class="stack email">
+  <div class="stack email" lang={language}>
     <p class="organisation">{organisation}</p>
     <p class="message" dir="auto">{email.text.trim()}</p>
-    {#if details}
+    {#if details.length > 0}
       <dl>
-        {#each details as detail (detail)}
+        {#each details as { label, value } (label)}
           <div>
-            <dt class="soft">{s.details[detail]}</dt>
-            <dd>{sample[detail]}</dd>
+            <dt class="soft">{label}</dt>
+            <dd>{value}</dd>
           </div>
         {/each}
       </dl>
     {/if}
-    <p class="action">{'button' in info ? info.button : s.reply({ name: sender })}</p>
+    <p class="action">{button}</p>
   </div>
 </figure>
 

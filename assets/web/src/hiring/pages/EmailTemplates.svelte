@@ -1,6 +1,13 @@
 <!-- For managers and admins: the list of email templates, and the editor of the chosen one. -->
 <script lang="ts">
-  import { mailApi, type Template, type TemplateName } from '../../shared/api/mail.ts';
+  import { capitalised, languageName } from '../../formats.ts';
+  import { locale } from '../../lib/locale.ts';
+  import {
+    type Language,
+    mailApi,
+    type Template,
+    type TemplateName,
+  } from '../../shared/api/mail.ts';
   import { isSame } from '../../shared/mail/placeholders.ts';
   import TemplateEditor from '../mail/TemplateEditor.svelte';
   import PageHead from '../../parts/PageHead.svelte';
@@ -10,64 +17,94 @@
   import { Resource } from '../../ui/resource.svelte.ts';
   import Select from '../../ui/Select.svelte';
 
-  const list = new Resource(mailApi.templates);
-  const hrefOf = (name: TemplateName): string => `/email-templates?name=${name}`;
-  let items = $derived(list.value?.items ?? []);
+  // All languages at once, so that switching is instant. English comes first.
+  const list = new Resource(async () => {
+    const general = await mailApi.templates('en');
+    const others = general.languages.filter((language) => language !== 'en');
+    return [general, ...(await Promise.all(others.map(mailApi.templates)))];
+  });
+  const hrefOf = (name: TemplateName, language: Language): string =>
+    `/email-templates?name=${name}&language=${language}`;
+  let general = $derived(list.value?.[0]);
+  let shown = $derived(
+    list.value?.find(({ language }) => language === (queryParam('language') ?? locale.language)) ??
+      general,
+  );
+  let items = $derived(shown?.items ?? []);
   let groups = $derived([...new Set(items.map(({ name }) => s.templates[name].group))]);
   let chosen = $derived(
     items.find(({ name }) => name === (queryParam('name') ?? 'invitation')) ?? items[0],
   );
 
-  function replace(saved: Template): void {
-    list.value &&= {
-      ...list.value,
-      items: items.map((one) => (one.name === saved.name ? saved : one)),
-    };
+  function replace(saved: Template, language: Language): void {
+    const swap = (one: Template): Template => (one.name === saved.name ? saved : one);
+    list.value &&= list.value.map((set) =>
+      set.language === language ? { ...set, items: set.items.map(swap) } : set,
+    );
+    // The other languages inherit an edited account template.
+    if (!saved.placeholders.includes('position')) void list.load();
   }
 </script>
 
 <div class="stack wide">
-  <PageHead title={s.title} back={{ href: '/positions', label: t.nav.positions }} />
+  <PageHead title={s.title} back={{ href: '/positions', label: t.nav.positions }}>
+    {#if shown && chosen && shown.languages.length > 1}
+      <Select
+        name="language"
+        label={s.language}
+        value={shown.language}
+        options={shown.languages.map((value) => ({
+          value,
+          label: capitalised(languageName(value)),
+        }))}
+        onchange={(language) => go(hrefOf(chosen.name, language), { replace: true })}
+      />
+    {/if}
+  </PageHead>
   <Loaded resource={list}>
-    {#snippet children({ organisation })}
-      {#if chosen}
-        <div class="layout">
-          <nav class="stack" aria-label={s.title}>
-            {#each groups as group (group)}
-              <div role="group" aria-label={group}>
-                <p class="small soft" aria-hidden="true">{group}</p>
-                {#each items.filter(({ name }) => s.templates[name].group === group) as one (one.name)}
-                  <a href={hrefOf(one.name)} aria-current={one === chosen ? 'true' : undefined}>
-                    {s.templates[one.name].title}
-                    {#if !isSame(one.current, one.default)}<span class="small soft">
-                        {s.edited}
-                      </span>{/if}
-                  </a>
-                {/each}
-              </div>
-            {/each}
-          </nav>
-          <div class="narrow">
-            <Select
-              name="template"
-              label={s.template}
-              hideLabel
-              value={chosen.name}
-              options={items.map(({ name }) => ({ value: name, label: s.templates[name].title }))}
-              onchange={(name) => go(hrefOf(name), { replace: true })}
-            />
-          </div>
-          {#key chosen.name}
-            <TemplateEditor
-              template={chosen}
-              {organisation}
-              onsaved={replace}
-              reload={() => list.load()}
-            />
-          {/key}
+    {#if shown && chosen}
+      {@const { language, organisation } = shown}
+      <div class="layout">
+        <nav class="stack" aria-label={s.title}>
+          {#each groups as group (group)}
+            <div role="group" aria-label={group}>
+              <p class="small soft" aria-hidden="true">{group}</p>
+              {#each items.filter(({ name }) => s.templates[name].group === group) as one (one.name)}
+                <a
+                  href={hrefOf(one.name, language)}
+                  aria-current={one === chosen ? 'true' : undefined}
+                >
+                  {s.templates[one.name].title}
+                  {#if !isSame(one.current, one.default)}<span class="small soft">
+                      {s.edited}
+                    </span>{/if}
+                </a>
+              {/each}
+            </div>
+          {/each}
+        </nav>
+        <div class="narrow">
+          <Select
+            name="template"
+            label={s.template}
+            hideLabel
+            value={chosen.name}
+            options={items.map(({ name }) => ({ value: name, label: s.templates[name].title }))}
+            onchange={(name) => go(hrefOf(name, language), { replace: true })}
+          />
         </div>
-      {/if}
-    {/snippet}
+        {#key `${chosen.name}.${language}`}
+          <TemplateEditor
+            template={chosen}
+            {language}
+            general={general?.items.find(({ name }) => name === chosen.name)}
+            {organisation}
+            onsaved={replace}
+            reload={() => list.load()}
+          />
+        {/key}
+      </div>
+    {/if}
   </Loaded>
 </div>
 

@@ -7,6 +7,7 @@ export type MailServer = Schemas['MailServerBody'];
 export type Encryption = Schemas['MailEncryption'];
 export type TemplateName = Schemas['EmailTemplate'];
 export type Template = Schemas['EmailTemplateResponse'];
+export type Language = Schemas['Language'];
 export type EmailText = Schemas['TemplateText'];
 
 export const mailApi = {
@@ -14,7 +15,11 @@ export const mailApi = {
   test: (server: MailServer) => http.post('/admin/mail/test', { body: server }),
   save: (server: MailServer) => http.put('/admin/mail', { body: server }),
   remove: () => http.delete('/admin/mail'),
-  templates: () => http.get('/email-templates'),
-  saveTemplate: (name: TemplateName, text: EmailText, base: EmailText) =>
-    http.put('/email-templates/{name}', { path: { name }, body: { ...text, base } }),
+  templates: (language: Language) => http.get('/email-templates', { query: { language } }),
+  // English is omitted, because during an upgrade the leader may not know the field.
+  saveTemplate: (language: Language, name: TemplateName, text: EmailText, base: EmailText) =>
+    http.put('/email-templates/{name}', {
+      path: { name },
+      body: { ...text, base, ...(language !== 'en' && { language }) },
+    }),
 };

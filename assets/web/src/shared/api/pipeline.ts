@@ -1,6 +1,7 @@
 // Calls for lists of candidates and the actions on them.
 import { http, urlOf } from '../../lib/api/http.ts';
 import type { Schemas } from '../../lib/api/schemas.ts';
+import { locale } from '../../lib/locale.ts';
 import type { Id, InviteLink, Person } from '../../api/types.ts';
 
 export type Stage = Schemas['PipelineStage'];
@@ -79,7 +80,11 @@ export const pipeline = {
   closing: (id: Id) => http.get('/positions/{id}/closing', { path: { id } }),
   conclude: (id: Id, people: readonly Id[], message: Schemas['TemplateText'] | null) =>
     http.post('/positions/{id}/closing', { path: { id }, body: { people, message } }),
-  exportUrl: (id: Id, query: Query) => urlOf('/positions/{id}/export', { path: { id }, query }),
+  exportUrl: (id: Id, query: Query) =>
+    urlOf('/positions/{id}/export', {
+      path: { id },
+      query: { ...query, language: locale.language as Schemas['Language'] },
+    }),
 
   inviteInterviewer: (display_name: string, email: string): Promise<Person & InviteLink> =>
     http.post('/people', { body: { display_name, email, role: 'interviewer' } }),

@@ -11,6 +11,7 @@
   import Button from '../../ui/Button.svelte';
   import Disclosure from '../../ui/Disclosure.svelte';
   import ProgressBar from '../../ui/ProgressBar.svelte';
+  import type { EmailText } from '../api/mail.ts';
   import type { MessageDraft } from './draft.svelte.ts';
   import MessageFields from './MessageFields.svelte';
   import { checkPlaceholders } from './placeholders.ts';
@@ -29,6 +30,8 @@
     // The ids of those who are not selected at first.
     unselected: readonly string[];
     draft: MessageDraft;
+    // A greeting and a signature, which cannot be sent alone.
+    blank?: EmailText;
     send: Action;
     // Records that they were told in another way.
     mark: Action | null;
@@ -45,6 +48,7 @@
     people,
     unselected,
     draft,
+    blank,
     send,
     mark,
     skip,
@@ -81,7 +85,7 @@
   function checks(): Checks {
     const check = (text: string, bytesMax: number): string | undefined =>
       needed(text) ?? (new Blob([text]).size > bytesMax ? s.tooLong : undefined);
-    const unwritten = message.text === s.blank.text ? s.unwritten : undefined;
+    const unwritten = message.text === blank?.text ? s.unwritten : undefined;
     return {
       subject: misspelt.subject ?? check(message.subject, SUBJECT_MAX),
       text: misspelt.text ?? unwritten ?? check(message.text, TEXT_MAX),

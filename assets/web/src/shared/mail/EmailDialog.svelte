@@ -26,10 +26,11 @@
   const { position, people, blank, ondone, onclose } = untrack(() => ({ ...props }));
   const mailing = new Mailing(position);
   const data = new Resource(async () => {
-    const [templates, context] = await Promise.all([mailApi.templates(), mailing.load(people)]);
+    const context = await mailing.load(people);
+    const templates = await mailApi.templates(context.language);
     const { items } = context;
     const groups: Group[] = blank ? [{ outcome: 'blank', people: items }] : byOutcome(items);
-    return { templates: templates.items, context, groups };
+    return { templates, context, groups };
   });
   let step = $state(0);
 
@@ -58,7 +59,8 @@
       {position}
       {mailing}
       {context}
-      {templates}
+      templates={templates.items}
+      blank={templates.blank}
       {group}
       step={step + 1}
       steps={groups.length}

@@ -4,7 +4,7 @@
   import { dateTime } from '../../formats.ts';
   import Notice from '../../parts/Notice.svelte';
   import Select from '../../ui/Select.svelte';
-  import type { Template } from '../api/mail.ts';
+  import type { EmailText, Template } from '../api/mail.ts';
   import Composer from './Composer.svelte';
   import { MessageDraft } from './draft.svelte.ts';
   import type { Mailing, Recipient } from './mailing.ts';
@@ -18,13 +18,14 @@
     mailing: Mailing;
     context: MailContext;
     templates: Template[];
+    blank: EmailText;
     group: Group;
     step: number;
     steps: number;
     onnext: () => Promise<void>;
     onclose: () => void;
   }
-  let { position, mailing, context, templates, group, step, steps, onnext, onclose }: Props =
+  let { position, mailing, context, templates, blank, group, step, steps, onnext, onclose }: Props =
     $props();
   const { people, outcome: decided } = untrack(() => group);
   const namesOf = (some: Recipient[]): string[] => some.map((one) => one.display_name);
@@ -44,7 +45,7 @@
   function draftFor(wanted: Group['outcome']): MessageDraft {
     const found = templates.find(({ name }) => wanted !== 'blank' && name === TEMPLATE_OF[wanted]);
     const reader = people.length === 1 ? people[0]?.person_id : `many.${people.at(-1)?.person_id}`;
-    return new MessageDraft('email', `${position}.${reader}.${wanted}`, found?.current ?? s.blank);
+    return new MessageDraft('email', `${position}.${reader}.${wanted}`, found?.current ?? blank);
   }
   function history({ sent: [last], told }: Recipient): string {
     if (!last) return told ? s.told : '';
@@ -74,6 +75,7 @@
   people={addressees}
   {unselected}
   {draft}
+  {blank}
   send={{ label: (n) => s.send({ n }), run: send }}
   mark={decided === 'decline' ? { label: () => s.mark, run: mark } : null}
   skip={step < steps ? { label: () => s.skip, run: onnext } : null}

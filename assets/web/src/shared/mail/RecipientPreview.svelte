@@ -44,7 +44,7 @@
       {/if}
     </figcaption>
     <div class="stack tight">
-      <p dir="auto"><strong>{email.subject}</strong></p>
+      <p dir="auto" lang={context.language}><strong>{email.subject}</strong></p>
       {#if offersCopy}
         {#key person}
           <CopyText
@@ -57,7 +57,7 @@
           </CopyText>
         {/key}
       {:else}
-        <p class="text" dir="auto">{email.text}</p>
+        <p class="text" dir="auto" lang={context.language}>{email.text}</p>
       {/if}
     </div>
   </figure>

@@ -1,6 +1,6 @@
 // The people to whom one message goes, and what each of them reads.
 import { session } from '../../session.svelte.ts';
-import type { EmailText } from '../api/mail.ts';
+import type { EmailText, Language } from '../api/mail.ts';
 import { fill } from './placeholders.ts';
 
 export interface Addressee {
@@ -20,6 +20,7 @@ export interface MailContext {
   title: string;
   organisation: string;
   sends_mail: boolean;
+  language: Language;
 }
 
 // Reports how many recipients have been dealt with.
