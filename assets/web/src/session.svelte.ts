@@ -7,6 +7,7 @@ import type { Me } from './api/types.ts';
 import { reportZone } from './lib/timeZone.ts';
 import { go } from './router.svelte.ts';
 import { t } from '#messages';
+import { reportLanguage } from './lib/browserLanguage.ts';
 
 let me = $state<Me | null>(null);
 let known = $state(false);
@@ -30,6 +31,7 @@ export async function load(): Promise<void> {
   try {
     me = await api.me();
     reportZone(me);
+    reportLanguage(me);
   } catch (error) {
     me = null;
     const expected =

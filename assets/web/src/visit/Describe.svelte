@@ -9,7 +9,8 @@
   import { Form } from '../parts/form.svelte.ts';
   import FormTrouble from '../parts/FormTrouble.svelte';
   import Notice from '../parts/Notice.svelte';
-  import { access, t, visit } from '#messages';
+  import { access, t, visit, surveyText } from '#messages';
+  import { lookUp } from '../lib/names.ts';
 
   let { id }: { id: string } = $props();
   const s = visit.describe;
@@ -64,12 +65,12 @@
       <FormTrouble {form} />
       {#if asked.answers_hidden}<Notice kind="info" text={access.answersHidden} />{/if}
       {#each asked.questions as question (question.id)}
-        <Field name={question.id} label={question.label} error={form.errors[question.id]} optional>
+        <Field name={question.id} label={surveyText.topics[question.id]} error={form.errors[question.id]} optional>
           {#snippet children(wiring)}
             <select {...wiring} class="input" bind:value={answers[question.id]}>
               <option value="">{s.none}</option>
               {#each question.options as option (option.id)}
-                <option value={option.id}>{option.label}</option>
+                <option value={option.id}>{lookUp(surveyText.options, option.id) ?? option.label}</option>
               {/each}
             </select>
           {/snippet}
@@ -81,7 +82,7 @@
         >
         {#if saved}<span class="small soft">{s.saved}</span>{/if}
       </div>
-      <p class="small soft">{asked.about}</p>
+      <p class="small soft">{surveyText.purpose}</p>
     </form>
   {/if}
 </Disclosure>

@@ -1,4 +1,4 @@
-<!-- How the person signs in, their sessions, and their tokens and links. -->
+<!-- A person's language, how they sign in, their sessions, and their tokens and links. -->
 <script lang="ts">
   import ApiTokens from '../../shared/people/ApiTokens.svelte';
   import ChangePassword from '../settings/ChangePassword.svelte';
@@ -15,6 +15,7 @@
   import ListItem from '../../ui/ListItem.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';
   import Section from '../../ui/Section.svelte';
+  import LanguageChoice from '../settings/LanguageChoice.svelte';
 
   const sessions = new Resource(api.sessions);
   let dialog = $state<'password' | 'two-factor' | null>(null);
@@ -24,6 +25,7 @@
 
 <div class="stack">
   <PageHead title={s.account.title} {about} />
+  {#if me?.browser_language}<LanguageChoice />{/if}
   <Section title={s.account.signIn}>
     <ul>
       {#if me?.should_confirm_email}<ConfirmEmail email={me.email} />{/if}

@@ -1,4 +1,4 @@
-<!-- For admins: retention periods, legal holds and erasure receipts. -->
+<!-- For admins: retention periods, consent texts, legal holds and erasure receipts. -->
 <script lang="ts">
   import LegalHolds from '../settings/LegalHolds.svelte';
   import RetentionRules from '../settings/RetentionRules.svelte';
@@ -16,6 +16,7 @@
   import Section from '../../ui/Section.svelte';
   import ShowMore from '../../ui/ShowMore.svelte';
   import Values from '../../ui/Values.svelte';
+  import ConsentTexts from '../settings/ConsentTexts.svelte';
 
   const s = admin.privacy;
   const retention = new Resource(api.retention);
@@ -36,6 +37,7 @@
       {/snippet}
     </Loaded>
   </Section>
+  <ConsentTexts />
   <LegalHolds />
   <Section title={s.receiptsTitle}>
     <Loaded resource={receipts}>

@@ -15,7 +15,7 @@
   let { me, inSidebar = false, onkeyboard }: Props = $props();
 
   const LINKS = [
-    { href: '/account', label: t.nav.ownAccount },
+    { href: '/account', label: t.nav.accountAndLanguage },
     { href: '/data', label: t.nav.data },
     { href: '/jobs', label: t.nav.jobs },
     { href: '/facts', label: t.nav.facts },

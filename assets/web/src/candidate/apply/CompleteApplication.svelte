@@ -81,7 +81,7 @@
       question: question.text,
       answer: answerTo(question, draft[question.text] ?? ''),
     }));
-    const filled = { file: cv, answers, ...contact };
+    const filled = { file: cv, answers, notice: opening.notice?.sha256, ...contact };
     share = 0;
     try {
       result = await applications.confirm(token, filled, (sent) => (share = sent));
@@ -91,6 +91,10 @@
       if (refusal) return field?.refuse(refusal);
       if (concerns(cause, 'network')) throw new Error(s.networkFull, { cause });
       if (concerns(cause, 'position_id')) throw new Error(s.fullToday, { cause });
+      if (concerns(cause, 'notice')) {
+        await onstale();
+        throw new Error(s.noticeChanged, { cause });
+      }
       const isChanged = concerns(cause, 'answers');
       if (isChanged || (cause instanceof ApiError && cause.status === 404)) await onstale();
       throw isChanged ? new Error(s.questionsChanged, { cause }) : cause;
@@ -136,11 +140,13 @@
       {#each former as [question, answer] (question)}
         <Disclosure title={s.formerAnswer({ question })}><p class="former">{answer}</p></Disclosure>
       {/each}
-      <Checkbox
-        label={s.otherPositions}
-        about={s.otherPositionsAbout}
-        bind:checked={contact.otherPositions}
-      />
+      {#if opening.notice}
+        <Checkbox
+          label={opening.notice.other_positions}
+          about={opening.notice.other_positions_about}
+          bind:checked={contact.otherPositions}
+        />
+      {/if}
       {#if form.problem}<FormTrouble {form} />{/if}
       <Button submit big variant="primary" busy={form.busy}>{s.send}</Button>
       {#if form.busy}<ProgressBar label={s.sending} {...share < 1 ? { share } : {}} />{/if}

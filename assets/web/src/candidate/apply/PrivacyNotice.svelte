@@ -10,11 +10,7 @@
 
 <div class="small">
   <Disclosure title={s.privacy}>
-    <p>
-      {s.stores({ organisation: opening.organisation })}
-      {#if opening.retention_days}{s.retention({ days: opening.retention_days })}{/if}
-      {s.rights({ organisation: opening.organisation })}
-    </p>
+    <p>{opening.notice?.text}</p>
     {#if opening.privacy_notice_html}<Prose html={opening.privacy_notice_html} />{/if}
   </Disclosure>
 </div>

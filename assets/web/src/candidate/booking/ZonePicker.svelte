@@ -2,22 +2,23 @@
 <script lang="ts">
   import ChevronDown from '@lucide/svelte/icons/chevron-down';
   import Globe from '@lucide/svelte/icons/globe';
-  import { allZones, city } from '../../positions/zone.ts';
+  import { allZones } from '../../positions/zone.ts';
   import { bookingText as s } from '#messages';
+  import { cityName } from '../../shared/schedule/cityName.ts';
 
   let { zone = $bindable(), prefix = '' }: { zone: string; prefix?: string } = $props();
   const known = allZones();
   let zones = $derived(
-    [...new Set([zone, ...known])].sort((a, b) => city(a).localeCompare(city(b))),
+    [...new Set([zone, ...known])].sort((a, b) => cityName(a).localeCompare(cityName(b))),
   );
 </script>
 
 <div class="small soft">
   <Globe />
-  <span aria-hidden="true">{prefix && `${prefix} · `}{s.zoneName({ city: city(zone) })}</span>
+  <span aria-hidden="true">{prefix && `${prefix} · `}{s.zoneName({ city: cityName(zone) })}</span>
   <ChevronDown />
   <select aria-label={s.zone} bind:value={zone}>
-    {#each zones as name (name)}<option value={name}>{city(name)}</option>{/each}
+    {#each zones as name (name)}<option value={name}>{cityName(name)}</option>{/each}
   </select>
 </div>
 

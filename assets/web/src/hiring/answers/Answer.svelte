@@ -1,8 +1,7 @@
 <!-- One candidate's answer to a question, in their own words. A long one starts folded. -->
 <script lang="ts">
   import { elapsed } from '../../shared/answers/figures.ts';
-  import { answersText as s, quoteText, t } from '#messages';
-  import { sentence } from '../../shared/answers/sentence.ts';
+  import { answersText as s, quoteText, t, hiddenCardsText } from '#messages';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
   import type { CandidateAnswer } from '../../shared/answers/api.ts';
@@ -54,7 +53,10 @@
     {/each}
   {:else}
     {#if answer.hidden_because}
-      <p class="soft">{s.hidden}. {sentence(answer.hidden_because)}</p>
+      {@const n = answer.cards_missing}
+      <p class="soft">
+        {s.hidden}. {n > 0 ? hiddenCardsText.missing({ n }) : hiddenCardsText.none}
+      </p>
       <p class="small"><a href={debrief}>{s.debrief}</a></p>
     {:else}
       {#if !answer.pending}<p class="soft">{s.notFound}</p>{/if}

@@ -6,6 +6,7 @@
   import { formAnswersText as s } from '#messages';
   import Loaded from '../../ui/Loaded.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';
+  import Disclosure from '../../ui/Disclosure.svelte';
 
   let { positionId, personId }: { positionId: string; personId: string } = $props();
   // Derived, so that reloading the same candidate does not load their answers again.
@@ -19,8 +20,8 @@
 {#if forms.settled && page.settled}
   <Loaded resource={forms}>
     {#snippet children({ items })}
-      {#each items as { at, other_name, answers }, index (index)}
-        {#if answers.length > 0 || other_name}
+      {#each items as { at, other_name, answers, notice, agreement, language }, index (index)}
+        {#if answers.length > 0 || other_name || notice}
           <div class="stack tight">
             <p class="applied">
               {other_name
@@ -34,6 +35,15 @@
                 <dd dir="auto">{answerText(answer, asked)}</dd>
               </dl>
             {/each}
+            {#if notice}
+              <div class="small">
+                <Disclosure title={s.notice}>
+                  <blockquote lang={language}>{notice}</blockquote>
+                  {#if agreement}<p>{s.agreement}</p>
+                    <blockquote lang={language}>{agreement}</blockquote>{/if}
+                </Disclosure>
+              </div>
+            {/if}
           </div>
         {/if}
       {/each}
@@ -48,7 +58,8 @@
   .applied {
     font-weight: 600;
   }
-  dd {
+  dd,
+  blockquote {
     white-space: pre-wrap;
   }
 </style>

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
   import Notice from '../../parts/Notice.svelte';
-  import { allZones, city } from '../../positions/zone.ts';
+  import { allZones } from '../../positions/zone.ts';
   import { availability as s, t } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Select from '../../ui/Select.svelte';
@@ -10,6 +10,7 @@
   import type { HoursDraft } from './draft.svelte.ts';
   import Exceptions from './Exceptions.svelte';
   import WeeklyHours from './WeeklyHours.svelte';
+  import { cityName } from '../../shared/schedule/cityName.ts';
 
   interface Props {
     draft: HoursDraft;
@@ -19,10 +20,10 @@
   let { draft, today, onreload }: Props = $props();
   const SAVE_DELAY_MS = 500;
   // The city comes first, so that typing it finds its zone.
-  const ZONES = allZones().sort((a, b) => city(a).localeCompare(city(b)));
+  const ZONES = allZones().sort((a, b) => cityName(a).localeCompare(cityName(b)));
   const zoneName = (zone: string): string =>
     zone.includes('/')
-      ? s.hours.zoneIn({ city: city(zone), region: zone.slice(0, zone.indexOf('/')) })
+      ? s.hours.zoneIn({ city: cityName(zone), region: zone.slice(0, zone.indexOf('/')) })
       : zone;
 
   let heading = $state<HTMLElement>();

@@ -14,6 +14,7 @@
   import type { Panel } from './panel.svelte.ts';
   import type { Profile } from './profile.svelte.ts';
   import type { Workflow } from './workflow.svelte.ts';
+  import { storedText } from '../candidates/storedText.ts';
 
   interface Props {
     position: Position;
@@ -61,7 +62,7 @@
     </h2>
     <p class="small soft">
       {#if row?.phone}<a href={dialLink(row.phone)} dir="ltr">{row.phone}</a> ·{/if}
-      {[row?.email, row?.source].filter(Boolean).join(' · ')}
+      {[row?.email, storedText(row?.source)].filter(Boolean).join(' · ')}
     </p>
     <div class="controls no-print">
       {@render control(ChevronUp, s.previous, 'K', panel.has(-1), () => panel.move(-1))}

@@ -21,6 +21,7 @@
   import type { Profile } from './profile.svelte.ts';
   import RowStatus from './RowStatus.svelte';
   import { roundTitle } from './rules.ts';
+  import { storedText } from '../candidates/storedText.ts';
 
   interface Props {
     profile: Profile;
@@ -91,7 +92,9 @@
                 {roundTitle(position, row.round)}
               </span>{/if}
           </div>
-          {#if row.status?.reason}<p class="soft" dir="auto">{row.status.reason}</p>{/if}
+          {#if row.status?.reason}<p class="soft" dir="auto">
+              {storedText(row.status.reason)}
+            </p>{/if}
         {/if}
         <div class="row actions no-print" role="group" aria-label={boardText.actions.label}>
           <ActionButtons

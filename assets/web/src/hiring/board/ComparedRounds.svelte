@@ -1,10 +1,11 @@
 <!-- One candidate's finished rounds, each with its decision and recommendations. -->
 <script lang="ts">
   import { voicesOf } from '../../debrief/rows.ts';
-  import { asSentence } from '../../lib/errors.ts';
   import type { Column } from '../../positions/compare.ts';
   import { debrief, positions as s } from '#messages';
   import RecommendationBadge from '../../shared/rounds/RecommendationBadge.svelte';
+  import { whyHidden } from '../../shared/answers/hiddenCards.ts';
+  import { session } from '../../session.svelte.ts';
 
   let { column }: { column: Column } = $props();
   const { names, was } = debrief.recommendations;
@@ -34,7 +35,9 @@
             </span>
           </li>
         {:else}
-          <li class="soft">{cards.open ? s.compare.unrecommended : asSentence(cards.why)}</li>
+          <li class="soft">
+            {cards.open ? s.compare.unrecommended : whyHidden(cards, session.me?.id)}
+          </li>
         {/each}
       </ul>
     </div>

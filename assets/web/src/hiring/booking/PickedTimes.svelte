@@ -3,13 +3,14 @@
   import X from '@lucide/svelte/icons/x';
   import { untrack } from 'svelte';
   import type { Time } from '../../api/types.ts';
-  import { city, momentOf, wallOf } from '../../positions/zone.ts';
+  import { momentOf, wallOf } from '../../positions/zone.ts';
   import { linksText as s } from '#messages';
   import Button from '../../ui/Button.svelte';
   import TextField from '../../ui/TextField.svelte';
   import { ownZone } from '../../visit/when.ts';
   import { label } from '../../shared/booking/days.ts';
   import DayOffWarning from '../availability/DayOffWarning.svelte';
+  import { cityName } from '../../shared/schedule/cityName.ts';
 
   interface Props {
     times: Time[];
@@ -46,7 +47,7 @@
 <div class="stack tight">
   <form novalidate onsubmit={add} bind:this={form}>
     <TextField name="date" type="date" label={s.date} bind:value={date} />
-    <TextField name="time" type="time" label={s.time({ city: city(zone) })} bind:value={time} />
+    <TextField name="time" type="time" label={s.time({ city: cityName(zone) })} bind:value={time} />
     <Button submit>{s.add}</Button>
   </form>
   {#if error}<p class="small" role="alert">{error}</p>{/if}

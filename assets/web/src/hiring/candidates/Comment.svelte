@@ -11,6 +11,7 @@
   import Button from '../../ui/Button.svelte';
   import Confirm from '../../ui/Confirm.svelte';
   import { candidateText } from '#messages';
+  import { storedText } from './storedText.ts';
 
   interface Props {
     candidate: Candidate;
@@ -46,7 +47,7 @@
       <strong><bdi>{comment.display_name}</bdi></strong>
       {#if opinion}<Badge tone={comment.opinion === 'yes' ? 'good' : 'bad'}>{opinion}</Badge>{/if}
     </p>
-    {#if comment.text}<p class="written" dir="auto">{comment.text}</p>{/if}
+    {#if comment.text}<p class="written" dir="auto">{storedText(comment.text)}</p>{/if}
     <p class="small soft">{[when, position, asked].filter(Boolean).join(' · ')}</p>
   </div>
   {#if comment.by === session.me?.id || session.me?.role === 'admin'}

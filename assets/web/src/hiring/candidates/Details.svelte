@@ -10,6 +10,7 @@
   import Badge from '../../ui/Badge.svelte';
   import { dialLink } from '../../shared/rounds/format.ts';
   import { mailto } from './contact.ts';
+  import { storedText } from './storedText.ts';
 
   let { candidate, details }: { candidate: Candidate; details: CandidateDetails } = $props();
   const { details: s, positions } = candidateText;
@@ -33,7 +34,7 @@
         .filter((name) => name !== 'phone' && name !== 'source')
         .map((name) => ({ label: detailLabels[name], values: [details[name]], href: undefined })),
       { label: s.links, values: details.links },
-      { label: detailLabels.source, values: [details.source] },
+      { label: detailLabels.source, values: [storedText(details.source)] },
       { label: positions.added, values: [shown && !hasApplied ? date(shown.added_at) : null] },
       { label: positions.closedOn, values: [shown?.closed_at && date(shown.closed_at)] },
       ...details.other.map(({ label, value }) => ({ label, values: [value], href: undefined })),

@@ -10,6 +10,7 @@
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
   import Comment from './Comment.svelte';
+  import { storedText } from './storedText.ts';
 
   let { candidate, onsaved }: { candidate: Candidate; onsaved: (saved: Candidate) => void } =
     $props();
@@ -65,7 +66,7 @@
           <p>{describe(entry)}</p>
         {:else}
           <p>{describe(entry)}</p>
-          {#if reason}<p class="written soft"><q dir="auto">{reason}</q></p>{/if}
+          {#if reason}<p class="written soft"><q dir="auto">{storedText(reason)}</q></p>{/if}
         {/if}
         <p class="small soft">
           <time datetime={at}>{nearTime(at)}</time>{email && by ? ` · ${by}` : ''}

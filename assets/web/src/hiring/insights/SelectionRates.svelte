@@ -3,19 +3,28 @@
   import type { Fairness } from '../../api/hiring.ts';
   import { FOUR_FIFTHS, spans } from '../../debrief/measures.ts';
   import { figure, percent } from '../../formats.ts';
-  import { insights, t } from '#messages';
+  import { insights, t, surveyText } from '#messages';
   import Badge from '../../ui/Badge.svelte';
   import Disclosure from '../../ui/Disclosure.svelte';
   import Bar from './Bar.svelte';
   import { withInterval } from './estimate.ts';
   import FigureTable from './FigureTable.svelte';
   import Finding from './Finding.svelte';
+  import { lookUp } from '../../lib/names.ts';
+  import { groupName } from './groupName.ts';
 
   let { report }: { report: Fairness } = $props();
   const s = insights.fairness;
 
-  let shown = $derived(report.tables.filter(({ rows }) => rows.length > 0));
-  let hidden = $derived(report.tables.filter(({ rows }) => rows.length === 0));
+  let tables = $derived(
+    report.tables.map((table) => ({
+      ...table,
+      title: lookUp(surveyText.topics, table.id) ?? table.title,
+      rows: table.rows.map((row) => ({ ...row, group: groupName(row.group) })),
+    })),
+  );
+  let shown = $derived(tables.filter(({ rows }) => rows.length > 0));
+  let hidden = $derived(tables.filter(({ rows }) => rows.length === 0));
   let groups = $derived(shown.flatMap(({ rows }) => rows));
   let lower = $derived(groups.filter((row) => row.below_four_fifths));
   let mayBeChance = $derived(lower.every(({ ratio }) => ratio && spans(ratio, FOUR_FIFTHS)));

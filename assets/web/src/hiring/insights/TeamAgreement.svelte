@@ -20,6 +20,8 @@
   import Finding from './Finding.svelte';
 
   const s = insights.agreement;
+  // The server's minimum of interviews with shared ratings.
+  const SHARED_MIN = 20;
   const PERIODS = [
     ...['3', '12'].map((value) => ({ value, label: s.lastMonths({ n: Number(value) }) })),
     { value: 'all', label: insights.allTime },
@@ -74,7 +76,7 @@
   />
 </PageHead>
 <Loaded resource={report}>
-  {#snippet children({ enough, why, alpha, n_ratings, n_interviews, complete })}
+  {#snippet children({ enough, alpha, n_shared, n_ratings, n_interviews, complete })}
     {#if enough && alpha.value !== null}
       {@const band = bandOf(alpha.value)}
       <Finding
@@ -91,7 +93,11 @@
         {/if}
       </Finding>
     {:else}
-      <EmptyState icon={Users} title={s.thin} text={why}>
+      <EmptyState
+        icon={Users}
+        title={s.thin}
+        text={n_shared < SHARED_MIN ? s.tooFew({ needed: SHARED_MIN, n: n_shared }) : s.allSame}
+      >
         <Button href="/positions">{insights.toPositions}</Button>
       </EmptyState>
     {/if}

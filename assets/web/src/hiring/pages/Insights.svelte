@@ -13,6 +13,7 @@
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import Loaded from '../../ui/Loaded.svelte';
+  import { storedText } from '../candidates/storedText.ts';
 
   const s = insights.funnel;
   const MONTH = dateFormat({
@@ -46,7 +47,10 @@
   );
 
   function sourcesOf({ sources, other_sources: others }: Funnel): Group[] {
-    const named = sources.map(({ source, counts }) => ({ title: source || s.noSource, counts }));
+    const named = sources.map(({ source, counts }) => ({
+      title: storedText(source) || s.noSource,
+      counts,
+    }));
     return others ? [...named, { title: s.otherSources, counts: others }] : named;
   }
 </script>

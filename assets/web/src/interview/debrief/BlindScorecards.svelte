@@ -8,7 +8,7 @@
   import Button from '../../ui/Button.svelte';
   import LookEarly from '../../debrief/LookEarly.svelte';
   import { isMissing } from '../../debrief/rows.ts';
-  import { sentence } from '../../shared/answers/sentence.ts';
+  import { whyHidden } from '../../shared/answers/hiddenCards.ts';
 
   interface Props {
     interview: string;
@@ -33,7 +33,7 @@
     {#if manages}<CopyField label={s.remind} value="/scorecards/{interview}" />{/if}
   {:else}
     <h2 id="waiting">{s.closed}</h2>
-    <p class="soft">{sentence(cards.why)}</p>
+    <p class="soft">{whyHidden(cards, session.me?.id)}</p>
   {/if}
   <!-- A member of the panel rates first, and cannot look early. -->
   {#if manages && !own}<div><LookEarly {interview} {onopened} /></div>{/if}

@@ -10,14 +10,13 @@
   import Lazy from '../../ui/Lazy.svelte';
   import Notice from '../../parts/Notice.svelte';
   import { session } from '../../session.svelte.ts';
-  import { debrief as text, roundsText, t } from '#messages';
+  import { debrief as text, roundsText, t, accessText } from '#messages';
   import { refreshToday } from '../../shared/today/today.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import Disclosure from '../../ui/Disclosure.svelte';
   import Select from '../../ui/Select.svelte';
   import TextField from '../../ui/TextField.svelte';
   import type { Debrief } from './load.ts';
-  import { sentence } from '../../shared/answers/sentence.ts';
 
   const EMPTY_DRAFT = { outcome: '' as Outcome | '', reason: '', anyway: '' };
   const isBegun = (fields: object): boolean => Object.values(fields).some(Boolean);
@@ -95,7 +94,7 @@
   {#if latest}
     {@render decided(latest)}
   {:else if !decisions.is_decider}
-    <p class="soft">{s.none} {position ? sentence(decisions.why) : ''}</p>
+    <p class="soft">{s.none} {position ? accessText.onlyDeciders : ''}</p>
     {#if gaps.length > 0}<p class="soft">
         {text.gaps.nobody({ names: gaps })}
         {text.gaps.waits}

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { hiring } from '../../api/hiring.ts';
   import { queryParam, setQueryParam } from '../../router.svelte.ts';
-  import { answersText, debrief as s, roundsText } from '#messages';
+  import { answersText, debrief as s, roundsText, highlightsText } from '#messages';
   import Disclosure from '../../ui/Disclosure.svelte';
   import TabPanel from '../../ui/TabPanel.svelte';
   import AnswerMarks from '../../debrief/AnswerMarks.svelte';
@@ -102,6 +102,6 @@
     </Disclosure>
   {/if}
   {#if engine && engine.items.length > 0 && shown === 'ratings'}
-    <p class="small soft no-print">{engine.about}</p>
+    <p class="small soft no-print">{highlightsText.about}</p>
   {/if}
 </TabPanel>

@@ -5,12 +5,14 @@
   import Lazy from '../../ui/Lazy.svelte';
   import Transcript from '../../rating/Transcript.svelte';
   import { queryParam, router } from '../../router.svelte.ts';
-  import { debrief, recordText as s } from '#messages';
+  import { debrief, recordText as s, consentRecordText } from '#messages';
   import Segmented from '../../ui/Segmented.svelte';
   import InterviewCode from './InterviewCode.svelte';
   import { byQuestion } from './notes.ts';
   import PanelNotes from './PanelNotes.svelte';
   import { type InterviewRecord, type Named, nameIn } from './record.ts';
+  import Disclosure from '../../ui/Disclosure.svelte';
+  import ConsentRecords from './ConsentRecords.svelte';
 
   type Part = keyof typeof s.parts;
   interface Props {
@@ -84,6 +86,11 @@
         {/snippet}
       </Lazy>
     {/if}
+    <div class="small no-print">
+      <Disclosure title={consentRecordText.title}>
+        <ConsentRecords id={interview.id} {nameOf} />
+      </Disclosure>
+    </div>
   </div>
   {#if has.chat && (shown === 'chat' || !hasReader)}
     <div class:only-print={shown !== 'chat'} class:no-print={hasReader}>

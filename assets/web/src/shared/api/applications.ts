@@ -17,6 +17,8 @@ interface ApplicationForm {
   answers: Schemas['ApplicationAnswer'][];
   phone: string;
   otherPositions: boolean;
+  // The hash of the privacy notice on screen.
+  notice: string | undefined;
 }
 
 export const SOURCE_CHARS_MAX = 40;
@@ -47,13 +49,13 @@ export const applications = {
       .catch((error: unknown) => (concerns(error, 'used_token') ? 'used' : nullIfMissing(error))),
   confirm: (
     token: string,
-    { file, answers, phone, otherPositions }: ApplicationForm,
+    { file, answers, phone, otherPositions, notice }: ApplicationForm,
     onprogress: (share: number) => void,
   ): Promise<Schemas['ApplicationConfirmResponse']> =>
     upload(
       '/applications/confirm',
       {
-        query: { time_zone: browserZone() },
+        query: { time_zone: browserZone(), ...(notice && { notice }) },
         body: formOf({
           token,
           answers: JSON.stringify(answers),

@@ -7,12 +7,15 @@ import { ownDrafts } from '../../../lib/draft.svelte.ts';
 import type { Slot } from '../../../lib/storage.ts';
 import { saveDraft } from '../api.ts';
 import { suggestKit } from '../library.ts';
+import type { Language } from '../../../shared/languages/languages.ts';
 
 export interface PositionInput {
   title: string;
   ad: string;
   interviewers: string[];
+  // The spoken language, and that of the candidates' pages and emails.
   language: string;
+  pageLanguage?: Language | '';
   restricted: boolean;
 }
 

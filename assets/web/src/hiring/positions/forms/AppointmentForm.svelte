@@ -13,7 +13,7 @@
   import TextField from '../../../ui/TextField.svelte';
   import { type Draft, draftOf, leadOf, readDraft } from '../../../positions/appointment.ts';
   import type { Colleague } from '../../../positions/position.ts';
-  import { allZones, city, span } from '../../../positions/zone.ts';
+  import { allZones, span } from '../../../positions/zone.ts';
   import DayOffWarning from '../../availability/DayOffWarning.svelte';
   import { Editor } from './editor.svelte.ts';
   import FormActions from './FormActions.svelte';
@@ -23,6 +23,7 @@
   import PlaceFields from './PlaceFields.svelte';
   import StaleNotice from './StaleNotice.svelte';
   import TimeNotes from './TimeNotes.svelte';
+  import { cityName } from '../../../shared/schedule/cityName.ts';
 
   interface Props {
     appointment: Appointment;
@@ -52,7 +53,7 @@
     const when =
       moment &&
       zone &&
-      s.time.there({ when: span(moment.at, minutes ?? 0, zone), where: city(zone) });
+      s.time.there({ when: span(moment.at, minutes ?? 0, zone), where: cityName(zone) });
     const nameOf = (id: string): string =>
       stored.people.find(({ person_id }) => person_id === id)?.display_name ?? id;
     const panel = list(values.interviewers.map(nameOf).sort());

@@ -28,8 +28,8 @@
   let emails = $derived([...(current.letters ?? [])].sort((a, b) => rank(a) - rank(b)));
 </script>
 
-{#each justSaved ? (appointment.warnings ?? []) : [] as { detail }, n (n)}
-  <Notice kind="warn" text="{detail}." />
+{#each justSaved ? (appointment.warnings ?? []) : [] as { name }, n (n)}
+  <Notice kind="warn" text={s.doubleBooked({ name })} />
 {/each}
 {#if emails.some(({ mail }) => mail === 'off')}<p class="soft">{s.off}</p>{/if}
 <ul>

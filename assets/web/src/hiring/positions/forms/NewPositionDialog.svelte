@@ -20,6 +20,8 @@
   import { accessText, formText as s, openingText } from '#messages';
   import { loadColleagues } from './colleagues.ts';
   import PeoplePicker from './PeoplePicker.svelte';
+  import type { Language } from '../../../shared/languages/languages.ts';
+  import CandidateLanguage from './CandidateLanguage.svelte';
 
   // `kitId` is the kit to begin with, or empty.
   let { kitId, onclose }: { kitId: string; onclose: () => void } = $props();
@@ -32,13 +34,15 @@
   const slot = ownDrafts('position').slot<PositionInput & { kitId: string; suggested: string }>(
     'new',
   );
+  const ownLanguage = (locale.language === 'en' ? '' : locale.language) as Language | '';
   let input = $state({
     title: '',
     suggested: '',
     ad: '',
     kitId: '',
     interviewers: [] as string[],
-    language: '',
+    language: ownLanguage as string,
+    pageLanguage: ownLanguage,
     restricted: false,
     ...slot.read(),
     ...untrack(() => (kitId ? { kitId } : {})),
@@ -52,7 +56,9 @@
   let kit = $derived(kits.value?.find(({ id }) => id === input.kitId));
   let checked = $state.raw({ ad: '', isForeign: false });
   // The library's questions are English, so such a position gets them only by choice.
-  let isForeign = $derived(input.ad.trim() ? checked.isForeign : locale.language !== 'en');
+  let isForeign = $derived(
+    !['', 'en'].includes(input.pageLanguage) || (input.ad.trim() !== '' && checked.isForeign),
+  );
   let choice = $derived(input.kitId || (isForeign ? EMPTY : DRAFTED));
   let action = $derived(
     { [DRAFTED]: openingText.submit, [EMPTY]: openingText.write }[choice] ?? s.create.submit,
@@ -74,6 +80,12 @@
     if (!['', input.suggested].includes(input.title)) return;
     input.title = input.suggested = found.kit.title;
     if (input.title) delete form.errors['title'];
+  }
+
+  // The spoken language follows, unless the user chose another.
+  function setLanguage(language: Language | ''): void {
+    if (input.language === input.pageLanguage) input.language = language;
+    input.pageLanguage = language;
   }
 
   async function create(): Promise<string> {
@@ -117,6 +129,7 @@
     error={form.errors['title']}
     bind:value={input.title}
   />
+  <CandidateLanguage value={input.pageLanguage} onchange={setLanguage} />
   <Loaded resource={kits}>
     {#snippet children(all)}
       <div class="stack tight">

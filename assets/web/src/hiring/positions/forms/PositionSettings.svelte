@@ -25,6 +25,9 @@
   import RoundList from './RoundList.svelte';
   import { bodyOf, checksOf, describe, kitChoices, settingsOf, type Settings } from './settings.ts';
   import StaleNotice from './StaleNotice.svelte';
+  import CandidateLanguage from './CandidateLanguage.svelte';
+  import { titleIn } from '../roundTitles.ts';
+  import type { LanguageEntry } from '../../../shared/languages/languages.ts';
 
   let { position, onsaved }: { position: Position; onsaved: (saved: Position) => void } = $props();
   const initial = untrack(() => position);
@@ -85,6 +88,10 @@
       editor.rebase(editor.stored, base);
     });
   }
+  function setLanguage(language: Settings['language'], all: LanguageEntry[]): void {
+    editor.values.language = language;
+    for (const round of editor.values.rounds) round.title = titleIn(round.title, language, all);
+  }
   function kitAdopted(saved: Position): void {
     const changes = editor.rebase(saved);
     if (changes.some((change) => change.isOverridden)) editor.changes = changes;
@@ -117,7 +124,8 @@
         error={form.errors['description']}
         bind:value={editor.values.description}
       />
-      <div class="language">
+      <div class="stack language">
+        <CandidateLanguage value={editor.values.language} onchange={setLanguage} />
         <LanguageSelect
           error={form.errors['spoken_language']}
           bind:value={editor.values.spoken_language}

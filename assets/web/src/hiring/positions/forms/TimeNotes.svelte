@@ -4,7 +4,8 @@
   import { appointmentText } from '#messages';
   import { ownZone } from '../../../visit/when.ts';
   import type { DraftRead } from '../../../positions/appointment.ts';
-  import { city, sameClock, span, wallOf } from '../../../positions/zone.ts';
+  import { sameClock, span, wallOf } from '../../../positions/zone.ts';
+  import { cityName } from '../../../shared/schedule/cityName.ts';
 
   interface Props {
     read: DraftRead;
@@ -53,9 +54,11 @@
     {@const { at, clock } = read.moment}
     {@const minutes = read.minutes ?? 0}
     {#if !brief}
-      <p class="soft">{s.there({ when: span(at, minutes, read.zone), where: city(read.zone) })}</p>
+      <p class="soft">
+        {s.there({ when: span(at, minutes, read.zone), where: cityName(read.zone) })}
+      </p>
       {#if !sameClock(at, read.zone, own)}
-        <p class="soft">{s.here({ when: span(at, minutes, own), where: city(own) })}</p>
+        <p class="soft">{s.here({ when: span(at, minutes, own), where: cityName(own) })}</p>
       {/if}
     {/if}
     {#if clock === 'skipped'}<p>{s.skipped({ typed, taken: wallOf(at, read.zone).time })}</p>{/if}

@@ -2,12 +2,19 @@
 import type { Position, Round, WholeKit } from '../../../api/hiring.ts';
 import type { Schemas } from '../../../lib/api/schemas.ts';
 import { type Checks, needed } from '../../../parts/form.svelte.ts';
-import { list } from '../../../formats.ts';
-import { accessText, formText as s, formatText, transcriptionText } from '#messages';
+import { languageName, list } from '../../../formats.ts';
+import {
+  accessText,
+  formText as s,
+  formatText,
+  transcriptionText,
+  positionLanguageText,
+} from '#messages';
 import { spokenLanguageName } from '../../../realtime/speech/languageName.ts';
 import { kitIdOf, wholeNumber } from '../../../positions/position.ts';
 import type { Format } from '../../../shared/rounds/format.ts';
 import type { Fact } from './merge.ts';
+import { inEnglish } from '../../../lib/inEnglish.ts';
 
 export type RoundValues = Omit<Round, 'minutes' | 'format' | 'address'> & {
   minutes: string;
@@ -22,6 +29,7 @@ export type Settings = Pick<Position, Plain | Access> & {
   rounds: RoundValues[];
   days: string;
   spoken_language: string;
+  language: Schemas['Language'] | '';
 };
 
 export interface KitChoice {
@@ -42,12 +50,15 @@ export function settingsOf(position: Position): Settings {
     kit: kitIdOf(position, round.id),
   }));
   const days = String(position.retention_days ?? '');
-  const spoken_language = position.spoken_language ?? '';
-  return { title, description, asks_demographics, ...access, rounds, days, spoken_language };
+  const languages = {
+    language: position.language ?? '',
+    spoken_language: position.spoken_language ?? '',
+  } as const;
+  return { title, description, asks_demographics, ...access, rounds, days, ...languages };
 }
 
 export function bodyOf(settings: Settings, position: Position): Schemas['PositionBody'] {
-  const { rounds, days, spoken_language, ...rest } = settings;
+  const { rounds, days, language, spoken_language, ...rest } = settings;
   const hasFormats = [...rounds, ...position.rounds].some(
     ({ format }) => format && format !== 'video',
   );
@@ -55,6 +66,7 @@ export function bodyOf(settings: Settings, position: Position): Schemas['Positio
     ...rest,
     // During an upgrade, the leader may not know the language or formats yet.
     ...(spoken_language !== (position.spoken_language ?? '') && { spoken_language }),
+    ...(language !== (position.language ?? '') && { language: language || null }),
     kit_id: position.kit_id,
     retention_days: wholeNumber(days),
     rounds: rounds.map(({ id, title, minutes, competencies, interviewers, format, address }) => ({
@@ -93,7 +105,13 @@ export function kitChoices(position: Position, kits: readonly WholeKit[]): KitCh
     return { id, title, competencies: covered.length > 0 ? competencies : newest };
   });
   const all = [...pinned, ...[...kits].sort((a, b) => a.title.localeCompare(b.title))];
-  return all.filter((kit, n) => all.findIndex(({ id }) => id === kit.id) === n);
+  return all
+    .filter((kit, n) => all.findIndex(({ id }) => id === kit.id) === n)
+    .map((kit) =>
+      kits.some(({ id, built_in }) => built_in && id === kit.id)
+        ? { ...kit, title: inEnglish(kit.title) }
+        : kit,
+    );
 }
 
 export function describe(settings: Settings, position: Position): Fact[] {
@@ -120,6 +138,10 @@ export function describe(settings: Settings, position: Position): Fact[] {
   return [
     fact(s.position.title, settings.title),
     fact(s.position.description, settings.description),
+    fact(
+      positionLanguageText.label,
+      settings.language ? languageName(settings.language) : positionLanguageText.none,
+    ),
     fact(
       transcriptionText.label,
       language ? spokenLanguageName(language) : transcriptionText.ofServer,
