@@ -49,7 +49,8 @@ async fn a_workbook_is_previewed_corrected_and_imported_once() {
     let columns = json!({"columns": ["ignore", "last_name", "first_name", "phone", "source",
         "email"]});
     let import = async |options| form(&manager, &path, file, options).key("once").send().await;
-    let wrong = json!([{"line": 6, "detail": "the row has no email address"}]);
+    let reason = json!({"key": "row_without_address", "args": {}});
+    let wrong = json!([{"line": 6, "detail": "the row has no email address", "reason": reason}]);
     let done = import(columns.clone()).await.ok(200);
     assert_eq!(done, json!({"added": 2, "known": 0, "wrong": wrong}));
     assert!(import(columns).await.is_replayed());

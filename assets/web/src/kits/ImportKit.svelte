@@ -152,14 +152,14 @@
   {#if trouble}<Notice kind="bad" text={trouble} />{/if}
   <p role="status">{verdict}</p>
   {#if wrong.length > 0}
-    <WrongList items={wrong} />
+    <WrongList items={wrong} inFile />
     {#if kit}<p class="small soft">{s.import.mend}</p>{/if}
   {:else if kit && !isNew}
     <Changes items={reading?.changes ?? []} />
   {/if}
   {#if reading && reading.warnings.length > 0}
     <p>{s.import.warnings}</p>
-    <WrongList items={reading.warnings} />
+    <WrongList items={reading.warnings} inFile />
   {/if}
   {#if reading}<ImportPreview {reading} onchange={remap} />{/if}
   {#if draft && !same}

@@ -1,15 +1,16 @@
 <!-- What is wrong with a kit, place by place; on the page of the kit each place leads to its field. -->
 <script lang="ts">
   import type { Wrong } from '../api/hiring.ts';
-  import { asSentence } from '../lib/errors.ts';
+  import { filePlace, wordError } from '../lib/errorWording.ts';
   import { kits as s } from '#messages';
   import { placeName } from './places.ts';
 
   interface Props {
     items: readonly Wrong[];
+    inFile?: boolean;
     onpick?: (place: string) => void;
   }
-  let { items, onpick }: Props = $props();
+  let { items, inFile = false, onpick }: Props = $props();
   // So many are a start; the next ones move up as these go.
   const SHOWN = 8;
 </script>
@@ -20,9 +21,9 @@
       {#if onpick}
         <button type="button" onclick={() => onpick?.(one.field)}>{placeName(one.field)}</button>
       {:else if one.field}
-        <strong>{placeName(one.field)}</strong>
+        <strong>{inFile && !(one.field in s.fields) ? filePlace(one.args ?? {}) : placeName(one.field)}</strong>
       {/if}
-      <span class="soft">{asSentence(one.detail)}</span>
+      <span class="soft">{wordError(one)}</span>
     </li>
   {/each}
 </ul>

@@ -1,6 +1,6 @@
 <!-- The lines of a pasted list that were not taken, each with the reason. -->
 <script lang="ts">
-  import { asSentence } from '../lib/errors.ts';
+  import { rowProblem } from '../shared/imports/wording.ts';
   import type { ListedPerson } from '../shared/imports/api.ts';
   import Notice from '../parts/Notice.svelte';
   import { short } from '../kits/edit.ts';
@@ -13,8 +13,9 @@
   <Notice kind="warn">
     <p>{s.adding.wrong({ n: wrong.length })}</p>
     <ul class="small">
-      {#each wrong as { line, text, problem }, n (n)}
-        <li>{s.adding.wrongLine({ line, text: short(text, 120), detail: asSentence(problem ?? '') })}</li>
+      {#each wrong as row, n (n)}
+        {@const { line, text } = row}
+        <li>{s.adding.wrongLine({ line, text: short(text, 120), detail: rowProblem(row) })}</li>
       {/each}
     </ul>
   </Notice>

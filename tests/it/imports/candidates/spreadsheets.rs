@@ -132,7 +132,8 @@ async fn choices_are_offered_and_a_client_without_any_is_warned() {
     let path = position(&manager).await;
     let answers = json!({"columns": choice["options"][1]["columns"], "skip_hidden": true});
     assert_eq!(send(PREVIEW, answers.clone()).await["rows"][0]["email"], json!(b));
-    let wrong = json!([{"line": 3, "detail": "the row is hidden in the sheet"}]);
+    let reason = json!({"key": "row_hidden", "args": {}});
+    let wrong = json!([{"line": 3, "detail": "the row is hidden in the sheet", "reason": reason}]);
     assert_eq!(send(&path, answers).await, json!({"added": 1, "known": 0, "wrong": wrong}));
     assert_eq!(names(&manager, &path).await, ["Bo"]);
 }

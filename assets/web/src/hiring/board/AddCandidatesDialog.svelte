@@ -1,7 +1,7 @@
 <!-- Adds candidates: one by name and email address, or many from pasted text or a spreadsheet. -->
 <script lang="ts">
   import { onMount, tick } from 'svelte';
-  import { asSentence } from '../../lib/errors.ts';
+  import { wordError } from '../../lib/errorWording.ts';
   import { addCandidate, addList } from '../../shared/imports/api.ts';
   import { isImportable, ListImport } from '../../shared/imports/list.svelte.ts';
   import ListFields from '../../shared/imports/ListFields.svelte';
@@ -48,7 +48,7 @@
   }
   async function addOne(): Promise<void> {
     const { added, wrong } = await addCandidate(position, name, email);
-    if (wrong[0]) throw new Error(asSentence(wrong[0].detail));
+    if (wrong[0]) throw new Error(wordError({ ...wrong[0], ...wrong[0].reason }));
     const who = name.trim();
     name = email = '';
     await ondone();

@@ -44,7 +44,7 @@
       {#each columns as { heading, examples, n } (n)}
         <Select
           name="column_{n}"
-          label={heading || s.column({ n: n + 1 })}
+          label={heading || imports.column({ n: n + 1 })}
           about={examples.map((text) => shortened(text, 'example')).join(' · ')}
           {options}
           bind:value={() => fields[n] ?? 'ignore', (field) => void choose(n, field)}

@@ -3,6 +3,7 @@
   import { imports as s } from '#messages';
   import type { ColumnChoice, ColumnField } from './api.ts';
   import { shortened } from './shortened.ts';
+  import { columnLabel } from './wording.ts';
 
   interface Props {
     choice: ColumnChoice;
@@ -52,7 +53,7 @@
           onchange={() => answer(columns)}
         />
         <span>
-          {heading}
+          {columnLabel(heading)}
           <span class="small soft">
             {examples.map((text) => shortened(text, 'example')).join(' · ')}
           </span>

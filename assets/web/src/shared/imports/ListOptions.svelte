@@ -9,6 +9,7 @@
   import ColumnQuestion from './ColumnQuestion.svelte';
   import type { ListImport } from './list.svelte.ts';
   import { shortened } from './shortened.ts';
+  import { columnLabel } from './wording.ts';
 
   interface Props {
     list: ListImport;
@@ -104,7 +105,11 @@
     <div class="columns">
       {#each preview.columns as { heading, example }, n (n)}
         {#if example !== null}
-          <Field name="column_{n}" label={heading} about={shortened(example, 'example')}>
+          <Field
+            name="column_{n}"
+            label={columnLabel(heading)}
+            about={shortened(example, 'example')}
+          >
             {#snippet children(wiring)}
               <select
                 {...wiring}

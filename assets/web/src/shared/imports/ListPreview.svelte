@@ -1,7 +1,7 @@
 <!-- Shows how a list will be imported, row by row, before anything is stored. -->
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { asSentence } from '../../lib/errors.ts';
+  import { wordError } from '../../lib/errorWording.ts';
   import Notice from '../../parts/Notice.svelte';
   import Wide from '../../parts/Wide.svelte';
   import { imports as s, t } from '#messages';
@@ -10,6 +10,7 @@
   import { isImportable, type ListImport } from './list.svelte.ts';
   import ListOptions from './ListOptions.svelte';
   import { shortened } from './shortened.ts';
+  import { rowProblem } from './wording.ts';
 
   interface Props {
     list: ListImport;
@@ -64,7 +65,7 @@
     <Notice kind="bad" text={list.error} />
     <div><Button onclick={() => list.reread(list.options)}>{s.retry}</Button></div>
   {/if}
-  {#each list.doubts as doubt, n (n)}<Notice kind="warn" text={asSentence(doubt)} />{/each}
+  {#each list.doubts as doubt, n (n)}<Notice kind="warn" text={wordError(doubt)} />{/each}
   <ListOptions {list} {preview} {profiles} />
   <Wide label={s.rows}>
     <table class="small">
@@ -93,7 +94,7 @@
               <td class="other" colspan={2 + details.length + Number(hasOther)}>
                 <span class="problem">
                   <span aria-hidden="true">▲</span>
-                  {s.skipped({ reason: asSentence(row.problem) })}
+                  {s.skipped({ reason: rowProblem(row) })}
                 </span>
                 <span class="soft">
                   {shortened(row.name && !row.email ? row.name : row.text, 'row')}

@@ -1,5 +1,6 @@
 // The state of importing a list of people: its text or file, the preview, and the rejected rows.
 import { saying } from '../../api/client.ts';
+import type { KeyedError } from '../../lib/errorWording.ts';
 import {
   type ColumnField,
   type ListedPerson,
@@ -41,12 +42,11 @@ export class ListImport {
   }
 
   // The warnings that no control of the preview asks about.
-  get doubts(): string[] {
+  get doubts(): KeyedError[] {
     if (!this.preview) return [];
-    const { questions, warnings, column_choice, name_choice, hidden_rows } = this.preview;
+    const { questions, keyed_warnings, column_choice, name_choice, hidden_rows } = this.preview;
     const asked = [column_choice?.detail, name_choice?.detail, hidden_rows?.detail];
-    const all = [...questions.map(({ detail }) => detail), ...warnings];
-    return all.filter((doubt) => !asked.includes(doubt));
+    return [...questions, ...keyed_warnings].filter(({ detail }) => !asked.includes(detail));
   }
 
   // The list to import now, or null if the user has to review it first.

@@ -12,7 +12,7 @@
   import Versions from '../../../kits/Versions.svelte';
   import WrongList from '../../../kits/WrongList.svelte';
   import { Draft } from '../../../lib/draft.svelte.ts';
-  import { asSentence } from '../../../lib/errors.ts';
+  import { wordError } from '../../../lib/errorWording.ts';
   import { decides } from '../../../lib/roles.ts';
   import { Drafts } from '../../../lib/storage.ts';
   import { announce } from '../../../parts/announce.svelte.ts';
@@ -71,7 +71,7 @@
     ),
   );
   let errors = $derived<Record<string, string>>(
-    Object.fromEntries(showsErrors ? wrong.map((one) => [one.field, asSentence(one.detail)]) : []),
+    Object.fromEntries(showsErrors ? wrong.map((one) => [one.field, wordError(one)]) : []),
   );
   let isUnsaved = $derived(saver.saving !== 'clean' && saver.saving !== 'saved');
   let isPublished = $derived(version > 0 && !saver.draft && !isUnsaved);
@@ -126,7 +126,7 @@
   function onpublished(published: Tagged<WholeKit>): void {
     restart(published, published.tag);
     toast.show(s.publish.done({ version: published.version }));
-    problem = (published.warnings ?? []).map(({ detail }) => asSentence(detail)).join(' ');
+    problem = (published.warnings ?? []).map(wordError).join(' ');
   }
 
   async function publishForPosition(): Promise<void> {

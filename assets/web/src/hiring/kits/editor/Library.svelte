@@ -3,7 +3,7 @@
   import { tick } from 'svelte';
   import { short } from '../../../kits/edit.ts';
   import { libraryText as s, t } from '#messages';
-  import { locale } from '../../../lib/locale.ts';
+  import EnglishOnly from '../../../shared/EnglishOnly.svelte';
   import Button from '../../../ui/Button.svelte';
   import Loaded from '../../../ui/Loaded.svelte';
   import { Resource } from '../../../ui/resource.svelte.ts';
@@ -67,7 +67,7 @@
 
 <section bind:this={root} aria-label={s.title}>
   <h2>{s.title}</h2>
-  {#if locale.language !== 'en'}<p class="small soft">{s.english}</p>{/if}
+  <EnglishOnly what="questions" />
   <SearchField
     bind:this={field}
     label={s.search}
