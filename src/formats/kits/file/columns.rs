@@ -109,7 +109,9 @@ fn header_index(rows: &[Row]) -> Option<usize> {
         let below = &rows[index + 1..];
         let is_table = 2 * below.iter().filter(|row| is_table_row(row)).count() > below.len();
         let has_text = below.iter().any(|row| row.filled().any(is_phrase));
-        (is_table && has_text && first_question(rows).is_none()).then_some(index)
+        // A row with a bare number is data, and would be lost as a header.
+        let has_labels = rows[index].filled().all(|cell| cell.parse::<u32>().is_err());
+        (is_table && has_text && has_labels && first_question(rows).is_none()).then_some(index)
     })
 }
 

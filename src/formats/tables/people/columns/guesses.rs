@@ -70,16 +70,13 @@ impl Table<'_> {
         let is_likely = field != Name && !fold(self.heading(half)).contains("name");
         let with = |column: &usize| vec![(half, field), (*column, missing)];
         let best = confirmed.or(beside.first().filter(|_| is_likely)).map(with);
-        // A first name that the addresses confirm may come before a patronymic.
-        let first = half.checked_sub(2).filter(|n| {
-            field == LastName && fits(n) && fits(&before) && self.relate(email, *n, resembles)
-        });
+        // A patronymic may come between the first and the last name.
+        let first = half.checked_sub(2).filter(|n| field == LastName && fits(n) && fits(&before));
         let three = first.map(|n| vec![(n, FirstName), (before, MiddleName), (half, LastName)]);
-        let readings = three
-            .into_iter()
-            .chain(best)
-            .chain([vec![(half, field)]])
-            .chain(beside.iter().map(with));
+        let is_confirmed = first.is_some_and(|n| self.relate(email, n, resembles));
+        let best = if is_confirmed { three.clone() } else { best };
+        let others = beside.iter().map(with).chain(three);
+        let readings = best.into_iter().chain([vec![(half, field)]]).chain(others);
         self.ask_for_name(readings, mapping);
         true
     }
