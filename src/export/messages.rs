@@ -13,6 +13,7 @@ use fluent_bundle::{FluentArgs, FluentResource};
 pub use formats::{date, label, list, time_in_zone, yes_or_no};
 use greenroom_domain::language::Language;
 use greenroom_domain::mail::{EmailTemplate, TemplateText};
+use greenroom_domain::text_validation::in_one_line;
 
 /// The language code and the content of each file.
 const FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/messages.rs"));
@@ -92,7 +93,8 @@ fn template_text(language: Language, template: &str, names: &[&str]) -> Template
             names.iter().map(|name| (*name, FluentValue::from(format!("{{{name}}}"))));
         format(language, &id, placeholders.collect())
     });
-    TemplateText { subject, text }
+    // As in a saved subject, so that saving the default text resets a template.
+    TemplateText { subject: in_one_line(&subject), text }
 }
 
 fn template_ids(template: &str) -> [String; 2] {
