@@ -100,7 +100,7 @@ fn pick(name: &str, headers: &HeaderMap) -> Option<(Cow<'static, [u8]>, Option<&
     file(name).or_else(|| unpacked(&file(&format!("{name}.gz"))?)).map(|file| (file, None))
 }
 
-/// Scripts are embedded only in compressed form, which makes the binary 2.7 MB smaller.
+/// Assets and handbook pages are embedded only in compressed form, to keep the binary small.
 fn unpacked(gzip: &[u8]) -> Option<Cow<'static, [u8]>> {
     let mut plain = Vec::new();
     GzDecoder::new(gzip).read_to_end(&mut plain).ok()?;

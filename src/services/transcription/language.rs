@@ -25,14 +25,18 @@ impl SpokenLanguage {
         SpokenLanguage { code, is_supported: true }
     }
 
-    /// Reads an interview's language.
+    /// Reads an interview's language. If none was chosen, that of its position's pages applies,
+    /// provided that the model has it.
     pub async fn of(app: &App, interview: InterviewId) -> Result<SpokenLanguage, Fault> {
-        let read =
-            move |db: &query::Connection| query::spoken_language::of_interview(db, interview);
-        let Some(code) = app.replica.read(read).await? else { return Ok(Self::of_server(app)) };
-        let is_supported = code == ANY_LANGUAGE
-            || supported(app).is_none_or(|codes| codes.contains(&code.as_str()));
-        Ok(SpokenLanguage { code, is_supported })
+        let read = move |db: &query::Connection| {
+            let written = query::language::of_interview(db, interview)?;
+            Ok((query::spoken_language::of_interview(db, interview)?, written))
+        };
+        let (chosen, written) = app.replica.read(read).await?;
+        let has = |code: &str| supported(app).is_none_or(|codes| codes.contains(&code));
+        let implied = written.map(|language| language.code().to_owned()).filter(|code| has(code));
+        let Some(code) = chosen.or(implied) else { return Ok(Self::of_server(app)) };
+        Ok(SpokenLanguage { is_supported: code == ANY_LANGUAGE || has(&code), code })
     }
 
     /// Refuses if the model lacks this language.

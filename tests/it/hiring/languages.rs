@@ -98,6 +98,8 @@ async fn only_its_candidate_gets_a_room_in_the_positions_language() {
     assert_eq!(language(&holder, "/book").await, "fr");
     let room = format!("/rooms/{}", text(&appointment["interview_id"]));
     assert_eq!(language(&open_guest_session(org, &appointment, &email).await, &room).await, "es");
+    let path = format!("/api/v1/interviews/{}/transcription", text(&appointment["interview_id"]));
+    assert_eq!(org.admin.api.get(&path).await.ok(200)["spoken_language"], "es");
     for other in [&org.admin.api, &org.node.api(), &org.person("candidate").await.api] {
         assert_eq!(language(other, &room).await, "fr");
     }

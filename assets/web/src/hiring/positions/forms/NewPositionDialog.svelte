@@ -17,7 +17,7 @@
   import { createPosition } from '../../kits/position/create.ts';
   import { draftKit, emptyKit, type PositionInput } from '../../kits/position/plan.ts';
   import { defaultRounds } from '../../kits/position/rounds.ts';
-  import { accessText, formText as s, openingText } from '#messages';
+  import { accessText, formText as s, openingText, transcriptionText } from '#messages';
   import { loadColleagues } from './colleagues.ts';
   import PeoplePicker from './PeoplePicker.svelte';
   import type { Language } from '../../../shared/languages/languages.ts';
@@ -162,6 +162,9 @@
       />
     {/snippet}
   </Loaded>
-  <LanguageSelect bind:value={input.language} />
+  <LanguageSelect
+    {...input.pageLanguage ? { fallback: transcriptionText.byDefault } : {}}
+    bind:value={input.language}
+  />
   <Checkbox label={accessText.restrict} bind:checked={input.restricted} />
 </FormDialog>

@@ -9,7 +9,7 @@
   import { Form } from '../../../parts/form.svelte.ts';
   import FormTrouble from '../../../parts/FormTrouble.svelte';
   import LanguageSelect from '../../../realtime/speech/LanguageSelect.svelte';
-  import { accessText, formText as s } from '#messages';
+  import { accessText, formText as s, transcriptionText } from '#messages';
   import Button from '../../../ui/Button.svelte';
   import Checkbox from '../../../ui/Checkbox.svelte';
   import Loaded from '../../../ui/Loaded.svelte';
@@ -89,6 +89,8 @@
     });
   }
   function setLanguage(language: Settings['language'], all: LanguageEntry[]): void {
+    const follows = editor.values.spoken_language === editor.values.language;
+    if (follows) editor.values.spoken_language = language;
     editor.values.language = language;
     for (const round of editor.values.rounds) round.title = titleIn(round.title, language, all);
   }
@@ -127,6 +129,7 @@
       <div class="stack language">
         <CandidateLanguage value={editor.values.language} onchange={setLanguage} />
         <LanguageSelect
+          {...editor.values.language ? { fallback: transcriptionText.byDefault } : {}}
           error={form.errors['spoken_language']}
           bind:value={editor.values.spoken_language}
         />
