@@ -39,7 +39,7 @@
               <div class="small">
                 <Disclosure title={s.notice}>
                   <blockquote lang={language}>{notice}</blockquote>
-                  {#if agreement}<p>{s.agreement}</p>
+                  {#if agreement}<p class="applied">{s.agreement}</p>
                     <blockquote lang={language}>{agreement}</blockquote>{/if}
                 </Disclosure>
               </div>

@@ -25,3 +25,9 @@
     {/each}
   {/snippet}
 </Loaded>
+
+<style>
+  blockquote {
+    white-space: pre-line;
+  }
+</style>

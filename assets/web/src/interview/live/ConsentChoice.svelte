@@ -49,6 +49,9 @@
     padding-inline-start: 1.625rem;
     font-size: 0.8125rem;
   }
+  blockquote {
+    white-space: pre-line;
+  }
   button {
     padding: 0;
     border: 0;
