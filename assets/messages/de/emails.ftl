@@ -88,14 +88,14 @@ email-test-note = Bewerbende müssen { $base_url } erreichen können, damit ihre
 ## Groups
 
 email-group-subject = Einladung zur Gruppe „{ $group }“
-email-group-text = { $coach } von { $organisation } lädt Sie ein, in der Gruppe „{ $group }“ für Vorstellungsgespräche zu üben. Ihre Antworten bleiben privat, bis Sie sie abgeben.
+email-group-text = { $coach } ({ $organisation }) lädt Sie ein, in der Gruppe „{ $group }“ für Vorstellungsgespräche zu üben. Ihre Antworten bleiben privat, bis Sie sie abgeben.
 email-group-button = Der Gruppe beitreten
 email-group-note = Falls Sie nicht beitreten möchten, können Sie diese E-Mail ignorieren.
 email-address-subject = Bitte bestätigen Sie Ihre E-Mail-Adresse
 email-address-body =
     Guten Tag,
 
-    diese Adresse wurde beim Beitritt zu einer Übungsgruppe von { $organisation } angegeben. Wenn Sie sie bestätigen, erhalten Sie Erinnerungen, erfahren von Kommentaren Ihres Coachs und können ein vergessenes Passwort zurücksetzen.
+    diese Adresse wurde beim Beitritt zu einer Übungsgruppe ({ $organisation }) angegeben. Wenn Sie sie bestätigen, erhalten Sie Erinnerungen, erfahren von Kommentaren Ihres Coachs und können ein vergessenes Passwort zurücksetzen.
 email-address-button = Adresse bestätigen
 email-address-note = Dieser Link ist { $days } Tage gültig. Falls Sie nicht beigetreten sind, ignorieren Sie diese E-Mail und leiten Sie sie nicht weiter.
 email-your-coach = Ihr Coach

@@ -4,22 +4,22 @@ template-application-confirmation-subject = Bitte schließen Sie Ihre Bewerbung 
 template-application-confirmation-text =
     Guten Tag,
 
-    es fehlt nur noch ein Schritt: Fügen Sie Ihren Lebenslauf hinzu, um Ihre Bewerbung an { $organisation } zu senden.
+    es fehlt nur noch ein Schritt: Fügen Sie Ihren Lebenslauf hinzu, um Ihre Bewerbung abzusenden.
 template-application-receipt-subject = Ihre Bewerbung ist eingegangen: { $position }
 template-application-receipt-text =
     Guten Tag { $name },
 
-    vielen Dank für Ihre Bewerbung bei { $organisation }. Wir prüfen Ihre Unterlagen sorgfältig und melden uns anschließend bei Ihnen.
+    vielen Dank für Ihre Bewerbung. Wir prüfen Ihre Unterlagen sorgfältig und melden uns anschließend bei Ihnen.
 template-booking-link-subject = Wählen Sie Ihren Gesprächstermin bei { $organisation }: { $interview }
 template-booking-link-text =
     Guten Tag { $name },
 
-    wir laden Sie herzlich zu einem Vorstellungsgespräch bei { $organisation } ein. Bitte wählen Sie einen Termin, der Ihnen passt.
+    wir laden Sie herzlich zu einem Vorstellungsgespräch ein. Bitte wählen Sie einen Termin, der Ihnen passt.
 template-invitation-subject = Vorstellungsgespräch bei { $organisation }: { $interview }
 template-invitation-text =
     Guten Tag { $name },
 
-    hiermit erhalten Sie die Einladung zu Ihrem Vorstellungsgespräch bei { $organisation }. Wir freuen uns auf Sie.
+    hiermit erhalten Sie die Einladung zu Ihrem Vorstellungsgespräch. Wir freuen uns auf Sie.
 template-update-subject = Änderung zu Ihrem Gespräch bei { $organisation }: { $interview }
 template-update-text =
     Guten Tag { $name },
@@ -53,11 +53,11 @@ template-on-hold-text =
     Mit freundlichen Grüßen
     { $sender }
     { $organisation }
-template-offer-subject = Zusage von { $organisation }: { $position }
+template-offer-subject = Ihr Angebot von { $organisation }: { $position }
 template-offer-text =
     Guten Tag { $name },
 
-    herzlichen Glückwunsch! Wir möchten Ihnen die Stelle „{ $position }“ bei { $organisation } anbieten.
+    herzlichen Glückwunsch! Wir möchten Ihnen die Stelle „{ $position }“ anbieten.
 
     Es war uns eine Freude, Sie kennenzulernen, und wir hoffen, Sie bald in unserem Team zu begrüßen. Mit den Einzelheiten melden wir uns in Kürze.
 
@@ -68,7 +68,7 @@ template-rejection-subject = Ihre Bewerbung bei { $organisation }: { $position }
 template-rejection-text =
     Guten Tag { $name },
 
-    vielen Dank für Ihr Interesse an der Stelle „{ $position }“ bei { $organisation }.
+    vielen Dank für Ihr Interesse an der Stelle „{ $position }“.
 
     Nach sorgfältiger Prüfung müssen wir Ihnen leider mitteilen, dass wir Ihre Bewerbung nicht weiter berücksichtigen können. Wir wissen Ihre Zeit und Mühe zu schätzen und wünschen Ihnen für Ihren weiteren Berufsweg alles Gute.
 
@@ -79,12 +79,12 @@ template-account-invitation-subject = Ihre Einladung zu Greenroom von { $organis
 template-account-invitation-text =
     Guten Tag { $name },
 
-    { $sender } hat Sie zu Greenroom eingeladen, der Plattform für Vorstellungsgespräche bei { $organisation }. Bitte legen Sie zunächst ein Passwort fest.
+    { $sender } hat Sie zu Greenroom eingeladen, unserer Plattform für Vorstellungsgespräche. Bitte legen Sie zunächst ein Passwort fest.
 template-password-reset-subject = Ihr Greenroom-Passwort zurücksetzen
 template-password-reset-text =
     Guten Tag { $name },
 
-    wir haben die Anfrage erhalten, das Passwort Ihres Kontos bei { $organisation } zurückzusetzen.
+    wir haben die Anfrage erhalten, das Passwort Ihres Greenroom-Kontos zurückzusetzen.
 
 ## Where staff start when they use no template, and when they close a position
 

@@ -46,8 +46,8 @@ email-declining = Si no puede asistir, indíquelo en la página «Hoy» de Green
 email-plan-changed = El plan de sus entrevistas ha cambiado y esta ya no es necesaria. Nos pondremos en contacto con usted para indicarle el siguiente paso.
 email-call-you = Recibirá una llamada de { $name }.
 email-call-you-on = Recibirá una llamada de { $name } en el { $phone }.
-email-call-please = Por favor, llame a { $candidate }.
-email-call-please-on = Por favor, llame a { $candidate } al { $phone }.
+email-call-please = Llame a { $candidate }.
+email-call-please-on = Llame a { $candidate } al { $phone }.
 email-call-other = { $name } llamará a { $candidate }.
 email-call-other-on = { $name } llamará a { $candidate } al { $phone }.
 email-call-send-number = Por favor, responda a este correo con su número de teléfono.
@@ -95,14 +95,14 @@ email-address-subject = Confirme su dirección de correo
 email-address-body =
     Buenos días:
 
-    Esta dirección se ha utilizado para unirse a un grupo de práctica de { $organisation }. Confírmela para recibir recordatorios y avisos de nuevos comentarios, y para poder restablecer su contraseña si la olvida.
+    Esta dirección se ha utilizado para unirse a un grupo de práctica ({ $organisation }). Confírmela para recibir recordatorios y avisos de nuevos comentarios, y para poder restablecer su contraseña si la olvida.
 email-address-button = Confirmar la dirección
 email-address-note = Este enlace es válido durante { $days } días. Si no se ha unido al grupo, ignore este correo y no lo reenvíe.
-email-your-coach = Su coach
+email-your-coach = Su orientador
 email-assignment-text = { $sender } le recuerda que tiene pendiente entregar «{ $title }».
 email-assignment-late = El plazo ha vencido, pero todavía puede hacerlo.
-email-assignment-button = Abrir la tarea
-email-review-subject = Tarea revisada: { $title }
+email-assignment-button = Abrir el ejercicio
+email-review-subject = Ejercicio revisado: { $title }
 email-review-text = { $sender } ha revisado sus respuestas de «{ $title }».
 email-review-button = Ver la revisión
 

@@ -19,7 +19,7 @@ export-other-interviews = Otras entrevistas
 export-location = Ubicación
 export-links = Enlaces
 export-other-fields = Otros campos
-export-kept = Tener en cuenta
+export-kept = En cartera
 
 ## In brackets after a heading that occurs twice
 
@@ -30,24 +30,24 @@ export-answer = respuesta
 
 export-removed-round = Ronda eliminada
 export-position-closed = Puesto cerrado
-export-application-page = Página de candidatura
-export-cv-upload = Carga de CV
+export-application-page = Página de inscripción
+export-cv-upload = Subida de CV
 export-submitted = { $submitted } de { $due }
 export-strong-no = No rotundo
 export-strong-yes = Sí rotundo
 export-next-round = Siguiente ronda
 export-on-hold = En espera
-export-rejected = Descartada
+export-rejected = Descarte
 export-offer = Oferta
 export-to-schedule = Por programar
 export-scheduled = Programada
 export-in-progress = En curso
-export-awaiting-scorecards = Fichas pendientes
+export-awaiting-scorecards = Faltan fichas
 export-awaiting-decision = Decisión pendiente
-export-passed = Todas las rondas superadas
-export-withdrawn = Retirada
+export-passed = Rondas superadas
+export-withdrawn = Renuncia
 export-no-show = No se presentó
 export-new = Nueva
-export-choosing-time = Eligiendo fecha
+export-choosing-time = Eligiendo hora
 export-hired = Contratación
 export-offer-declined = Oferta rechazada

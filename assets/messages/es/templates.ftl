@@ -4,22 +4,22 @@ template-application-confirmation-subject = Complete su candidatura: { $position
 template-application-confirmation-text =
     Buenos días:
 
-    Solo falta un paso: añada su CV para enviar su candidatura a { $organisation }.
+    Solo falta un paso: añada su CV para enviar su candidatura.
 template-application-receipt-subject = Hemos recibido su candidatura: { $position }
 template-application-receipt-text =
     Buenos días, { $name }:
 
-    Gracias por su interés en { $organisation }. Hemos recibido su candidatura y le escribiremos en cuanto la hayamos revisado.
+    Gracias por su interés. Hemos recibido su candidatura y le escribiremos en cuanto la hayamos revisado.
 template-booking-link-subject = Elija la fecha de su entrevista con { $organisation }: { $interview }
 template-booking-link-text =
     Buenos días, { $name }:
 
-    Nos complace proponerle una entrevista con { $organisation }. Por favor, elija el día y la hora que mejor le vengan.
+    Nos complace proponerle una entrevista. Por favor, elija el día y la hora que mejor le vengan.
 template-invitation-subject = Entrevista con { $organisation }: { $interview }
 template-invitation-text =
     Buenos días, { $name }:
 
-    Le enviamos la invitación a su entrevista con { $organisation }. Será un placer conversar con usted.
+    Le enviamos la invitación a su entrevista. Será un placer conversar con usted.
 template-update-subject = Cambios en su entrevista con { $organisation }: { $interview }
 template-update-text =
     Buenos días, { $name }:
@@ -57,7 +57,7 @@ template-offer-subject = Una oferta de { $organisation }: { $position }
 template-offer-text =
     Buenos días, { $name }:
 
-    ¡Enhorabuena! Nos gustaría ofrecerle el puesto de { $position } en { $organisation }.
+    ¡Enhorabuena! Nos gustaría ofrecerle el puesto de { $position }.
 
     Ha sido un placer conversar con usted y esperamos que se incorpore a nuestro equipo. En breve le comunicaremos los detalles.
 
@@ -68,7 +68,7 @@ template-rejection-subject = Su candidatura en { $organisation }: { $position }
 template-rejection-text =
     Buenos días, { $name }:
 
-    Gracias por su interés en el puesto de { $position } en { $organisation }.
+    Gracias por su interés en el puesto de { $position }.
 
     Tras valorar detenidamente su candidatura, lamentamos comunicarle que en esta ocasión no continuará en el proceso de selección. Le agradecemos el tiempo que nos ha dedicado y le deseamos mucho éxito en su búsqueda.
 
@@ -84,7 +84,7 @@ template-password-reset-subject = Restablezca su contraseña de Greenroom
 template-password-reset-text =
     Buenos días, { $name }:
 
-    Hemos recibido una solicitud para restablecer la contraseña de su cuenta en { $organisation }.
+    Hemos recibido una solicitud para restablecer la contraseña de su cuenta de Greenroom.
 
 ## Where staff start when they use no template, and when they close a position
 

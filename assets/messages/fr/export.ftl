@@ -19,7 +19,7 @@ export-other-interviews = Autres entretiens
 export-location = Lieu
 export-links = Liens
 export-other-fields = Autres champs
-export-kept = À garder en vue
+export-kept = Vivier
 
 ## In brackets after a heading that occurs twice
 
@@ -28,26 +28,26 @@ export-answer = réponse
 
 ## Cells
 
-export-removed-round = Étape supprimée
+export-removed-round = Étape retirée
 export-position-closed = Poste clôturé
 export-application-page = Page de candidature
 export-cv-upload = Import de CV
 export-submitted = { $submitted } sur { $due }
-export-strong-no = Non, nettement
-export-strong-yes = Oui, nettement
+export-strong-no = Non, clairement
+export-strong-yes = Oui, clairement
 export-next-round = Étape suivante
 export-on-hold = En attente
 export-rejected = Refus
-export-offer = Offre
+export-offer = Proposition
 export-to-schedule = À planifier
 export-scheduled = Planifié
 export-in-progress = En cours
 export-awaiting-scorecards = Grilles attendues
 export-awaiting-decision = Décision attendue
-export-passed = Toutes les étapes réussies
+export-passed = Étapes réussies
 export-withdrawn = Désistement
 export-no-show = Absence
 export-new = Nouveau
 export-choosing-time = Choix du créneau
 export-hired = Embauche
-export-offer-declined = Offre déclinée
+export-offer-declined = Proposition déclinée

@@ -4,22 +4,22 @@ template-application-confirmation-subject = Finalisez votre candidature : { $po
 template-application-confirmation-text =
     Bonjour,
 
-    Il ne reste qu’une étape : ajoutez votre CV pour envoyer votre candidature à { $organisation }.
+    Il ne reste qu’une étape : ajoutez votre CV pour envoyer votre candidature.
 template-application-receipt-subject = Nous avons bien reçu votre candidature : { $position }
 template-application-receipt-text =
     Bonjour { $name },
 
-    Nous avons bien reçu votre candidature et vous remercions de l’intérêt que vous portez à { $organisation }. Nous reviendrons vers vous dès que nous l’aurons étudiée.
+    Nous avons bien reçu votre candidature et vous remercions de l’intérêt que vous nous portez. Nous reviendrons vers vous dès que nous l’aurons étudiée.
 template-booking-link-subject = Choisissez votre créneau d’entretien avec { $organisation } : { $interview }
 template-booking-link-text =
     Bonjour { $name },
 
-    Nous avons le plaisir de vous proposer un entretien avec { $organisation }. Merci de choisir le créneau qui vous convient.
+    Nous avons le plaisir de vous proposer un entretien. Merci de choisir le créneau qui vous convient.
 template-invitation-subject = Entretien avec { $organisation } : { $interview }
 template-invitation-text =
     Bonjour { $name },
 
-    Voici votre invitation à un entretien avec { $organisation }. Nous nous réjouissons d’échanger avec vous.
+    Voici votre invitation à un entretien. Nous nous réjouissons d’échanger avec vous.
 template-update-subject = Modification de votre entretien avec { $organisation } : { $interview }
 template-update-text =
     Bonjour { $name },
@@ -57,7 +57,7 @@ template-offer-subject = { $organisation } vous propose un poste : { $position 
 template-offer-text =
     Bonjour { $name },
 
-    Félicitations ! Nous souhaitons vous proposer le poste « { $position } » chez { $organisation }.
+    Félicitations ! Nous souhaitons vous proposer le poste « { $position } ».
 
     Nous avons beaucoup apprécié nos échanges et espérons vous compter bientôt parmi nous. Nous vous contacterons très prochainement pour préciser les modalités.
 
@@ -68,7 +68,7 @@ template-rejection-subject = Votre candidature chez { $organisation } : { $posi
 template-rejection-text =
     Bonjour { $name },
 
-    Nous vous remercions de l’intérêt que vous avez porté au poste « { $position } » chez { $organisation }.
+    Nous vous remercions de l’intérêt que vous avez porté au poste « { $position } ».
 
     Après un examen attentif, nous sommes au regret de ne pas pouvoir donner une suite favorable à votre candidature. Nous sommes sensibles au temps que vous y avez consacré et vous souhaitons une pleine réussite dans vos recherches.
 
@@ -84,7 +84,7 @@ template-password-reset-subject = Réinitialisez votre mot de passe Greenroom
 template-password-reset-text =
     Bonjour { $name },
 
-    Nous avons reçu une demande de réinitialisation du mot de passe de votre compte chez { $organisation }.
+    Nous avons reçu une demande de réinitialisation du mot de passe de votre compte Greenroom.
 
 ## Where staff start when they use no template, and when they close a position
 
