@@ -118,7 +118,7 @@
       message={shown}
       placeholders={template.placeholders}
       errors={form.errors}
-      rows={12}
+      rows={untranslated ? 8 : 12}
       onedit={edit}
     />
     {#if draft && !isSame(draft.base, template.current)}
