@@ -1,6 +1,6 @@
 ### The parts of emails that cannot be edited. A message whose id ends in "-text" follows the greeting.
 
-## Details. A label's words have room for about 14 letters.
+## Details. A label's words have room for about 12 letters.
 
 email-position = Poste
 email-round = Étape

@@ -7,7 +7,7 @@ use std::sync::LazyLock;
 
 use axum::Json;
 use axum::extract::State;
-use axum::http::Extensions;
+use axum::http::{Extensions, HeaderMap};
 use greenroom_auth::cluster_secrets::group_link;
 use greenroom_auth::password::check_strength;
 use greenroom_auth::rate_limiter::applications::with_plain_domain;
@@ -16,8 +16,10 @@ use greenroom_cluster::fresh;
 use greenroom_domain::group::{Group, GroupCommand, invalid_link};
 use greenroom_domain::id::PersonId;
 use greenroom_domain::joining::JoiningCommand;
+use greenroom_domain::language::LocaleCommand;
 use greenroom_domain::limit::pools;
 use greenroom_domain::refusal::Refusal;
+use greenroom_domain::schema_version::LANGUAGES;
 use greenroom_domain::text_validation::{self, Email};
 use greenroom_http::connection::{client_ip, info};
 use greenroom_http::error::ApiError;
@@ -98,6 +100,7 @@ pub(crate) async fn check(
 pub(crate) async fn create(
     State(app): State<SharedApp>,
     extensions: Extensions,
+    headers: HeaderMap,
     write: WriteRequest<JoinAccountBody>,
 ) -> Result<Reply<SignInResponse>, ApiError> {
     let write = write.without_key();
@@ -120,6 +123,12 @@ pub(crate) async fn create(
         let password_hash = app.passwords.hash(write.body.password.clone()).await?;
         let create = JoiningCommand::CreateAccount { person, display_name, email, password_hash };
         write.staged.before(create.into());
+        // The confirmation email may be sent before the web app has reported its language.
+        if app.has_schema(LANGUAGES).await? {
+            let language = crate::language::of_reader(&app, &write.caller, &headers).await?;
+            let language = language.code().to_owned();
+            write.staged.before(LocaleCommand::ReportBrowser { person, language }.into());
+        }
         sync_email_setting(&app).await?;
         rate_limit::new_account(&app, from)?;
         let joined = join(&app, &write, &group, person).await;

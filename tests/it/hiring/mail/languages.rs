@@ -1,10 +1,11 @@
 //! The language of emails, templates, calendars and a position's export.
 
+use hyper::Method;
 use serde_json::json;
 
 use super::{email, invite, schedule, schedule_in, turn_on};
 use crate::api::{items, text};
-use crate::org::{ADMIN, Org};
+use crate::org::{ADMIN, Org, PASSWORD};
 
 const TEMPLATES: &str = "/api/v1/email-templates";
 
@@ -87,4 +88,17 @@ async fn each_language_has_its_templates_and_the_general_ones_keep_applying() {
     reset["language"] = json!("de");
     put("account_invitation", reset).await.ok(200);
     assert_eq!(german().await["current"], shown["default"]);
+}
+
+#[tokio::test]
+async fn first_email_to_a_new_group_member_follows_their_browser() {
+    let org = Org::start().await;
+    let smtp = turn_on(&org).await;
+    let group = org.admin.api.post("/api/v1/groups", json!({"name": "Spring"})).await.ok(201);
+    let url = text(&group["join_url"]);
+    let body = json!({"token": url.split_once('#').unwrap().1, "display_name": "Kim",
+        "email": "kim@example.org", "password": PASSWORD});
+    let join = org.node.api().call(Method::POST, "/api/v1/groups/join/account");
+    join.header("accept-language", "fr-CH").json(&body).send().await.ok(200);
+    assert_has(&email(&smtp, "kim@example.org", 1).await, &["Subject: Confirmez votre adresse"]);
 }
