@@ -42,6 +42,7 @@
   }
   div {
     display: flex;
+    flex-wrap: wrap;
     border-radius: var(--round);
     background: var(--sunken);
   }

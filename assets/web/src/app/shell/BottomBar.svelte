@@ -47,7 +47,9 @@
     inset-inline: 0;
     z-index: 10;
     display: grid;
-    grid-auto-columns: minmax(0, 1fr);
+    /* A long label takes room from the short ones, and wraps only if there is none. */
+    grid-auto-columns: auto;
+    column-gap: var(--s1);
     grid-auto-flow: column;
     height: var(--bottom-bar);
     padding-inline: var(--s2);
@@ -71,6 +73,10 @@
     color: var(--ink-soft);
     font-size: 0.75rem;
     font-weight: 500;
+    line-height: 1.1;
+    text-align: center;
+    overflow-wrap: anywhere;
+    hyphens: auto;
     text-decoration: none;
     cursor: pointer;
   }
