@@ -270,6 +270,7 @@
       order: 1;
       font-size: var(--small);
     }
+    .plain bdi,
     .detail:not(.time) span {
       max-width: 50cqi;
     }

@@ -94,8 +94,10 @@
 <style>
   .notices {
     --s6: 0rem;
+    position: relative;
+    z-index: 1;
     flex: none;
-    max-height: 65%;
+    max-height: 80%;
     overflow-y: auto;
   }
   .notices > :global(:not(.still)) {
