@@ -19,4 +19,4 @@ notice-retention = { $days ->
 }
 notice-rights = Sie können von { $organisation } eine Kopie Ihrer Daten sowie deren Berichtigung oder Löschung verlangen.
 notice-other-positions = Ich möchte auch für andere Stellen berücksichtigt werden
-notice-other-positions-about = Werden Sie in ein anderes Auswahlverfahren aufgenommen, bleiben Ihr Lebenslauf und Ihre Kontaktdaten so lange gespeichert wie die Bewerbungen auf diese Stelle.
+notice-other-positions-about = Werden Sie in ein anderes Auswahlverfahren aufgenommen, bleiben Ihr Lebenslauf und Ihre Kontaktdaten so lange gespeichert wie die Bewerbungen in jenem Verfahren.

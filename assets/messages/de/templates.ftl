@@ -19,7 +19,7 @@ template-invitation-subject = Vorstellungsgespräch bei { $organisation }: { $in
 template-invitation-text =
     Guten Tag { $name },
 
-    hiermit erhalten Sie die Einladung zu Ihrem Vorstellungsgespräch. Wir freuen uns auf Sie.
+    gern laden wir Sie zum folgenden Vorstellungsgespräch ein. Wir freuen uns auf Sie.
 template-update-subject = Änderung zu Ihrem Gespräch bei { $organisation }: { $interview }
 template-update-text =
     Guten Tag { $name },
