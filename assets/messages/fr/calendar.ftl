@@ -11,4 +11,4 @@ calendar-details-personal = Consultez les détails avec votre lien personnel. Me
 calendar-details = Pour consulter les détails :
 calendar-feed = Entretiens
 calendar-feed-incomplete = Entretiens (liste incomplète)
-calendar-feed-omitted = Cet agenda est incomplet. Autres entretiens dans Greenroom : { $omitted }.
+calendar-feed-omitted = Ce calendrier est incomplet. Autres entretiens dans Greenroom : { $omitted }.

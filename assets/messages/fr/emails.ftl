@@ -42,7 +42,7 @@ email-open-interview = Accéder à l’entretien
 email-view-details = Voir les détails
 email-personal-link = Aucun compte n’est nécessaire. Ce lien vous est personnel, merci de ne pas le partager.
 email-preparation = Ouvrez le lien à l’avance pour savoir quelles données sont conservées, ou pour demander du temps supplémentaire ou un autre aménagement. Pour toute autre question, répondez à cet e-mail.
-email-declining = En cas d’empêchement, déclinez l’entretien sur la page « Aujourd’hui » de Greenroom. Le décliner dans votre agenda ne prévient pas l’équipe de recrutement.
+email-declining = En cas d’empêchement, déclinez l’entretien sur la page « Aujourd’hui » de Greenroom. Le décliner dans votre calendrier ne prévient pas l’équipe de recrutement.
 email-plan-changed = Le déroulement de vos entretiens a changé et celui-ci n’est plus nécessaire. Nous vous contacterons au sujet de la prochaine étape.
 email-call-you = { $name } vous appellera.
 email-call-you-on = { $name } vous appellera au { $phone }.
@@ -80,7 +80,7 @@ email-sign-on-button = Se connecter
 email-reset-button = Choisir un nouveau mot de passe
 email-reset-hour = Ce lien à usage unique est valable une heure.
 email-reset-week = Ce lien à usage unique est valable 7 jours.
-email-reset-unexpected = Si vous ne l’attendiez pas, ignorez cet e-mail : votre mot de passe n’a pas changé.
+email-reset-unexpected = Si vous n’attendiez pas cet e-mail, ignorez-le : votre mot de passe n’a pas changé.
 email-test-subject = E-mail de test de Greenroom
 email-test-body = Greenroom peut envoyer des e-mails. Vous avez demandé ce test sur la page « Intégrations ».
 email-test-note = Les candidats doivent pouvoir accéder à { $base_url } pour utiliser leurs liens.
@@ -88,7 +88,7 @@ email-test-note = Les candidats doivent pouvoir accéder à { $base_url } pour u
 ## Groups
 
 email-group-subject = Rejoignez le groupe « { $group } »
-email-group-text = { $coach } ({ $organisation }) vous invite à vous entraîner aux entretiens d’embauche dans le groupe « { $group } ». Vos réponses restent privées tant que vous ne les avez pas remises.
+email-group-text = { $coach } ({ $organisation }) vous invite à vous entraîner aux entretiens d’embauche dans le groupe « { $group } ». Vos réponses restent privées tant que vous ne les avez pas rendues.
 email-group-button = Rejoindre le groupe
 email-group-note = Si vous ne souhaitez pas rejoindre ce groupe, ignorez cet e-mail.
 email-address-subject = Confirmez votre adresse e-mail
@@ -99,12 +99,12 @@ email-address-body =
 email-address-button = Confirmer l’adresse
 email-address-note = Ce lien est valable { $days } jours. Si vous n’avez pas rejoint ce groupe, ignorez cet e-mail et ne le transférez pas.
 email-your-coach = Votre coach
-email-assignment-text = { $sender } vous rappelle de remettre « { $title } ».
+email-assignment-text = { $sender } vous rappelle de rendre « { $title } ».
 email-assignment-late = L’échéance est passée, mais vous pouvez encore le faire.
 email-assignment-button = Ouvrir l’exercice
-email-review-subject = Retour de votre coach : { $title }
+email-review-subject = Relecture de votre coach : { $title }
 email-review-text = { $sender } a relu vos réponses pour « { $title } ».
-email-review-button = Voir le retour
+email-review-button = Voir la relecture
 
 ## Screening
 
@@ -117,7 +117,7 @@ email-applicants-text =
         [one] Vous avez une nouvelle candidature à examiner pour le poste « { $title } ».
        *[other] Vous avez { $count } nouvelles candidatures à examiner pour le poste « { $title } ».
     }
-email-applicants-button = Examiner les candidatures
+email-applicants-button = Trier les candidatures
 email-applicants-note = Tant que des candidatures sont en attente, vous recevez au plus un e-mail de ce type par jour.
 
 ## Urgent tasks
@@ -134,7 +134,7 @@ task-no-time-text = Cette personne attend que vous lui proposiez d’autres cré
 task-withdrawal-subject = { $name } a retiré sa candidature
 task-withdrawal-text = Ses éventuels entretiens à venir pour ce poste sont annulés.
 task-message-subject = { $name } a envoyé un message avant son entretien
-task-message-text = Cette personne a écrit dans la messagerie de l’entretien et attend peut-être une réponse. Par souci de confidentialité, son message ne figure pas dans cet e-mail.
+task-message-text = Cette personne a écrit dans le chat de l’entretien et attend peut-être une réponse. Par souci de confidentialité, son message ne figure pas dans cet e-mail.
 task-message-button = Lire le message
 task-declined-subject = { $name } a décliné un entretien
 task-declined-text = Merci de choisir quelqu’un pour prendre sa place. Vos tâches indiquent qui est disponible. La personne qui postule n’a pas été prévenue et conserve son créneau et son lien.
@@ -143,9 +143,9 @@ task-vacancy-subject = Un évaluateur est à remplacer pour un entretien
 task-vacancy-text = L’un des évaluateurs n’est plus disponible. Vos tâches indiquent les entretiens concernés et les personnes disponibles. Les candidats conservent leur créneau et leur lien.
 task-unstaffed-subject = Réservation impossible : il ne reste aucun évaluateur
 task-unstaffed-text = Merci d’ajouter un évaluateur à cette étape. Les liens de réservation déjà envoyés proposeront alors de nouveau des créneaux.
-task-calendar-subject = Impossible de lire votre agenda
-task-calendar-text = Les candidats risquent de se voir proposer des créneaux où vous n’êtes pas disponible. Au bout d’un jour, aucun créneau avec vous ne sera plus proposé. Merci de vérifier le lien de votre agenda.
-task-calendar-button = Vérifier mon agenda
+task-calendar-subject = Impossible de lire votre calendrier
+task-calendar-text = Les candidats risquent de se voir proposer des créneaux où vous n’êtes pas disponible. Au bout d’un jour, aucun créneau avec vous ne sera plus proposé. Merci de vérifier le lien de votre calendrier.
+task-calendar-button = Vérifier mon calendrier
 task-hours-subject = Indiquez vos disponibilités pour les entretiens
 task-hours-text = Une personne a été invitée à choisir un créneau d’entretien. Elle ne pourra pas réserver avec vous tant que vous n’aurez pas indiqué vos disponibilités hebdomadaires.
 task-hours-button = Indiquer mes disponibilités

@@ -2,7 +2,7 @@
 
 page-description = Planifiez, passez et préparez vos entretiens.
 page-needs-javascript = Greenroom a besoin de JavaScript, qui est désactivé dans ce navigateur.
-page-careers-title = Postes à pourvoir
+page-careers-title = Offres d’emploi
 page-careers-description = Postes à pourvoir chez { $organisation }
 page-drill-title = Test de restauration
 page-drill-text = Ceci est une copie de test : elle n’envoie aucun e-mail et ne contacte personne.
@@ -10,13 +10,13 @@ page-drill-text = Ceci est une copie de test : elle n’envoie aucun e-mail et 
 default-interview-title = Entretien
 default-phone-screen-title = Entretien téléphonique
 
-consent-text = J’accepte que ce que je dis et écris pendant cet entretien soit conservé sous forme de texte et analysé sur le propre serveur de cette organisation, afin que mes interlocuteurs puissent évaluer mes réponses. Si je refuse, seuls leurs notes, les messages du chat et le code sont conservés. Je peux changer d’avis à tout moment.
+consent-text = J’accepte que ce que je dis et écris pendant cet entretien soit conservé sous forme de texte et analysé sur le propre serveur de cette organisation, afin que mes interlocuteurs puissent évaluer mes réponses. Si je refuse, seuls les messages du chat, le code et les notes de mes interlocuteurs sont conservés. Je peux changer d’avis à tout moment.
 
-notice-stores = { $organisation } conserve votre nom, votre adresse e-mail, votre numéro de téléphone, votre CV et vos réponses pour étudier votre candidature. Rien n’est enregistré avant son envoi, et aucune candidature n’est refusée automatiquement.
+notice-stores = { $organisation } conserve votre nom, votre adresse e-mail, votre numéro de téléphone, votre CV et vos réponses pour étudier votre candidature. Rien n’est enregistré tant que vous ne l’avez pas envoyée, et aucune candidature n’est refusée automatiquement.
 notice-retention = { $days ->
     [one] Votre candidature est supprimée un jour après la clôture du recrutement.
    *[other] Votre candidature est supprimée { $days } jours après la clôture du recrutement.
 }
 notice-rights = Vous pouvez demander à { $organisation } une copie de vos données, leur rectification ou leur effacement.
-notice-other-positions = J’accepte que ma candidature soit étudiée pour d’autres postes
-notice-other-positions-about = Si elle est ajoutée à un autre poste, votre CV et vos coordonnées sont conservés aussi longtemps que les candidatures à ce poste.
+notice-other-positions = J’accepte que ma candidature soit aussi étudiée pour d’autres postes
+notice-other-positions-about = Si votre candidature est reprise pour un autre poste, votre CV et vos coordonnées sont conservés aussi longtemps que les candidatures à ce poste.

@@ -101,7 +101,7 @@ template-closing-subject = Votre candidature : { $position }
 template-closing-text =
     Bonjour { $name },
 
-    Nous vous remercions de l’intérêt que vous avez porté au poste « { $position } ». Ce recrutement étant désormais clos, nous ne pouvons malheureusement pas donner suite à votre candidature, et il n’y aura plus d’entretien.
+    Nous vous remercions de l’intérêt que vous avez porté au poste « { $position } ». Ce recrutement étant désormais clos, nous ne pouvons malheureusement pas donner suite à votre candidature. Tout entretien à venir est annulé.
 
     Merci pour le temps que vous nous avez accordé. N’hésitez pas à postuler à nos prochaines offres.
 
