@@ -6,7 +6,7 @@
     name: string;
     label: string;
     value: Value;
-    options: readonly { value: Value; label: string }[];
+    options: readonly { value: Value; label: string; lang?: string }[];
     about?: string;
     error?: string | undefined;
     hideLabel?: boolean;
@@ -25,7 +25,7 @@
   {#snippet children(wiring)}
     <select {...wiring} class="input" {disabled} bind:value={() => value, choose}>
       {#each options as option (option.value)}
-        <option value={option.value}>{option.label}</option>
+        <option value={option.value} lang={option.lang}>{option.label}</option>
       {/each}
     </select>
   {/snippet}

@@ -37,7 +37,11 @@
             hideLabel
             options={[
               { value: '' as const, label: s.ofBrowser },
-              ...all.map(({ language }) => ({ value: language, label: nativeName(language) })),
+              ...all.map(({ language }) => ({
+                value: language,
+                label: nativeName(language),
+                lang: language,
+              })),
             ]}
             error={form.errors['language']}
             bind:value={chosen}
