@@ -1,33 +1,24 @@
 // A newcomer in `greenroom demo`, with no model: stored feedback, CV consistency and a kit's copy.
 import assert from 'node:assert/strict';
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { createInterface } from 'node:readline';
 import { after, before } from 'node:test';
 import { Browser } from './browser.mjs';
+import { Demo } from './demo.mjs';
 import { button, see, story } from './hiring.mjs';
 
 const pages = {};
 const step = story(pages);
-let demo;
+const demo = new Demo();
 let browser;
 let report;
 
 before(async () => {
-  const variables = Object.entries(process.env).filter(([name]) => !name.startsWith('GREENROOM_'));
-  const options = { env: Object.fromEntries(variables), stdio: ['ignore', 'pipe', 'inherit'] };
-  demo = spawn(process.env.GREENROOM_BIN, ['demo'], options);
-  for await (const line of createInterface({ input: demo.stdout })) {
-    report = /http\S+\/reports\/\S+/.exec(line)?.[0];
-    if (report) break;
-  }
-  assert.ok(report, 'the demo printed no report');
+  report = await demo.start();
   browser = await Browser.open(report);
 });
 
 after(async () => {
   await browser?.close();
-  if (demo?.kill('SIGINT')) await once(demo, 'exit');
+  await demo.stop();
 });
 
 async function enter(role, path) {
