@@ -212,7 +212,7 @@ pub fn external_user(
 
 /// The `email` claim, verified or not. An issuer cannot claim another account's placeholder.
 fn email(claims: &ExternalClaims) -> Option<Email> {
-    let email = Email::asserted("email", claims.get("email")?.as_str()?).ok()?;
+    let email = Email::new("email", claims.get("email")?.as_str()?).ok()?;
     (!is_placeholder(&email)).then_some(email)
 }
 

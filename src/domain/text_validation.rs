@@ -19,13 +19,7 @@ pub struct Email(String);
 impl Email {
     /// Accepts anything that a mail server might; only sending an email can prove more.
     pub fn new(field: &str, text: &str) -> Result<Email, FieldError> {
-        Email::asserted(field, &Email::normalize(text))
-    }
-
-    /// An address from an identity provider. Its letters are not corrected: a look-alike of another
-    /// person's address must not open their account.
-    pub fn asserted(field: &str, text: &str) -> Result<Email, FieldError> {
-        let text = Email::lower_case(text);
+        let text = Email::normalize(text);
         let good = text.len() <= limit::EMAIL_BYTES_MAX
             && !text.chars().any(|c| c.is_whitespace() || !is_visible(c) && !is_mark(c))
             && text.split_once('@').is_some_and(|(local, host)| {
@@ -44,17 +38,24 @@ impl Email {
 
     /// The text as an address is stored: in lower case, and without direction marks and other
     /// invisible format characters, which come along when an address is copied.
+    pub fn normalize(text: &str) -> String {
+        let is_format = |c: char| c.general_category() == GeneralCategory::Format;
+        text.replace(is_format, "").trim().to_lowercase()
+    }
+
+    /// The address that was meant. Use it only where the user is shown the correction, because an
+    /// account may be stored under the other spelling.
     ///
     /// Full-width characters become ASCII, and the Turkish `İ` becomes `i`. Unicode's lower case of
     /// it keeps a combining dot, which would name another domain.
-    pub fn normalize(text: &str) -> String {
+    pub fn corrected(text: &str) -> String {
         let narrow = |c: char| match c {
             '！'..='～' => char::from_u32(u32::from(c) - 0xFEE0).unwrap_or(c),
             '。' | '｡' => '.',
             _ => c,
         };
         let mut normal = String::new();
-        for c in Email::lower_case(text).chars().map(narrow) {
+        for c in Email::normalize(text).chars().map(narrow) {
             if c != '\u{307}' || !normal.ends_with('i') {
                 normal.push(c);
             }
@@ -62,14 +63,9 @@ impl Email {
         normal
     }
 
-    /// Whether [`Email::normalize`] changes more than case and invisible characters.
+    /// Whether [`Email::corrected`] changes more than case and invisible characters.
     pub fn is_corrected(text: &str) -> bool {
-        Email::normalize(text) != Email::lower_case(text)
-    }
-
-    fn lower_case(text: &str) -> String {
-        let is_format = |c: char| c.general_category() == GeneralCategory::Format;
-        text.replace(is_format, "").trim().to_lowercase()
+        Email::corrected(text) != Email::normalize(text)
     }
 
     /// The address.
@@ -228,10 +224,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn typed_email_is_corrected_but_an_asserted_one_is_not() {
+    fn an_address_is_corrected_only_on_request() {
         for typed in ["İDA@MAİL.ORG", "Ｉｄａ@mail。org"] {
-            assert_eq!(Email::new("email", typed).unwrap().as_str(), "ida@mail.org");
-            assert_eq!(Email::asserted("email", typed).unwrap().as_str(), typed.to_lowercase());
+            assert_eq!(Email::corrected(typed), "ida@mail.org");
+            assert_eq!(Email::new("email", typed).unwrap().as_str(), typed.to_lowercase());
         }
     }
 

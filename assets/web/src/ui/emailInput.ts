@@ -1,7 +1,7 @@
 // The attributes of an input for an email address. With `type="email"`, browsers send another
 // domain than they show: `MAİL.org` becomes `xn--mail-swc.org`.
 
-// Makes the server's corrections while the user types, so that the field shows what is stored.
+// Corrects letters as a list's preview does, while the user types, so that they see it.
 function correct(event: Event & { currentTarget: HTMLInputElement }): void {
   const input = event.currentTarget;
   // An older account may have such characters in its address.

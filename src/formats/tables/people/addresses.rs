@@ -42,7 +42,7 @@ pub fn deliverable(text: &str) -> Result<Email, String> {
 }
 
 fn unwrapped(text: &str) -> String {
-    let text = Email::normalize(text);
+    let text = Email::corrected(text);
     let text = text.trim_start_matches(WRAPPERS);
     let text = match text.strip_prefix("mailto:") {
         Some(link) => link.split('?').next().unwrap_or(link),
