@@ -138,6 +138,15 @@ fn unknown_headings_get_a_guess_and_a_choice() {
 }
 
 #[test]
+fn other_columns_of_an_english_list_are_not_taken_for_names_or_phones() {
+    for header in ["Name,Username,Email,SSN", "First,School,Email,Reference"] {
+        let list = list(&format!("{header}\nAda,aking,aking@x.org,012-34-5678"));
+        assert_eq!(summary(&list), "Ada <aking@x.org>", "{header}");
+        assert_eq!(list.rows[0].phone, None);
+    }
+}
+
+#[test]
 fn a_corrected_or_unusual_address_is_reported() {
     for (written, email) in [
         ("İDA@MAİL.ORG", "ida@mail.org"),

@@ -229,6 +229,7 @@ fn a_label_inside_a_row_starts_a_turn_and_other_colons_do_not() {
 #[test]
 fn a_rare_label_is_a_speaker_only_if_it_is_written_like_the_others() {
     let french = "Zoé Roy : Et vous ?\nLuc Petit : Je relis.\n@\nZoé Roy : Bien.\nLuc Petit : Oui.";
+    let english = "Ann Lee: Are you there?\nBob Ray: Yes.\n@\nAnn Lee: Good.\nBob Ray: Go on.";
     let chinese = "王芳：你怎么交班？\n李明：逐项核对。\n@\n王芳：结果呢？\n李明：很好。";
     for (text, row, speakers) in [
         (french, "Mon principe : tout noter.", 2),
@@ -237,6 +238,7 @@ fn a_rare_label_is_a_speaker_only_if_it_is_written_like_the_others() {
         (french, "Ana Gil : Bonjour.", 3),
         (french, "Ana : Bonjour.", 3),
         (french, "iPhone de marc : Vous m’entendez ?", 3),
+        (english, "Sam: yes, agreed.", 3),
         (chinese, "我的做法：先看记录。", 2),
         (chinese, "欧阳文：你好。", 3),
     ] {

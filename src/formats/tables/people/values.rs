@@ -29,7 +29,9 @@ pub(super) fn is_phone(cell: &str) -> bool {
 pub(super) fn has_dialling_code(cell: &str) -> bool {
     let cell = fold(cell.trim_start_matches('\''));
     let digits = cell.chars().filter(char::is_ascii_digit).count();
-    is_phone(&cell) && cell.starts_with(['+', '0', '(']) && (9..cell.len()).contains(&digits)
+    // US social security numbers and postcodes have nine digits, and may start with 0.
+    let least = if cell.starts_with('0') && cell.contains('-') { 10 } else { 9 };
+    is_phone(&cell) && cell.starts_with(['+', '0', '(']) && (least..cell.len()).contains(&digits)
 }
 
 /// Whether a text is Chinese, Japanese or Korean, where a full name needs no space.

@@ -17,6 +17,8 @@ const EXTRA_CHARS_MAX: usize = 3;
 pub(super) struct LabelStyle {
     /// Whether nearly all of them start with a capital, where the script has capitals.
     starts_sentences: bool,
+    /// English lead-ins are known, so there a single capitalised word may be a name.
+    is_english: bool,
     /// The characters of the longest label.
     chars_max: usize,
 }
@@ -27,7 +29,9 @@ impl LabelStyle {
         turns.iter().find(|(label, _)| *label != turns[0].0)?;
         let continued = turns.iter().filter(|(_, text)| is_lower_case(text)).count();
         let chars_max = turns.iter().map(|(label, _)| label.chars().count()).max()?;
-        Some(LabelStyle { starts_sentences: continued * 10 < turns.len(), chars_max })
+        let mut words = turns.iter().flat_map(|(_, text)| text.split(' '));
+        let is_english = words.any(|word| is_listed("the you your and with", word));
+        Some(LabelStyle { starts_sentences: continued * 10 < turns.len(), is_english, chars_max })
     }
 
     /// Whether a label is rather the start of a sentence.
@@ -38,9 +42,9 @@ impl LabelStyle {
                 || UNSPACED_PROSE.split(' ').any(|word| name.contains(word));
         }
         let first = name.split(' ').next().unwrap_or_default();
-        let is_full_name = first != name && is_proper_name(name);
+        let is_name = (first != name || self.is_english) && is_proper_name(name);
         is_listed(OPENERS, &first.to_lowercase())
-            || self.starts_sentences && is_lower_case(text) && !is_full_name
+            || self.starts_sentences && is_lower_case(text) && !is_name
     }
 }
 

@@ -67,14 +67,16 @@ impl Table<'_> {
         let email = mapping.fields.iter().position(|field| *field == Email).unwrap_or(0);
         let confirmed = beside.iter().find(|n| self.relate(email, **n, resembles));
         // The English and German headings of names are known, so an unknown one is something else.
-        let is_likely = field != Name && !fold(self.heading(half)).contains("name");
+        let heading = fold(self.heading(half));
+        let is_known = ["name", "first", "last"].iter().any(|word| heading.contains(word));
+        let is_likely = field != Name;
         let with = |column: &usize| vec![(half, field), (*column, missing)];
         let best = confirmed.or(beside.first().filter(|_| is_likely)).map(with);
         // A patronymic may come between the first and the last name.
         let first = half.checked_sub(2).filter(|n| field == LastName && fits(n) && fits(&before));
         let three = first.map(|n| vec![(n, FirstName), (before, MiddleName), (half, LastName)]);
         let is_confirmed = first.is_some_and(|n| self.relate(email, n, resembles));
-        let best = if is_confirmed { three.clone() } else { best };
+        let best = if is_confirmed { three.clone() } else { best }.filter(|_| !is_known);
         let others = beside.iter().map(with).chain(three);
         let readings = best.into_iter().chain([vec![(half, field)]]).chain(others);
         self.ask_for_name(readings, mapping);
