@@ -67,6 +67,8 @@ pub fn is_foreign(engine: &Engine, text: &str) -> bool {
     {
         return true;
     }
+    let chars: Vec<char> = document.text.chars().collect();
+    let is_list = text.matches(',').count() * 2 > document.tokens.len();
     let (mut words, mut english, mut unknown, mut plain, mut marked) = (0, 0, 0, 0, 0);
     for sentence in &document.sentences {
         for (at, token) in document.tokens[sentence.clone()].iter().enumerate() {
@@ -74,7 +76,10 @@ pub fn is_foreign(engine: &Engine, text: &str) -> bool {
             if token.number || SHARED.has(word) {
                 continue;
             }
-            let is_marked = (at == 0 || !token.capital) && is_marker(token, word);
+            // English lists have acronyms and loan words: "ES modules", "sauté, purée".
+            let written = &chars[token.from as usize..token.to as usize];
+            let is_term = written.iter().all(|c| c.is_uppercase()) || is_list && !word.is_ascii();
+            let is_marked = (at == 0 || !token.capital) && !is_term && is_marker(token, word);
             let is_function = token.bits.any(WordClass::FUNCTION);
             let is_unknown = is_marked || !is_function && !engine.learned().knows(token.stem);
             words += 1;
@@ -113,6 +118,7 @@ mod tests {
         let foreign = "Ich bin sehr belastbar.|Keine Ahnung.|J’aime travailler en équipe.|\
             Soy muy organizada.|不知道|Olen työskennellyt sairaanhoitajana viisi vuotta.";
         let english = "No.|Rio de Janeiro.|kubectl, nginx, grafana, redis, etcd|θ = π|\
+            DES, AES, RSA, Blowfish.|ES modules, Webpack, Vite.|Sauté, flambé, braise, purée.|\
             Sous chef at Café Müller.|I work five year in Société Générale.|José Núñez.";
         let engine = Engine::built_in();
         for (texts, expected) in [(foreign, true), (english, false)] {

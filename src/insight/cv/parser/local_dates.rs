@@ -13,6 +13,10 @@ use greenroom_domain::limit;
 
 use super::layout::{CvDate, CvLine, CvPage};
 use crate::text::dates::{DatePeriod, PeriodEnd, YearMonth};
+use crate::text::lexicon::WordList;
+
+/// Words of an English CV that the English job titles in other CVs lack.
+const ENGLISH: WordList = WordList::of("the with experience employment education months");
 
 /// A date or a period.
 pub(super) struct LocalDate {
@@ -45,6 +49,9 @@ pub(super) fn find(page: &CvPage<'_>) -> Vec<LocalDate> {
         }
         found.extend(dates.into_iter().filter(|date| is_new(page, date)));
     }
+    // The English words for "until now" are known, so others there are a remark.
+    let mut words = (0..page.document.tokens.len()).map(|at| page.document.fold_at(at));
+    let latest = latest.filter(|_| !words.any(|word| ENGLISH.has(word)));
     // A CV formats its jobs alike, so words in the place of the newest one's end say "until now".
     found.retain(|date| !date.is_guess || latest.is_some_and(|other| other < date.time.from()));
     found.truncate(limit::PERIODS_MAX);

@@ -36,11 +36,14 @@ fn periods_are_read_in_other_languages_and_scripts() {
 
 #[test]
 fn an_unknown_end_of_the_newest_job_is_read_as_now_and_marked() {
-    let read = |period| Engine::built_in().reviewed_profile(&cv(period), None);
+    let foreign = |period| cv(period).replace("Work experience", "Berufserfahrung");
+    let read = |period| Engine::built_in().reviewed_profile(&foreign(period), None);
     let newest = read("07/2016 - hadi sasa");
     assert!(newest.profile.goes_on && newest.doubts[0].contains(&Doubt::Dates));
     assert!(!read("07/2008 - hadi sasa").profile.goes_on);
     assert!(!read("07/2016 - London").profile.goes_on);
+    let english = Engine::built_in().reviewed_profile(&cv("June 2021 - short contract"), None);
+    assert!(!english.profile.goes_on);
 }
 
 #[test]
