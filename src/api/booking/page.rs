@@ -10,6 +10,7 @@ use greenroom_domain::candidate_requests::Adjustments;
 use greenroom_domain::id::InterviewId;
 use greenroom_domain::interview::MemberRole;
 use greenroom_domain::time::Time;
+use greenroom_export::message;
 use greenroom_http::error::ApiError;
 use greenroom_http::extract::base_url::BaseUrl;
 use greenroom_http::write::WriteRequest;
@@ -184,6 +185,13 @@ fn active_page(
             (BookingState::Open, active.offer().place.or(address).filter(|place| !is_link(place)))
         }
     };
+    let rounds = query::position::rounds(db, active.link.position)?;
+    let round = if rounds.iter().any(|round| round.id == active.round.id) {
+        active.round.title.clone()
+    } else {
+        let language = query::language::of_position(db, active.link.position)?.unwrap_or_default();
+        message!(language, "default-interview-title")
+    };
     Ok(BookingPageResponse {
         state,
         ended_reason: None,
@@ -200,7 +208,7 @@ fn active_page(
             can_set_phone: format == InterviewFormat::Phone && access.may_set_phone(),
             can_adjust: access.may_adjust(&active),
             position: position.map(|stored| stored.position.title).unwrap_or_default(),
-            round: active.round.title,
+            round,
             round_minutes: active.round.minutes,
             place: place.filter(|place| !(is_limited && is_link(place))),
             adjustments: if is_limited { Adjustments::default() } else { active.adjustments },
