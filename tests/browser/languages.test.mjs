@@ -204,3 +204,16 @@ for (const language of ['fr', 'es']) {
     assert.deepEqual(browser.trouble, []);
   });
 }
+
+step('a person’s choice overrides their browser, and lost messages can be loaded again', async () => {
+  const { page } = recruiter;
+  await page.goto(`${server.url}/account`);
+  await recruiter.find('combobox', 'Language').selectOption('Français');
+  await page.route('**/assets/fr/*', (route) => route.abort());
+  await page.locator('form:has([name="language"])').getByRole('button').click();
+  const reload = page.getByRole('button', { name: 'Reload page' });
+  await reload.waitFor();
+  await page.unrouteAll();
+  await reload.click();
+  await page.getByRole('combobox', { name: 'Langue' }).waitFor();
+});

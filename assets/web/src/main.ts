@@ -2,7 +2,7 @@
 import { mount } from 'svelte';
 import App from './App.svelte';
 import { rememberDemoKey } from './lib/demoKey.ts';
-import { loadLanguage } from './lib/pageLanguage.ts';
+import { loadLanguage, offerReload } from './lib/pageLanguage.ts';
 import { pageAfterSignOn } from './lib/signOn.ts';
 import { go, listen } from './router.svelte.ts';
 import { load, watch } from './session.svelte.ts';
@@ -24,4 +24,4 @@ void loadLanguage().then(() => {
   void load();
   const target = document.getElementById('app');
   if (target) mount(App, { target });
-});
+}, offerReload);

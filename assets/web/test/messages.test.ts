@@ -59,6 +59,6 @@ test('plurals, numbers and lists follow the page’s language, and the reader’
   setLocale('fr', ['fr-CA']);
   assert.equal(message({ n: 0, who: 'A' }), '0 day: A');
   assert.equal(locale.tag, 'fr-CA');
-  setLocale('en', ['it-IT']);
+  setLocale('en', ['it-IT', 'en-US']);
   assert.equal(locale.tag, 'en-GB');
 });

@@ -7,10 +7,10 @@ export const locale = {
 
 // `preferred` are the browser's languages.
 export function setLocale(language: string, preferred: readonly string[]): void {
-  const regional = preferred.find(
-    (tag) => /^([a-z]+)-[A-Za-z\d]{2,3}$/.exec(tag)?.[1] === language,
-  );
+  // Browsers in other languages list US English too, but their readers expect the day first.
+  const isFallback = language === 'en' && !preferred[0]?.startsWith('en');
+  const isRegional = (tag: string): boolean =>
+    /^([a-z]+)-(?:[A-Z]{2}|\d{3})$/i.exec(tag)?.[1] === language;
   locale.language = language;
-  // Most people whose browser names no English region expect the day first, and 24 hours.
-  locale.tag = regional ?? (language === 'en' && preferred[0] !== 'en' ? 'en-GB' : language);
+  locale.tag = isFallback ? 'en-GB' : (preferred.find(isRegional) ?? language);
 }

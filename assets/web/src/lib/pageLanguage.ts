@@ -1,18 +1,17 @@
 // The server decides a page's language: the position's, else the person's, else the browser's.
 import { locale, setLocale } from './locale.ts';
+import { fetchJson } from './messages/fetchJson.ts';
 import { loadShellMessages } from './messages/load.ts';
 
 const TIMEOUT_MS = 5000;
 
-// Does not use the API client, whose errors need messages.
 async function askServer(): Promise<string | undefined> {
-  const token = /^#([!-~]{1,512})$/.exec(location.hash)?.[1];
+  // A link that was copied from a sentence may end in punctuation.
+  const token = /[\w-]+(?:\.[\w-]+)*/.exec(location.hash)?.[0];
+  const url = `/api/v1/language?page=${encodeURIComponent(location.pathname)}`;
   try {
-    const response = await fetch(`/api/v1/language?page=${encodeURIComponent(location.pathname)}`, {
-      headers: token ? { 'X-Link-Token': token } : {},
-      signal: AbortSignal.timeout(TIMEOUT_MS),
-    });
-    return ((await response.json()) as { language?: string }).language;
+    const headers: Record<string, string> = token ? { 'X-Link-Token': token } : {};
+    return (await fetchJson<{ language: string }>(url, TIMEOUT_MS, headers)).language;
   } catch {
     return undefined;
   }
@@ -23,6 +22,18 @@ export async function loadLanguage(): Promise<void> {
   root.lang = (await askServer()) ?? root.lang;
   setLocale(root.lang, navigator.languages);
   await loadShellMessages();
+}
+
+// The only text outside the catalogue, for when that cannot be loaded.
+export function offerReload(): void {
+  const button = Object.assign(document.createElement('button'), {
+    className: 'button',
+    lang: 'en',
+    textContent: '↻ Reload page',
+    onclick: () => location.reload(),
+  });
+  button.style.margin = '2rem';
+  document.body.append(button);
 }
 
 // Reloads the page if another language applies now, and then never resolves.

@@ -1,5 +1,6 @@
 // Turns a number as people write it, such as "£31,000" or "2,5", into the decimal that the API takes.
 import { number } from '../../formats.ts';
+import { locale } from '../../lib/locale.ts';
 
 // A double holds this many digits exactly, so filters compare what the applicant wrote.
 const DIGITS_MAX = 15;
@@ -16,7 +17,7 @@ const NOTATIONS = [
 const AMBIGUOUS = /^[1-9]\d{0,2}([.,])\d{3}$/;
 const AMOUNT = /^([-−]?)(?:\p{Sc} ?)?([\d.,'’ ]+?) ?(k?) ?\p{Sc}?$/iu;
 
-export const decimalMark = (): string => number(0.5).charAt(1);
+export const decimalMark = (): string => (locale.language === 'en' ? '.' : number(0.5).charAt(1));
 
 // Null for anything but one number with one reading.
 export function plainNumber(typed: string): string | null {

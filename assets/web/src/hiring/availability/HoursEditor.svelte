@@ -19,12 +19,7 @@
   }
   let { draft, today, onreload }: Props = $props();
   const SAVE_DELAY_MS = 500;
-  // The city comes first, so that typing it finds its zone.
   const ZONES = allZones().sort((a, b) => cityName(a).localeCompare(cityName(b)));
-  const zoneName = (zone: string): string =>
-    zone.includes('/')
-      ? s.hours.zoneIn({ city: cityName(zone), region: zone.slice(0, zone.indexOf('/')) })
-      : zone;
 
   let heading = $state<HTMLElement>();
   let hours = $derived(draft.hours);
@@ -91,7 +86,7 @@
   <Select
     name="time_zone"
     label={s.hours.zone}
-    options={choices(ZONES, hours.time_zone, zoneName)}
+    options={choices(ZONES, hours.time_zone, cityName)}
     bind:value={hours.time_zone}
   />
   {#if draft.isNew}

@@ -2,9 +2,11 @@
 // uses, and turns imports from `#messages` into calls of `group` (build/messages/plugin.ts).
 import { locale } from '../locale.ts';
 import { type Compiled, toMessages } from './compiled.ts';
+import { fetchJson } from './fetchJson.ts';
 
 type Tree = Record<string, unknown>;
 
+const TIMEOUT_MS = 30_000;
 const catalogue: Tree = {};
 const requests = new Map<string, Promise<void>>();
 
@@ -27,9 +29,7 @@ function merge(tree: Tree, part: Record<string, Compiled>): void {
 
 async function request(file: string): Promise<void> {
   try {
-    const response = await fetch(`/assets/${locale.language}/${file}.json`);
-    if (!response.ok) throw new Error(`${response.url}: ${response.status}`);
-    merge(catalogue, await response.json());
+    merge(catalogue, await fetchJson(`/assets/${locale.language}/${file}.json`, TIMEOUT_MS));
   } catch (error) {
     requests.delete(file);
     throw error;
