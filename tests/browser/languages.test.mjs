@@ -142,6 +142,7 @@ step('the recruiter sends a booking link, and the candidate books', async () => 
   await action.click();
   await recruiter.page.getByRole('dialog').locator('.primary').click();
   await followEmail(candidate);
+  assert.ok(mail.emails.some(({ subject }) => subject.endsWith('(m/w/d) – Kennenlernen')));
   // A day that is too far away for a reminder.
   await candidate.find('group', 'Day').getByRole('button', { name: /\d/ }).nth(3).click();
   await candidate.find('group', 'Time').getByRole('button').first().click();

@@ -1,6 +1,7 @@
 // Merging a stale form with a newer version, and the suggested times of several interviews.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { withGenderNote } from '../src/hiring/positions/forms/genderNote.ts';
 import { changesOf, type Fact, merge } from '../src/hiring/positions/forms/merge.ts';
 import { overlapOf, type Slot, suggestTimes } from '../src/hiring/positions/forms/series.ts';
 
@@ -50,4 +51,10 @@ test('suggested times skip the evening and the weekend, and leave typed times al
   const series = { round: 'one', minutes: '45', interviewers: ['ann'], lead: 'ann', slots };
   assert.equal(overlapOf(typed, series, [series])?.id, 'c');
   assert.equal(overlapOf(friday, series, [series]), undefined);
+});
+
+test('a title from an ad keeps its note on gender, and no other', () => {
+  assert.equal(withGenderNote('Koch', 'Koch (m/w/d) in Bonn'), 'Koch (m/w/d)');
+  assert.equal(withGenderNote('Comptable', 'Comptable H/F'), 'Comptable H/F');
+  assert.equal(withGenderNote('Cook', 'Cook (part-time)'), 'Cook');
 });

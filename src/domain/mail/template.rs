@@ -187,6 +187,9 @@ impl TemplateValues {
     pub fn interview(&self) -> String {
         if self.round.is_empty() {
             in_one_line(&self.position)
+        } else if self.position.ends_with(')') {
+            // Most German titles end in "(m/w/d)".
+            in_one_line(&format!("{} – {}", self.position, self.round))
         } else {
             in_one_line(&format!("{} ({})", self.position, self.round))
         }

@@ -22,6 +22,7 @@
   import PeoplePicker from './PeoplePicker.svelte';
   import type { Language } from '../../../shared/languages/languages.ts';
   import CandidateLanguage from './CandidateLanguage.svelte';
+  import { withGenderNote } from './genderNote.ts';
 
   // `kitId` is the kit to begin with, or empty.
   let { kitId, onclose }: { kitId: string; onclose: () => void } = $props();
@@ -78,7 +79,7 @@
     if (!found || ad !== input.ad) return;
     checked = { ad, isForeign: found.ad_is_foreign };
     if (!['', input.suggested].includes(input.title)) return;
-    input.title = input.suggested = found.kit.title;
+    input.title = input.suggested = withGenderNote(found.kit.title, ad);
     if (input.title) delete form.errors['title'];
   }
 
