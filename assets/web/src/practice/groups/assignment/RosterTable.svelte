@@ -116,6 +116,10 @@
     -webkit-line-clamp: 2;
     line-clamp: 2;
   }
+  td :global(.badge) {
+    white-space: normal;
+    overflow-wrap: anywhere;
+  }
   span {
     white-space: nowrap;
   }
