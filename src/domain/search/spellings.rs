@@ -52,7 +52,7 @@ fn umlauts(word: &str) -> Vec<String> {
         }
         other
     };
-    // Whoever writes one umlaut with an "e" writes all of them so.
+    // A name spells either all of its umlauts with an "e", or none.
     let places = if long.is_empty() { short } else { long };
     let groups = [&places[..]].into_iter().chain(places.chunks(1)).chain(places.windows(2));
     groups.take(SPELLINGS_MAX).map(toggled).collect()

@@ -46,7 +46,7 @@ function emit(
 
 export function messages(): Plugin {
   let root = '';
-  // Only a build has one. The development server reads it anew for each page.
+  // Only a build has one. The development server reads it again for each page.
   let catalogue: Catalogue | undefined;
   let shellFile = 'all';
   let parts: Map<string, string[]> | undefined;
