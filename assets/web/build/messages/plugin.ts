@@ -5,7 +5,7 @@ import { posix } from 'node:path';
 import type { Plugin, Rolldown } from 'vite';
 import { type Catalogue, compiled, failOn, readCatalogue } from './catalogue.ts';
 import { split } from './split.ts';
-import { selected, usedPaths } from './usage.ts';
+import { selected, unused, usedPaths } from './usage.ts';
 
 const MESSAGES_IMPORT = /import\s*\{([^}]*)\}\s*from\s*['"]#messages['"];?/g;
 // The first form is the argument of Vite's preload helper, which calls it after the style sheets.
@@ -73,6 +73,10 @@ export function messages(): Plugin {
       const { code, groups } = withGroups(original);
       if (catalogue) used.set(id, usedPaths(original, groups, catalogue.source));
       return { code, map: null };
+    },
+    renderStart() {
+      const paths = unused(catalogue?.source ?? {}, new Set([...used.values()].flat()));
+      failOn(paths.map((path) => `messages/en: ${path} is not used`));
     },
     renderChunk(code, { fileName, isEntry }, _options, { chunks }) {
       parts ??= split(
