@@ -22,6 +22,7 @@ async fn only_public_routes_respond_before_setup() {
         "/api/docs",
         "/api/docs/viewer.js",
         "/api/docs/viewer.css",
+        "/api/v1/language",
         "/api/v1/setup",
     ];
     for route in routes(&document) {

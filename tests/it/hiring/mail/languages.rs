@@ -23,7 +23,7 @@ async fn candidate_reads_the_language_of_the_position_and_staff_their_own() {
     let cleo = ("Cleo Marsh", "cleo@example.org");
     schedule_in(admin, &[&json!(org.admin.id)], cleo, Some("de")).await;
     let german = [
-        "Guten Tag Cleo Marsh,\r\n\r\nhiermit",
+        "Guten Tag Cleo Marsh,\r\n\r\ngern",
         "Termin: Freitag, 15. Juni 2035, 10:00",
         "<html lang=\"de\">",
         "DESCRIPTION:Sie nehmen",
