@@ -58,7 +58,7 @@ test('API routes exist', () => {
 });
 
 test('bold labels in the handbook are texts of the web app', () => {
-  const catalogues = files.filter((path) => path.startsWith('assets/web/messages/en/'));
+  const catalogues = files.filter((path) => /^assets\/(web\/messages\/en\/|messages\/en\/pages)/.test(path));
   const kits = files.filter((path) => path.startsWith('assets/kits/'));
   const kitTitles = kits.flatMap((path) => captures(read(path), /^title = "(.+)"/gm));
   const strings = catalogues.map(read).join('\n');
@@ -66,7 +66,7 @@ test('bold labels in the handbook are texts of the web app', () => {
   const templates = [...strings.matchAll(/"([A-Z][\w ]+)\{\w+\}([\w ]+)"/g)];
   const exists = (label) =>
     templates.some(([, start, end]) => label.startsWith(start) && label.endsWith(end)) ||
-    [`"${label}"`, `"${label}…"`, `"${label} {`, `{${label}}`, `{${label} #`].some((text) =>
+    [`"${label}"`, `"${label}…"`, `"${label} {`, `{${label}}`, `{${label} #`, `= ${label}\n`].some((text) =>
       strings.includes(text),
     );
   // Bold text that starts a line or a list item, or ends a sentence, is emphasis.
