@@ -16,7 +16,7 @@ const CONTEXT: &str = "/api/v1/me/context";
 const LARGE_BYTES: usize = 20 << 20;
 const AT_ONCE: usize = 16;
 
-/// "A 20 MB job description slows everyone's writes."
+/// Storing a huge job description would slow down every other user's writes.
 #[tokio::test]
 async fn oversized_job_description_is_rejected_without_affecting_others() {
     let org = Org::start().await;
@@ -43,7 +43,7 @@ async fn oversized_job_description_is_rejected_without_affecting_others() {
     assert_eq!(stored["job_description"], "", "nothing of it was kept");
 }
 
-/// "Any user with the id joins any room in any role"; "either role may send questions".
+/// Knowing a room's id must not let a user enter it, or act there as an interviewer.
 #[tokio::test]
 async fn client_cannot_choose_its_own_member_role() {
     let org = shared().await;
@@ -76,7 +76,7 @@ async fn client_cannot_choose_its_own_member_role() {
     assert!(events.iter().all(|event| event["by"] != json!(sam.id)), "{events:#?}");
 }
 
-/// "Token, job description and CV in the address", where every proxy log would record them.
+/// Proxies log URLs, so a token that worked there would leak.
 #[tokio::test]
 async fn token_in_the_url_is_ignored() {
     let org = shared().await;
@@ -89,7 +89,7 @@ async fn token_in_the_url_is_ignored() {
     }
 }
 
-/// "Answers are still accepted after completion": the flag was never checked.
+/// A late answer would make the interview differ from its report.
 #[tokio::test]
 async fn finished_interview_rejects_answers() {
     let owner = shared().await.person("candidate").await;

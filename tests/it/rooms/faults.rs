@@ -1,4 +1,4 @@
-//! Regression tests for the legacy system's known faults.
+//! A stalled, silent or misbehaving client must not harm its room or the node.
 
 use std::time::Duration;
 
@@ -30,7 +30,7 @@ async fn panel(org: &Org) -> (Person, Person, Person, Value) {
     (owner, candidate, observer, live)
 }
 
-/// "One member who stops reading freezes the whole room for 77 s."
+/// A room that waited for its slowest socket would freeze for all members.
 #[tokio::test]
 async fn stalled_reader_blocks_no_other_member_and_loses_no_events() {
     let org = Org::start().await;
@@ -62,7 +62,7 @@ async fn stalled_reader_blocks_no_other_member_and_loses_no_events() {
     assert_eq!(stalled.events.len() as u64, head);
 }
 
-/// "A silent candidate is dropped after 48 s with the socket left open."
+/// A candidate may think for minutes, so only unanswered pings end a connection.
 #[tokio::test]
 async fn idle_candidate_stays_connected_and_a_dead_connection_is_dropped() {
     let org = shared().await;
@@ -98,7 +98,7 @@ async fn idle_candidate_stays_connected_and_a_dead_connection_is_dropped() {
     assert!(matches!(dead.over().await, Some(1005 | 1006)));
 }
 
-/// "`stop` and an oversized frame leave zombie sockets."
+/// A socket that stays open but is no longer served looks connected to its client.
 #[tokio::test]
 async fn neither_a_finish_nor_an_oversized_frame_leaves_a_zombie_socket() {
     let org = Org::start().await;
@@ -121,7 +121,7 @@ async fn neither_a_finish_nor_an_oversized_frame_leaves_a_zombie_socket() {
     until("all to be gone", async || (sockets().await? == 0.0).then_some(())).await;
 }
 
-/// "A role of one lone surrogate makes every later write of everybody a 500 until restart."
+/// JSON can escape a lone surrogate, which is not valid UTF-8 and must never be stored.
 #[tokio::test]
 async fn a_lone_surrogate_is_refused_and_spoils_nothing() {
     let mut org = Org::start().await;
