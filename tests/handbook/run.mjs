@@ -193,7 +193,7 @@ try {
   const pages = handbook();
   const program = ['src', 'assets/web/src', 'assets/web/messages/en'].map(sentences).join('\n');
   const files = ['docs/handbook', 'docs/reference'].flatMap((folder) =>
-    readdirSync(join(ROOT, folder)).map((name) => `${folder}/${name}`));
+    readdirSync(join(ROOT, folder)).filter((name) => name !== 'img').map((name) => `${folder}/${name}`));
   const unlisted = files.filter((file) => !pages.some((page) => page.file === file));
   check('index.md names every page', unlisted.length === 0 ? null : `not these: ${unlisted.join(', ')}`);
   for (const name of wanted) check(name, pages.some((page) => page.name === name) ? null : 'there is no such page');
