@@ -77,6 +77,13 @@ const FRAMES: &str = "frames";
 const FAN_OUT: &str = "fan-out";
 
 pub(super) async fn run(context: &GlobalOptions, args: BenchArgs) -> Result<(), CliError> {
+    if cfg!(debug_assertions) {
+        note(
+            "This build is not fully optimised, so its results understate a server's speed. \
+             Use a package, or: cargo run --release -- bench",
+        );
+    }
+
     let folder = folder(&context.settings()?.data_dir)?;
     let cluster = BenchCluster::start(folder.path(), args.nodes.into()).await?;
     let measured = measure(&args, &cluster, folder.path()).await;

@@ -16,6 +16,7 @@ mod summary;
 mod transcripts;
 mod users;
 
+use std::io::{self, IsTerminal};
 use std::time::Duration;
 
 use class::ClassScript;
@@ -44,6 +45,17 @@ pub struct DemoArgs {
     /// Address and port to listen on; port 0 picks a free one
     #[arg(long, value_name = "ADDR", default_value = "127.0.0.1:0")]
     listen: String,
+    /// Show the scores during the replay, then every link and password; a pipe or file always gets
+    /// the links and passwords
+    #[arg(long)]
+    verbose: bool,
+}
+
+impl DemoArgs {
+    /// A person needs only the start page, which signs them in. Scripts read the whole list.
+    fn prints_one_link(&self, is_terminal: bool) -> bool {
+        is_terminal && !self.verbose
+    }
 }
 
 /// The delay between chunks of typed text: fast, but still visible.
@@ -90,7 +102,7 @@ async fn show(args: &DemoArgs, script: &DemoScript, instance: &DemoNode) -> Resu
     }
     let body = script.practice(&script.interview.title, json!({"kit_id": script.interview.kit}));
     let pace = if args.once { Duration::ZERO } else { PACE };
-    let progress = ReplayProgress::shown(script.answers.len());
+    let progress = ReplayProgress::shown(script.answers.len(), args.once || args.verbose);
     let (id, replay) = replayed(instance, &candidate, body, &kit, pace, progress).await?;
 
     let document = candidate.get(&format!("/api/v1/interviews/{id}/report")).await?;
@@ -113,9 +125,16 @@ async fn show(args: &DemoArgs, script: &DemoScript, instance: &DemoNode) -> Resu
     let class = ClassScript::built_in().play(instance, &client, cast.with_role("admin")?).await?;
     cast.logins.extend(class);
     let key = instance.offer(&cast.logins);
-    output::text(&links(instance.url(), &key, (&id, &position), shared, &cast.logins))?;
-    note("Anyone who has a link with #demo= can sign in as the admin.");
-    note("Open the start page. Press Ctrl-C to stop the demo and delete its data.");
+
+    if args.prints_one_link(io::stdout().is_terminal()) {
+        note("The demo is ready. Open this link and choose a role:");
+        output::text(&format!("\n  {}\n\n", start_page(instance.url(), &key)))?;
+        note("Anyone who has the link can sign in as the admin.");
+    } else {
+        output::text(&links(instance.url(), &key, (&id, &position), shared, &cast.logins))?;
+        note("Open the start page. Anyone who has a link with #demo= can sign in as the admin.");
+    }
+    note("Press Ctrl-C to stop the demo and delete its data.");
     Ok(())
 }
 
@@ -169,6 +188,10 @@ async fn kit<'a>(client: &NodeClient, script: &'a DemoScript) -> Result<DemoKit<
     Ok(DemoKit { name: format!("{id}, version {}", kit["version"]), answers, ids })
 }
 
+fn start_page(url: &str, key: &str) -> String {
+    format!("{url}/#demo={key}")
+}
+
 fn links(
     url: &str,
     key: &str,
@@ -177,7 +200,7 @@ fn links(
     logins: &[DemoAccount],
 ) -> String {
     let links = [
-        ("start page", format!("{url}/#demo={key}")),
+        ("start page", start_page(url, key)),
         ("report", format!("{url}/reports/{id}#demo={key}")),
         ("shared report", shared.to_owned()),
         ("position (admin)", format!("{url}/positions/{position}#demo={key}")),
@@ -193,7 +216,24 @@ fn links(
 
 #[cfg(test)]
 mod tests {
+    use clap::Parser;
+
     use super::*;
+    use crate::{Cli, CliCommand};
+
+    #[test]
+    fn a_terminal_gets_one_link_unless_more_is_requested() {
+        for (line, is_terminal, expected) in [
+            ("greenroom demo", true, true),
+            ("greenroom demo --verbose", true, false),
+            ("greenroom demo", false, false),
+        ] {
+            let cli = Cli::try_parse_from(line.split(' ')).unwrap();
+            let CliCommand::Demo(args) = cli.command else { panic!("{line}") };
+
+            assert_eq!(args.prints_one_link(is_terminal), expected, "{line}");
+        }
+    }
 
     #[test]
     fn links_and_logins_are_printed_untruncated() {

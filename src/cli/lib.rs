@@ -20,6 +20,7 @@ mod completions;
 mod config;
 mod demo;
 mod doctor;
+mod help;
 mod legacy_import;
 mod man;
 mod model;
@@ -38,7 +39,7 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 use std::sync::OnceLock;
 
-use clap::{Parser, Subcommand};
+use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use client::NodeClient;
 use exit::{CliError, ExitKind};
 use greenroom_config::load;
@@ -64,24 +65,25 @@ fn version() -> &'static str {
 #[derive(Parser)]
 #[command(name = "greenroom", version = version())]
 #[command(arg_required_else_help = true, max_term_width = 100)]
-#[command(after_help = "Exit codes: 0 success, 1 refused, 2 usage or settings error, 3 \
+#[command(after_help = "Run `greenroom help COMMAND` for the options of a command.\n\n\
+     Exit codes: 0 success, 1 refused, 2 usage or settings error, 3 \
      unavailable (try again), 4 internal error.")]
 pub struct Cli {
     /// Settings file [default: $GREENROOM_CONFIG, else ./greenroom.toml, else
     /// /etc/greenroom/greenroom.toml]
     #[arg(long, global = true, value_name = "FILE", help_heading = "Global options")]
     pub config: Option<PathBuf>,
-    /// Data directory, also used to find the running node [default: from the settings, or
+    /// Data directory, also used to find the running server [default: from the settings, or
     /// ./greenroom-data]
     #[arg(long, global = true, value_name = "DIR", help_heading = "Global options")]
     pub data_dir: Option<String>,
-    /// URL of a remote node, for commands that need a running node: https://HOST:PORT
+    /// URL of a remote server, for commands that need a running one: https://HOST:PORT
     #[arg(long, global = true, value_name = "URL", help_heading = "Global options")]
     pub url: Option<String>,
     /// Access token or API token, with --url
     #[arg(long, global = true, value_name = "TOKEN", help_heading = "Global options")]
     pub token: Option<String>,
-    /// CA certificate of the remote node [default: the system trust store]
+    /// CA certificate of the remote server [default: the system trust store]
     #[arg(long, global = true, value_name = "FILE", help_heading = "Global options")]
     pub ca: Option<PathBuf>,
     /// The command to run.
@@ -92,7 +94,7 @@ pub struct Cli {
 /// The commands of `greenroom`.
 #[derive(Subcommand)]
 pub enum CliCommand {
-    /// Run the node
+    /// Start the server; the first run prints a link to set it up
     Serve {
         /// Address and port for browsers and API clients; port 0 picks a free one [default:
         /// 127.0.0.1:8080]
@@ -102,35 +104,35 @@ pub enum CliCommand {
         #[arg(long, value_name = "ADDR")]
         cluster_listen: Option<String>,
     },
-    /// Create the organisation and first admin on a running node, without a browser
+    /// Create the organisation and first admin without a browser
     Setup(setup::SetupArgs),
-    /// Replay a sample interview on a temporary instance
+    /// Try Greenroom on a temporary server with sample data
     Demo(demo::DemoArgs),
-    /// Score answers: one JSON object per line on stdin, one result per line on stdout
+    /// Score answers from stdin to stdout, one JSON object per line
     Score(score::ScoreArgs),
-    /// Manage people on a running node
+    /// Manage people's accounts on a running server
     #[command(subcommand)]
     Person(person::PersonCommand),
-    /// Show cluster status, add or remove nodes
+    /// Show cluster status, add or remove servers
     #[command(subcommand)]
     Cluster(cluster::ClusterCommand),
-    /// Check, finalize or undo a schema upgrade
+    /// Check, finalize or undo an upgrade of the database
     #[command(subcommand)]
     Upgrade(upgrade::UpgradeCommand),
     /// Create, verify, restore or list backups
     #[command(subcommand)]
     Backup(backup::BackupCommand),
-    /// Import the JSON stores of the legacy system
+    /// Import CVs and interviews from Greenroom's predecessor
     Import(legacy_import::ImportArgs),
-    /// Export or verify the hash-chained audit log
+    /// Export or verify the audit log
     #[command(subcommand)]
     Audit(audit::AuditCommand),
-    /// Measure disk, write and fan-out performance on a temporary node
+    /// Measure disk, write and fan-out speed on a temporary server
     Bench(benchmark::BenchArgs),
     /// List, check, compare or activate scoring weights
     #[command(subcommand)]
     Calibration(calibration::CalibrationCommand),
-    /// Install a speech model or transcribe a recording
+    /// Transcribe a recording, or show or install the speech model
     #[command(subcommand)]
     Speech(speech::SpeechCommand),
     /// Install or list the models for content checks and speech
@@ -157,7 +159,7 @@ pub enum CliCommand {
         /// Shell to generate it for
         shell: completions::Shell,
     },
-    /// Print the manual page, or write one page per command into a folder
+    /// Print the manual page, or write one per command into a folder
     Man {
         /// Output folder, such as /usr/share/man/man1
         dir: Option<PathBuf>,
@@ -179,7 +181,10 @@ struct GlobalOptions {
 /// time, on one core.
 pub fn main() -> ExitCode {
     greenroom_runtime::telemetry::crash_on_panic();
-    let cli = Cli::parse();
+
+    let matches = help::with_grouped_commands(Cli::command()).get_matches();
+    let cli = Cli::from_arg_matches(&matches).unwrap_or_else(|error| error.exit());
+
     // Before the runtime starts, because its threads would count against a child's memory limit.
     if let Some(result) = run_child(&cli.command) {
         return exit_kind(result).into();
@@ -298,7 +303,6 @@ impl GlobalOptions {
 
 #[cfg(test)]
 mod tests {
-    use clap::CommandFactory;
     use clap::error::ErrorKind;
 
     use super::*;

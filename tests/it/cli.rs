@@ -28,7 +28,7 @@ fn assert_exit(command: &mut Command, code: i32) -> Output {
 }
 
 fn lines(file: &str) -> String {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let root = Path::new(env!("CARGO_WORKSPACE_DIR"));
     let folder = if file == "golden.ndjson" { "assets/calibration" } else { "tests/insight" };
     let path = root.join(folder).join(file);
     std::fs::read_to_string(path).unwrap()
@@ -238,6 +238,30 @@ fn usage_errors_exit_with_2_and_a_missing_node_with_3() {
         let output = assert_exit(here().args(args), 0);
         assert!(!out(&output).is_empty() && err(&output).is_empty());
     }
+}
+
+#[test]
+fn help_groups_the_commands_and_starts_with_serve_and_demo() {
+    let help = out(&assert_exit(greenroom().arg("--help"), 0));
+    let (_, rest) = help.split_once("Commands:\n").unwrap();
+    let lines: Vec<&str> = rest.lines().take_while(|line| !line.is_empty()).collect();
+
+    assert_eq!(lines[0], " Get started");
+    assert!(lines[1].starts_with("  serve ") && lines[2].starts_with("  demo "), "{help}");
+    assert!(lines.contains(&" For developers"), "{help}");
+    assert!(lines.iter().all(|line| line.len() <= 80), "{help}");
+    assert!(!help.contains("node") && !help.contains("legacy"), "{help}");
+}
+
+#[test]
+fn bench_says_when_the_build_is_not_fully_optimised() {
+    let dir = tempfile::tempdir().unwrap();
+    let args = ["bench", "--only", "fsync", "--rounds", "1", "--json"];
+    let output = assert_exit(greenroom().arg("--data-dir").arg(dir.path()).args(args), 0);
+
+    let is_quick_build = Path::new(greenroom().get_program()).ends_with("debug/greenroom");
+    assert_eq!(err(&output).contains("not fully optimised"), is_quick_build);
+    assert!(serde_json::from_str::<Value>(&out(&output)).unwrap().is_object());
 }
 
 #[tokio::test]

@@ -32,10 +32,11 @@ pub(super) struct ReplayStats {
     pub(super) took: Vec<Duration>,
 }
 
-/// Shows progress: a bar on a terminal, otherwise one line per answer.
+/// Shows progress: a bar on a terminal, otherwise lines of text.
 pub(super) struct ReplayProgress {
     bar: ProgressBar,
     lines: bool,
+    shows_scores: bool,
     total: usize,
 }
 
@@ -97,21 +98,30 @@ pub(super) async fn play(
 
 impl ReplayProgress {
     /// Visible progress.
-    pub(super) fn shown(total: usize) -> ReplayProgress {
+    pub(super) fn shown(total: usize, shows_scores: bool) -> ReplayProgress {
         let lines = !io::stderr().is_terminal();
+        if lines && !shows_scores {
+            note(&format!("Replaying a sample interview with {total} answers…"));
+        }
+
         let bar = ProgressBar::with_draw_target(Some(total as u64), ProgressDrawTarget::stderr());
         let style = ProgressStyle::with_template("replaying [{bar:24}] {pos} of {len}  {msg}");
         bar.set_style(style.expect("invariant: the template is valid").progress_chars("=> "));
         bar.tick();
-        ReplayProgress { bar, lines, total }
+        ReplayProgress { bar, lines, shows_scores, total }
     }
 
     /// Hidden progress.
     pub(super) fn silent() -> ReplayProgress {
-        ReplayProgress { bar: ProgressBar::hidden(), lines: false, total: 0 }
+        ReplayProgress { bar: ProgressBar::hidden(), lines: false, shows_scores: false, total: 0 }
     }
 
     fn answered(&self, n: usize, analysis: &Value, took: Duration) {
+        self.bar.inc(1);
+        if !self.shows_scores {
+            return;
+        }
+
         let score = match analysis["score"].as_f64() {
             Some(score) => format!("score {score:.1}"),
             None => "not enough to score".to_owned(),
@@ -120,7 +130,6 @@ impl ReplayProgress {
         if self.lines {
             note(&format!("answer {n} of {}: {score}, analysed in {ms:.1} ms", self.total));
         }
-        self.bar.inc(1);
         self.bar.set_message(format!("{score}, {ms:.1} ms"));
     }
 }
