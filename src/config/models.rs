@@ -97,7 +97,7 @@ pub const CONTENT: RecommendedModel = RecommendedModel {
 const ENCODER: RecommendedModel = RecommendedModel {
     name: "sentence-transformers/all-mpnet-base-v2",
     revision: "e8c3b32edf5434bc2275fc9bab85f82640a19130",
-    licence: "Apache-2.0",
+    licence: "Apache-2.0; part of its training data (MS MARCO) is licensed for non-commercial use",
     bytes: 438_438_464,
     files: [
         ("config.json", "d46a3e04ded82bba22528424480697d394eeda6a27484e08c5bb2bdf5906cfa0"),
