@@ -46,8 +46,21 @@ async function apply(position_id, name) {
 const rows = async () => (await api('GET', `${position}/pipeline?sort=name`)).items;
 const stages = async () => (await rows()).map((row) => row.stage).join(' ');
 const shows = (name) => page.getByRole('heading', { name, exact: true, level: 2 }).waitFor();
+const keysOff = () => page.getByText('Shortcuts are off while you are in the PDF');
+// Deciding pauses for a moment when the next applicant appears.
+const canDecide = () => page.getByRole('button', { name: 'Shortlist', exact: true, disabled: false }).waitFor();
+
+// Runs in the page. Presses R as soon as this applicant is shown.
+function rejectOnSight(name) {
+  new MutationObserver((_, observer) => {
+    if (document.querySelector('#applicant-name')?.textContent !== name) return;
+    observer.disconnect();
+    document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'r', bubbles: true }));
+  }).observe(document.body, { childList: true, subtree: true });
+}
 
 async function press(key, next) {
+  if (key === 's' || key === 'r') await canDecide();
   await page.keyboard.press(key);
   await shows(next);
 }
@@ -90,17 +103,40 @@ after(async () => {
   mail.stop();
 });
 
-step('one key decides and moves on, also after a click in a PDF, and a held key counts once', async () => {
+step('a PDF keeps the focus and its keys, and the page says how to get the shortcuts back', async () => {
+  // A viewer with a search field, as in Firefox. Chromium's own, which the later steps show, gives up
+  // the focus of a click that comes while it loads.
+  const viewer = { contentType: 'text/html', body: '<input aria-label="Find in document">' };
+  await page.route('**/api/**', (route) =>
+    route.request().isNavigationRequest() ? route.fulfill(viewer) : route.continue(),
+  );
   const answers = JSON.stringify([{ question: QUESTION, any_of: ['Yes'] }]);
   await page.goto(`${server.url}${position}/review?${new URLSearchParams({ answers })}`);
   await button(page, 'Show as text').waitFor();
+  await page.locator('#review-cv:focus').waitFor();
+
+  const search = page.frameLocator('iframe').getByLabel('Find in document');
+  await search.click();
+  await keysOff().waitFor();
+  await page.keyboard.type('Horst');
+  await browser.accessible(page, 'shortcuts off');
+  assert.equal(await search.inputValue(), 'Horst');
+  assert.equal(await stages(), 'new new new new new');
+
+  await page.getByRole('heading', { name: 'Ada', level: 2 }).click();
+  await keysOff().waitFor({ state: 'detached' });
+  await page.unrouteAll();
+});
+
+step('one key decides and moves on, and a held or repeated key counts once', async () => {
   const lists = [];
   page.on('request', (request) => /\/pipeline(\/ids)?\?/.test(request.url()) && lists.push(request.url()));
-  await page.locator('iframe').click();
-  await page.locator('#review-cv:focus').waitFor();
   await press('s', 'Bo');
+  await canDecide();
+  await page.evaluate(rejectOnSight, 'Cy');
   await page.keyboard.down('r');
   await shows('Cy');
+  await canDecide();
   await page.keyboard.down('r');
   await page.keyboard.up('r');
   await press('j', 'Dee');
@@ -149,6 +185,7 @@ step('a failed request stays on the applicant, and keys are dropped while one is
 
 step('neither a key nor Undo overwrites a newer decision', async () => {
   await api('PUT', `${position}/pipeline/status`, { people: [ids.Bo, ids.Cy], status: 'rejected' });
+  await canDecide();
   await page.keyboard.press('s');
   await page.getByText('Cy was changed elsewhere').waitFor();
   await page.keyboard.press('s');

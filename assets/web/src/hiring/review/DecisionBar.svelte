@@ -3,6 +3,7 @@
   import type { Position } from '../../api/hiring.ts';
   import { commands } from '../../commands.svelte.ts';
   import Notice from '../../parts/Notice.svelte';
+  import { hasPdfViewer } from '../../shared/cv/pdfViewer.ts';
   import Button from '../../ui/Button.svelte';
   import { screeningText as reviewText } from '#messages';
   import type { Decisions } from './decisions.svelte.ts';
@@ -11,7 +12,25 @@
   let { position, queue, decisions }: { position: Position; queue: Queue; decisions: Decisions } =
     $props();
   const s = reviewText.decision;
+  // Less than a hand needs to move from the mouse to the keys.
+  const FOCUS_POLL_MS = 150;
   let isDecided = $derived(decisions.row && decisions.row.stage !== 'new');
+  let isInPdf = $state(false);
+
+  // Keys that are pressed in the PDF viewer never reach this page. Its focus is polled, because the
+  // page gets no event when the focus moves there from another window.
+  $effect(() => {
+    if (!hasPdfViewer(queue.current?.value?.candidate.cv ?? null)) return;
+
+    const timer = setInterval(() => {
+      isInPdf = document.activeElement instanceof HTMLIFrameElement;
+    }, FOCUS_POLL_MS);
+
+    return () => {
+      clearInterval(timer);
+      isInPdf = false;
+    };
+  });
 
   function choose(event: MouseEvent, choice: 'shortlist' | 'reject' | 'later'): void {
     // After a click, Space must scroll the CV instead of pressing the button again.
@@ -23,7 +42,7 @@
 </script>
 
 {#snippet hint(key: string)}
-  {#if commands.singleKeys}<kbd aria-hidden="true">{key}</kbd>{/if}
+  {#if commands.singleKeys && !isInPdf}<kbd aria-hidden="true">{key}</kbd>{/if}
 {/snippet}
 
 {#snippet option(choice: 'shortlist' | 'reject' | 'later', label: string, key: string)}
@@ -40,6 +59,7 @@
 {/snippet}
 
 <div class="bar stack tight no-print" role="group" aria-label={s.label}>
+  {#if commands.singleKeys && isInPdf}<Notice text={s.keysOff} />{/if}
   {#if decisions.problem}<Notice kind="bad" text={decisions.problem} />{/if}
   {#if decisions.last}
     <div class="last">

@@ -1,4 +1,4 @@
-<!-- The applicant's CV at reading size. It holds the focus, so the arrow keys scroll it. -->
+<!-- The applicant's CV at reading size. It starts with the focus, so the arrow keys scroll its text. -->
 <script lang="ts">
   import { onMount } from 'svelte';
   import { deviceStore } from '../../lib/storage.ts';
@@ -25,23 +25,13 @@
     if (document.activeElement?.matches('body, main')) focus();
     window.scrollTo(0, 0);
   });
-  // Tab has to pass the frame, or taking the focus back would trap it.
-  $effect(() => {
-    if (pdf) region?.querySelector('iframe')?.setAttribute('tabindex', '-1');
-  });
 
-  // Keys that are pressed in the PDF viewer never reach this page.
-  function reclaimFocus(): void {
-    setTimeout(() => document.activeElement instanceof HTMLIFrameElement && focus());
-  }
   function toggle(): void {
     wantsPdf = !wantsPdf;
     prefersPdf.write(wantsPdf);
     focus();
   }
 </script>
-
-<svelte:window onblur={reclaimFocus} />
 
 <!-- It scrolls, so the keyboard must reach it. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->

@@ -23,6 +23,8 @@ type Step = Seen & { choice: Choice | 'later' };
 const s = reviewText.decision;
 // The steps are stored after each key. Older decisions can be moved back to New from the menu.
 const UNDO_MAX = 100;
+// A key that comes this soon after the next applicant appears was meant for the previous one.
+const PAUSE_MS = 500;
 
 function seen(row: PipelineRow): Seen {
   const version = [row.stage, row.round, row.status?.at, row.not_told].join();
@@ -32,6 +34,7 @@ function seen(row: PipelineRow): Seen {
 export class Decisions {
   busy = $state(false);
   problem = $state('');
+  private isPaused = $state(false);
   private steps = $state.raw<Step[]>([]);
   private readonly queue: Queue;
   private readonly position: () => Position | undefined;
@@ -42,6 +45,14 @@ export class Decisions {
     this.position = position;
     this.stored = tabStore.slot(`greenroom.review.${session.me?.id}.${queue.position}.steps`);
     this.remember((param('candidate') && this.stored.read()) || []);
+
+    // The pause counts from when the applicant is shown, however long they took to load.
+    $effect(() => {
+      if (!this.isPaused || !this.row) return;
+
+      const timer = setTimeout(() => (this.isPaused = false), PAUSE_MS);
+      return () => clearTimeout(timer);
+    });
   }
 
   // What Undo would take back.
@@ -56,7 +67,7 @@ export class Decisions {
 
   allows(choice: Choice): boolean {
     const [position, row] = [this.position(), this.row];
-    if (!position || row?.stage !== 'new') return false;
+    if (this.isPaused || !position || row?.stage !== 'new') return false;
     return allows(position, row, choice === 'reject' ? 'rejected' : choice);
   }
 
@@ -67,6 +78,8 @@ export class Decisions {
     if (typeof saved === 'string') return;
     this.remember([...this.steps, { ...seen(saved), choice }]);
     announce(this.last);
+
+    this.isPaused = true;
     if (queue.current?.id === row.person_id) queue.advance();
   }
 
