@@ -28,6 +28,7 @@ const source = async (path) => {
 };
 const { PadSync } = await source('src/realtime/pad/sync.ts');
 const { insert, seeded, Typing } = await source('test/padTypist.ts');
+const { testSeed } = await source('test/seed.ts');
 
 let cluster;
 let people;
@@ -119,7 +120,7 @@ async function lags(url) {
   const far = await Member.join(url, interview, people[2]);
   const pressedAt = new Map();
   const type = async (writer, reader, seed) => {
-    const [random, delays] = [seeded(seed), []];
+    const [random, delays] = [seeded(testSeed(seed)), []];
     reader.onText = (text) => {
       for (const key of text) delays.push(performance.now() - pressedAt.get(key));
     };
@@ -195,7 +196,7 @@ test('a member at a 600 ms round trip is at most 2 s behind', async (context) =>
 
 test('three random typists converge across lost replies and a killed leader', async (context) => {
   for (let first = 1; first <= RUNS; first += RUNS_PER_KILL) {
-    const seeds = Array.from({ length: RUNS_PER_KILL }, (_, n) => first + n);
+    const seeds = Array.from({ length: RUNS_PER_KILL }, (_, n) => testSeed(first + n));
     const rooms = await Promise.all(
       seeds.map(async () => {
         const interview = await newInterview();
@@ -203,7 +204,7 @@ test('three random typists converge across lost replies and a killed leader', as
       }),
     );
     const leader = await cluster.leader();
-    const failover = sleep(seeded(-first)() * RUN_MS * 0.8).then(() => cluster.kill(leader));
+    const failover = sleep(seeded(-seeds[0])() * RUN_MS * 0.8).then(() => cluster.kill(leader));
     await Promise.all(seeds.map((seed, n) => seededRun(seed, rooms[n], failover)));
     for (const member of rooms.flat()) member.close();
     await cluster.restart(leader);

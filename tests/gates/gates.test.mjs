@@ -5,9 +5,9 @@ import { EACH, forbidden } from './checks.mjs';
 import { Gate } from './gate.mjs';
 import { growth } from './soak.mjs';
 
-// Noise that is the same on every run.
+// Noise that is the same on every run with the same TEST_SEED.
 function noise(seed) {
-  let state = seed;
+  let state = seed + Number(process.env.TEST_SEED ?? 0);
   return () => {
     state = (state * 48_271) % 2_147_483_647;
     return state / 2_147_483_647 - 0.5;

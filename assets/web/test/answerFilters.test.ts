@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { answerText, formatFilters, parseFilters } from '../src/hiring/board/answerFilters.ts';
+import { testSeed } from './seed.ts';
 
 const FILTERS = [
   { question: 'Which "shifts"?', any_of: ['Late, long', '夜'] },
@@ -12,7 +13,7 @@ test('filters survive the URL, and a damaged URL gives only valid filters', () =
   const text = formatFilters(FILTERS) ?? '';
   assert.deepEqual(parseFilters(text), FILTERS);
   assert.deepEqual(parseFilters('[null,3,{"question":"A","min":"1","any_of":[2]}]'), []);
-  let seed = 78;
+  let seed = testSeed(78);
   const below = (n: number): number => (seed = (seed * 48_271) % 2_147_483_647) % n;
   for (let n = 0; n < 2000; n += 1) {
     const at = below(text.length);

@@ -4,6 +4,7 @@ import { test } from 'node:test';
 import { answerTo } from '../src/candidate/apply/answers.ts';
 import { plainNumber } from '../src/candidate/apply/plainNumber.ts';
 import { setLocale } from '../src/lib/locale.ts';
+import { testSeed } from './seed.ts';
 
 test('a number is read as people write it, and refused if it has two readings', () => {
   for (const typed of [
@@ -33,7 +34,7 @@ test('a German, French or Spanish page reads a point as the thousands separator'
 });
 
 test('random numbers of any locale are never misread, and random text gives a decimal or nothing', () => {
-  let seed = 78;
+  let seed = testSeed(78);
   const below = (end: number): number => (seed = (seed * 48_271) % 2_147_483_647) % end;
   const formats = ['en', 'en-IN', 'de', 'de-CH', 'fr', 'sv'].map((at) => new Intl.NumberFormat(at));
   for (let turn = 0; turn < 2000; turn += 1) {

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { contactOf } from '../src/hiring/applications/contact.ts';
+import { testSeed } from './seed.ts';
 
 // The text, the file's name, and the expected name and address.
 const CASES = [
@@ -87,7 +88,7 @@ test('a known heading is no name, and an unknown one asks for a look', () => {
 
 test('in random text, every suggested address is in the text and a name is one line', () => {
   const pieces = ['Ada', 'ROUX', 'é', '王', '@', '.', 'x.org', ' ', '\n', '(', '|', '\0', '😀'];
-  let seed = 1;
+  let seed = testSeed(1);
   const pick = (): string => pieces[(seed = (seed * 48271) % 0x7fffffff) % pieces.length] ?? '';
   for (let run = 0; run < 500; run += 1) {
     const text = Array.from({ length: run }, pick).join('');

@@ -13,6 +13,7 @@ import { stepAt, stepsOf } from '../src/realtime/pad/replay.ts';
 import { toLanguage, toQuestion } from '../src/realtime/pad/starter.ts';
 import { SimulatedServer, type Member } from './padServer.ts';
 import { insert, seeded, Typing } from './padTypist.ts';
+import { testSeed } from './seed.ts';
 
 const RUNS = 200;
 const TASK = { python: { starter: 'def f():\n' }, javascript: { starter: 'function f() {}\n' } };
@@ -35,7 +36,8 @@ function change({ sync }: Member, changes: Change[]): void {
 
 test('three random typists converge with lost replies, reloads and a killed leader', async () => {
   const totals = { lost: 0, resent: 0, acknowledged: 0 };
-  for (let seed = 1; seed <= RUNS; seed += 1) {
+  for (let run = 1; run <= RUNS; run += 1) {
+    const seed = testSeed(run);
     const random = seeded(seed);
     const typing = new Typing(random);
     const server = new SimulatedServer();

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readQuestions } from '../src/hiring/kits/editor/questionList.ts';
+import { testSeed } from './seed.ts';
 
 test('headings, wrapped lines and nested items are read in every list style', () => {
   for (const list of [
@@ -30,7 +31,7 @@ test('plain lines are questions, also without a question mark', () => {
 });
 
 test('a random list keeps every question in order', () => {
-  let seed = 78;
+  let seed = testSeed(78);
   const pick = (...all: string[]): string =>
     all[(seed = (seed * 48271) % 2147483647) % all.length] ?? '';
   for (let run = 0; run < 300; run += 1) {

@@ -4,6 +4,7 @@ import { test } from 'node:test';
 import { locate, without } from '../src/practice/room/omissions.ts';
 import { completes, isStalling, sift } from '../src/practice/room/requests.ts';
 import { measured, type Said } from '../src/speech/measure.ts';
+import { testSeed } from './seed.ts';
 
 const REQUESTS = {
   repeat: [
@@ -117,7 +118,7 @@ test('a request is found wherever a pause splits it', () => {
 });
 
 test('seeded: a request leaves exactly the answer, in words and in time', () => {
-  const pick = picker(66);
+  const pick = picker(testSeed(66));
   for (let round = 0; round < 1_000; round += 1) {
     const [request, phrases] = pick(Object.entries(REQUESTS));
     const asked = pick(FILLERS) + pick(phrases);
@@ -139,7 +140,7 @@ test('seeded: a request leaves exactly the answer, in words and in time', () => 
 });
 
 test('seeded: in any text, every character is kept, dropped or part of a request', () => {
-  const pick = picker(7);
+  const pick = picker(testSeed(7));
   const pieces = [...Object.values(REQUESTS).flat(), ...FILLERS, ...ANSWERS, ...'"\n—(😀\ud800'];
   const size = (text: string): number => text.replace(/\s/g, '').length;
   for (let round = 0; round < 500; round += 1) {

@@ -5,6 +5,7 @@ import { allZones, zoneNamed } from '../src/positions/zone.ts';
 import { CITIES } from '../src/lib/cities.ts';
 import { checkPlaceholders, fill } from '../src/shared/mail/placeholders.ts';
 import { dialLink } from '../src/shared/rounds/format.ts';
+import { testSeed } from './seed.ts';
 
 test('a city finds its zone under its current name, whichever name the browser lists', () => {
   const zones = allZones();
@@ -49,7 +50,7 @@ test('a misspelt placeholder is named with its correction, and ordinary brackets
 
 test('no random text that passes the check leaves a placeholder in the email', () => {
   const parts = ['{', '}', '{name}', 'name', 'x', ' ', '[', ']', '\n'];
-  let seed = 78;
+  let seed = testSeed(78);
   const part = () => parts[(seed = (seed * 48_271) % 2_147_483_647) % parts.length];
   for (let n = 0; n < 5000; n += 1) {
     const text = Array.from({ length: 7 }, part).join('');

@@ -8,6 +8,7 @@ import {
   suggest,
 } from '../src/hiring/candidates/mentions.ts';
 import { highlight } from '../src/shared/cv/highlight.ts';
+import { testSeed } from './seed.ts';
 
 const TEAM = [
   'Martin Voss',
@@ -42,7 +43,7 @@ test('colleagues are suggested by the start of any of their names', () => {
 });
 
 test('a picked colleague is the only one asked, whatever surrounds the name', () => {
-  const noise = generator(78);
+  const noise = generator(testSeed(78));
   for (let round = 0; round < 100; round += 1) {
     for (const person of TEAM) {
       const text = `${noise()} @${mentionOf(person, TEAM)} ${noise()}`;
@@ -61,7 +62,7 @@ test('highlighting ignores case and accents, and starts at a word', () => {
 });
 
 test('highlighting never changes the text', () => {
-  const noise = generator(14);
+  const noise = generator(testSeed(14));
   for (let round = 0; round < 1000; round += 1) {
     const text = noise();
     const parts = highlight(text, noise()).map((part) => part.text);
