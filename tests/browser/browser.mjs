@@ -1,14 +1,16 @@
 // A real headless Chromium that tells of every request to elsewhere and every breach of the content
 // policy.
 import assert from 'node:assert/strict';
-import { existsSync, mkdirSync, readFileSync } from 'node:fs';
+import { existsSync, mkdirSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { afterEach } from 'node:test';
-import { chromium } from 'playwright-core';
+import { accessibilityFaults, ALL_RULES, COLOUR_RULES } from './accessibility.mjs';
+
+// An import would also scan the whole bundle for its exports, in every test file.
+const { chromium } = createRequire(import.meta.url)('playwright-core');
 
 const SHOTS = new URL('./shots/', import.meta.url).pathname;
-const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 const FLAGS = [
   '--headless',
   '--no-sandbox',
@@ -19,9 +21,27 @@ const FLAGS = [
   '--disable-component-update',
   '--disable-sync',
 ];
-const ALL_RULES = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
-// Dark mode changes only the colours.
-const COLOUR_RULES = ['color-contrast', 'link-in-text-block'];
+// Full Chromium renders the popups of an address bar, and starts a spare process, for each person.
+const UNUSED_FEATURES = [
+  'WebUIOmniboxPopup',
+  'WebUIOmniboxAimPopup',
+  'PreloadTopChromeWebUI',
+  'SpareRendererForSitePerProcess',
+  // Chromium reads only the last such list, so Playwright's own is repeated here.
+  'AimEnabled',
+  'AvoidCorsURLLoaderRestartOnRedirect',
+  'AvoidUnnecessaryBeforeUnloadCheckSync',
+  'DestroyProfileOnBrowserClose',
+  'HttpsFirstBalancedModeAutoEnable',
+  'HttpsUpgrades',
+  'LensOverlay',
+  'MediaRouter',
+  'NetworkTimeServiceQuerying',
+  'OptimizationHints',
+  'PaintHolding',
+  'PreconnectToSearch',
+  'ThirdPartyStoragePartitioning',
+];
 const DESKTOP = { width: 1280, height: 900 };
 const PHONE = { width: 390, height: 844 };
 // The narrowest screen that must do without scrolling sideways (WCAG 2.2, 1.4.10).
@@ -55,11 +75,22 @@ export async function screenshot(page, name, fullPage) {
   if (process.env.SCREENSHOTS) await page.screenshot({ path: join(SHOTS, `${name}.png`), fullPage });
 }
 
-// The headless shell has the same engine and no window around it, so it needs half the CPU time.
+// Like `screenshot`, after resizing the page for it.
+export async function screenshotAt(page, size, name, fullPage) {
+  if (!process.env.SCREENSHOTS) return;
+  await resize(page, size);
+  await screenshot(page, name, fullPage);
+}
+
+// The headless shell has the same engine and no window around it, so it needs less CPU time. It is
+// used where it is installed and a test can do with it, unless CHROMIUM_KIND says otherwise.
 function executable(full) {
   const browser = process.env.CHROMIUM_BIN ?? '/usr/bin/chromium';
   const shell = `${browser}-headless-shell`;
-  return full || !existsSync(shell) ? browser : shell;
+  const kind = process.env.CHROMIUM_KIND || (existsSync(shell) ? 'shell' : 'full');
+  assert.match(kind, /^(full|shell)$/, 'CHROMIUM_KIND must be full or shell');
+
+  return full || kind === 'full' ? browser : shell;
 }
 
 export class Browser {
@@ -72,7 +103,7 @@ export class Browser {
     browser.trouble = [];
     const options = {
       executablePath: executable(full),
-      args: [...FLAGS, ...flags],
+      args: [...FLAGS, `--disable-features=${UNUSED_FEATURES}`, ...flags],
       env: { ...process.env, ...env },
     };
     // A failed launch says nothing about Greenroom, so it is reported and tried once more.
@@ -134,9 +165,8 @@ export class Browser {
       await this.accessible(page, `${name}, ${colorScheme}`, rules);
     }
     await page.emulateMedia({ colorScheme: 'light' });
-    await resize(page, PHONE);
-    await screenshot(page, `${name}-phone`, fullPage);
-    await page.setViewportSize(NARROW);
+    await screenshotAt(page, PHONE, `${name}-phone`, fullPage);
+    await resize(page, NARROW);
     const widths = await page.evaluate(() => ({
       page: document.documentElement.scrollWidth,
       window: window.innerWidth,
@@ -153,19 +183,7 @@ export class Browser {
   }
 
   async accessible(page, name, rules = ALL_RULES) {
-    if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(AXE);
-    const found = await page.evaluate(async (runOnly) => {
-      const { violations } = await window.axe.run(document, {
-        runOnly,
-        // Describing every element that passes takes longer than the checks.
-        resultTypes: ['violations'],
-      });
-      return violations
-        .filter(({ impact }) => impact === 'serious' || impact === 'critical')
-        .map(
-          ({ id, nodes }) => `${id}: ${nodes.map((node) => node.html.slice(0, 160)).join(' | ')}`,
-        );
-    }, rules);
+    const found = await accessibilityFaults(page, rules);
     assert.deepEqual(found, [], `${name}: serious accessibility faults`);
   }
 

@@ -2,7 +2,8 @@
 // and a look at a page in the sizes that matter.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { resize, screenshot } from './browser.mjs';
+import { COLOUR_RULES } from './accessibility.mjs';
+import { resize, screenshot, screenshotAt } from './browser.mjs';
 
 export const PASSWORD = 'a quiet river at dawn';
 // The phone of somebody who opens a letter on the way.
@@ -55,12 +56,11 @@ export async function see(browser, page, name, { dark = false } = {}) {
   if (dark) {
     await page.emulateMedia({ colorScheme: 'dark' });
     await shot('-dark');
-    await browser.accessible(page, `${name}, dark`);
+    await browser.accessible(page, `${name}, dark`, COLOUR_RULES);
     await page.emulateMedia({ colorScheme: 'light' });
   }
-  await resize(page, PHONE);
-  await shot('-phone');
-  await page.setViewportSize(NARROW);
+  await screenshotAt(page, PHONE, `hiring-${name}-phone`, fullPage);
+  await resize(page, NARROW);
   const [wide, window] = await page.evaluate(() => [
     document.documentElement.scrollWidth,
     innerWidth,

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { promisify } from 'node:util';
-import { Browser } from './browser.mjs';
+import { Browser, screenshot } from './browser.mjs';
 import { Server } from './server.mjs';
 import { begin, setUp, signIn } from './visit.mjs';
 
@@ -238,11 +238,11 @@ test('nginx that passes no sockets on: the room and the admin page say why', { s
   const { server, origin, page, room } = await behind(nginx, BARE, NOTHING);
   await signIn(page, origin, `/rooms/${room}`);
   await page.getByText('does not forward WebSockets').waitFor();
-  await page.screenshot({ path: new URL('./shots/room-blocked.png', import.meta.url).pathname });
+  await screenshot(page, 'room-blocked');
   assert.match(server.stderr, /nginx needs: proxy_http_version 1\.1/);
   assert.equal(await metrics(page), 401);
   assert.ok((await fixes(page, origin)).some((fix) => fix.includes('Upgrade $http_upgrade')));
-  await page.screenshot({ path: new URL('./shots/notices.png', import.meta.url).pathname });
+  await screenshot(page, 'notices');
 });
 
 test('nginx that keeps the name to itself: rooms open all the same', { skip }, async () => {

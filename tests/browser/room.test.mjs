@@ -2,7 +2,7 @@
 // laptop, a manager who observes, and the notes and transcript in the debrief.
 import assert from 'node:assert/strict';
 import { after, before } from 'node:test';
-import { Browser, resize } from './browser.mjs';
+import { Browser, resize, screenshot } from './browser.mjs';
 import { button, heading, link, PASSWORD, story } from './hiring.mjs';
 import * as room from './room-steps.mjs';
 import { assertNoStaffCode, watchScripts } from './scripts.mjs';
@@ -55,12 +55,11 @@ async function signIn(who, path) {
 
 // Screenshots on a laptop and a phone, with an accessibility check and no sideways scrolling.
 async function look(page, name, colorScheme = 'light') {
-  const path = (size) => new URL(`./shots/room-${name}-${size}.png`, import.meta.url).pathname;
   await page.emulateMedia({ colorScheme });
-  await page.screenshot({ path: path('laptop'), fullPage: true });
+  await screenshot(page, `room-${name}-laptop`, true);
   await browser.accessible(page, name);
   await resize(page, PHONE);
-  await page.screenshot({ path: path('phone'), fullPage: true });
+  await screenshot(page, `room-${name}-phone`, true);
   const width = await page.evaluate(() => document.documentElement.scrollWidth);
   assert.ok(width <= PHONE.width, `${name} scrolls sideways`);
   await page.setViewportSize(LAPTOP);
