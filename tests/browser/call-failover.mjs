@@ -40,7 +40,7 @@ const WRONG_MAX = 0.25;
 
 const recordings = await corpus();
 const folder = mkdtempSync(join(tmpdir(), 'greenroom-call-'));
-const nodes = [0, 1, 2].map(() => new Server({}, network.host));
+const nodes = [0, 1, 2].map(() => Server.empty({}, network.host));
 const browsers = [];
 const pages = [];
 let interview;

@@ -10,7 +10,7 @@ const NAME = 'greenroom.lan';
 const FLAGS = [`--host-resolver-rules=MAP ${NAME} 127.0.0.1`, '--ignore-certificate-errors'];
 const PASSWORD = 'a quiet river at dawn';
 
-const server = new Server({}, '0.0.0.0');
+const server = Server.empty({}, '0.0.0.0');
 let browser;
 let host;
 
@@ -46,6 +46,7 @@ test('whoever types http is told of the warning, and gets in on the first try', 
   await other.evaluate((hash) => (location.hash = hash), token);
   await other.getByLabel('Setup token').waitFor({ state: 'detached' });
 
+  await page.getByRole('checkbox', { name: /^Install the/ }).uncheck();
   await page.getByRole('button', { name: 'Create account' }).click();
   await page.waitForURL(`https://${host}/people?welcome`);
   await page.getByRole('button', { name: 'Add person' }).first().click();

@@ -239,7 +239,7 @@ test('an admin adds a coach without hiring rights, and hands the group over', as
   await page.getByLabel('Email', { exact: true }).fill('sam@example.org');
   await page.getByLabel('May coach groups').check();
   await button('Add person', dialog()).click();
-  await page.getByText('Coach', { exact: true }).waitFor();
+  await page.getByRole('cell', { name: 'Coach', exact: true }).waitFor();
   assert.equal((await read('/people?q=sam')).items[0].role, 'candidate');
   await page.goto(`${server.url}/groups/${group.id}`);
   await choose('group', 'Add a coach or hand over');

@@ -1,33 +1,22 @@
 // The pipeline of the position that `greenroom demo` creates: its list, side panel, bulk actions and rounds.
 import assert from 'node:assert/strict';
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
-import { createInterface } from 'node:readline';
 import { after, before } from 'node:test';
 import { Browser, resize } from './browser.mjs';
+import { Demo } from './demo.mjs';
 import { button, heading, link, PHONE, see, story } from './hiring.mjs';
 import * as steps from './pipeline-steps.mjs';
 
 const LAPTOP = { width: 1366, height: 768 };
 const pages = {};
 const step = story(pages);
-let demo;
+const demo = new Demo();
 let browser;
 let page;
 let position;
 
 before(async () => {
-  const variables = Object.entries(process.env).filter(([name]) => !name.startsWith('GREENROOM_'));
-  const options = { env: Object.fromEntries(variables), stdio: ['ignore', 'pipe', 'inherit'] };
-  demo = spawn(process.env.GREENROOM_BIN, ['demo'], options);
-  let printed = '';
-  for await (const line of createInterface({ input: demo.stdout })) {
-    printed += `${line}\n`;
-    position = /http\S+\/positions\/\S+/.exec(line)?.[0];
-    if (position) break;
-  }
-  assert.ok(position, `the demo printed no position:\n${printed}`);
+  position = await demo.start('positions');
   browser = await Browser.open(position);
   page = pages.admin = await browser.person();
   await page.setViewportSize(LAPTOP);
@@ -38,7 +27,7 @@ before(async () => {
 
 after(async () => {
   await browser?.close();
-  if (demo?.kill('SIGINT')) await once(demo, 'exit');
+  await demo.stop();
 });
 
 const rows = () => page.locator('[data-candidate]');

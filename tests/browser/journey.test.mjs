@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { after, before, test } from 'node:test';
-import { Browser } from './browser.mjs';
+import { Browser, screenshot } from './browser.mjs';
 import { assertNoStaffCode, watchScripts } from './scripts.mjs';
 import { chooseAction } from './menu.mjs';
 import { Server } from './server.mjs';
@@ -29,7 +29,7 @@ const MIDDLING = `When we moved to the new queue I wrote the consumer and measur
 We saw various things go wrong and somehow fixed a lot of them. The delay dropped by 30 percent.
 I think the cost was fair, and the team was happy with how it went in the end.`;
 
-const server = new Server();
+const server = Server.empty();
 let browser;
 let admin;
 let candidate;
@@ -79,6 +79,7 @@ step('setup refuses a short password and focuses it, then makes the admin', asyn
   await admin.goto(server.setupLink());
   await admin.reload();
   await heading(admin, 'Welcome to Greenroom').waitFor();
+  await admin.getByRole('checkbox', { name: /^Install the/ }).uncheck();
   await admin.getByLabel('Organisation').fill('Harbour Lane');
   await admin.getByLabel('Your name').fill(ADMIN.name);
   await admin.getByLabel('Email').fill(ADMIN.email);
@@ -305,10 +306,7 @@ step('the drivers in the API add up to the score', async () => {
   for (const rest of sums) assert.ok(Math.abs(rest) < 1e-6, `off by ${rest}`);
   await browser.look(candidate, 'report');
   await candidate.emulateMedia({ media: 'print' });
-  await candidate.screenshot({
-    path: new URL('./shots/report-print.png', import.meta.url).pathname,
-    fullPage: true,
-  });
+  await screenshot(candidate, 'report-print', true);
   await candidate.emulateMedia({ media: 'screen' });
 });
 

@@ -1,9 +1,7 @@
 // The page for whoever looks after the installation: one node, three of them, one that is killed, and a
 // server that does not answer.
 import assert from 'node:assert/strict';
-import { execFile } from 'node:child_process';
 import { after, before } from 'node:test';
-import { promisify } from 'node:util';
 import { Browser } from './browser.mjs';
 import { button, heading, PASSWORD, see, story } from './hiring.mjs';
 import { chooseAction } from './menu.mjs';
@@ -11,7 +9,7 @@ import { Server } from './server.mjs';
 
 const MINUTES = 24 * 60;
 
-const nodes = [new Server(), new Server(), new Server()];
+const nodes = [Server.empty(), Server.empty(), Server.empty()];
 const [first, second, third] = nodes;
 const pages = {};
 const step = story(pages);
@@ -132,8 +130,7 @@ step('two machines join with the line that the page shows', async () => {
     const [, url, joinToken] = /^greenroom cluster join (\S+) --token (\S+)$/.exec(line);
     if (node === second) await see(browser, page, 'operation-join');
     await page.keyboard.press('Escape');
-    const args = ['--data-dir', node.data, 'cluster', 'join', url, '--token', joinToken];
-    await promisify(execFile)(node.binary, args, { env: {} });
+    await node.command('cluster', 'join', url, '--token', joinToken);
     await node.start();
   }
   await page.getByText('The cluster can tolerate 1 node failure.').waitFor();

@@ -1,8 +1,6 @@
 // Three nodes behind a load balancer, and a proxy that delays traffic. All of it is on loopback.
-import { execFile } from 'node:child_process';
 import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
-import { promisify } from 'node:util';
 import { until } from './call.mjs';
 import { Server } from './server.mjs';
 
@@ -40,7 +38,7 @@ export class Cluster {
     cluster.balancer = await proxy(() => cluster.up[turn++ % cluster.up.length].url);
     cluster.url = cluster.balancer.url;
     const shared = { ...settings, GREENROOM_PUBLIC_URL: cluster.url };
-    cluster.nodes = [0, 1, 2].map(() => new Server(shared));
+    cluster.nodes = [0, 1, 2].map(() => Server.empty(shared));
     await cluster.nodes[0].start();
     cluster.up = [cluster.nodes[0]];
     return cluster;
@@ -49,8 +47,8 @@ export class Cluster {
   async grow() {
     const [first, ...others] = this.nodes;
     for (const node of others) {
-      const token = await command(first, 'cluster', 'token');
-      await command(node, 'cluster', 'join', first.url, '--token', token);
+      const token = await first.command('cluster', 'token');
+      await node.command('cluster', 'join', first.url, '--token', token);
       await node.start();
     }
     await this.#whole();
@@ -82,7 +80,7 @@ export class Cluster {
   }
 
   async #members() {
-    const status = await command(this.up[0], 'cluster', 'status', '--json').catch(() => '{}');
+    const status = await this.up[0].command('cluster', 'status', '--json').catch(() => '{}');
     return JSON.parse(status).nodes ?? [];
   }
 
@@ -92,9 +90,4 @@ export class Cluster {
       return members.filter(({ role }) => role === 'leader' || role === 'voter').length === 3;
     });
   }
-}
-
-async function command(node, ...words) {
-  const args = ['--data-dir', node.data, ...words];
-  return (await promisify(execFile)(node.binary, args, { env: {} })).stdout.trim();
 }

@@ -16,7 +16,7 @@ const NAME = 'rooms.greenroom.test';
 const OTHER = 'bank.example.org';
 const FLAGS = [`--host-resolver-rules=MAP ${NAME} 127.0.0.1,MAP ${OTHER} 127.0.0.1`];
 
-const server = new Server({
+const server = Server.empty({
   GREENROOM_TLS_LOCAL_AUTHORITY: 'true',
   GREENROOM_TLS_NAMES: NAME,
 });
@@ -111,7 +111,7 @@ test('a failed certificate order is a task, and an admin can retry it', async (t
   });
   await new Promise((listening) => issuer.listen(0, '127.0.0.1', listening));
   t.after(() => issuer.close());
-  const node = new Server({
+  const node = Server.empty({
     GREENROOM_TLS_ACME_DOMAIN: NAME,
     GREENROOM_TLS_ACME_DIRECTORY: `http://127.0.0.1:${issuer.address().port}/`,
     GREENROOM_TLS_REDIRECT_LISTEN: '127.0.0.1:0',
