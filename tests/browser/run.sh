@@ -1,20 +1,78 @@
 #!/usr/bin/env bash
-# Runs the browser tests, one file per core. Those that play sound in real time, or run code against
-# a time limit, have the machine to themselves.
+# Runs the browser tests, one file per core.
 #
-#   run.sh [browser|realtime]    only one of the two groups; SKIP_FILES lists files to leave out
+#   run.sh                    all of them
+#   run.sh journeys           the main path of each audience
+#   run.sh browser            the journeys, and all others that can share the machine
+#   run.sh realtime           those that play sound or run code against a time limit, one at a time
+#   run.sh GROUP FILE...      only these files
+#
+# With TEST_RESULTS set, each file appends a line there: ok or FAIL, seconds and name, between tabs.
 set -uo pipefail
+if [ -n "${TEST_RESULTS:-}" ]; then TEST_RESULTS=$(realpath -m "$TEST_RESULTS"); fi
+if [ -e "${GREENROOM_BIN:-}" ]; then GREENROOM_BIN=$(realpath -s "$GREENROOM_BIN"); fi
 cd "$(dirname "$0")" || exit
 
-alone=() together=() status=0
-for file in *.test.mjs; do
-  if grep -qxF "$file" <<<"${SKIP_FILES:-}"; then continue; fi
-  case $file in
-    call*.mjs | coding.* | runner.* | speech.* | transcript.*) alone+=("$file") ;;
-    *) together+=("$file") ;;
+# Long files start first, so that no core is idle at the end.
+JOURNEYS=(journey hiring.self-service groups-coach review-applicants groups-member hiring.scorecard
+  consent account privacy demo shell visit)
+LONG=(hiring hiring.pseudo-language pseudo-language hiring.week proxy room rounds languages
+  hiring.pipeline start review transcript)
+REALTIME=(speech coding call speech.room runner)
+
+is_realtime() { [[ " ${REALTIME[*]} " == *" ${1%.test.mjs} "* ]]; }
+
+files_of() {
+  local file
+  case $1 in
+    journeys) printf '%s.test.mjs\n' "${JOURNEYS[@]}" ;;
+    realtime) printf '%s.test.mjs\n' "${REALTIME[@]}" ;;
+    browser)
+      for file in "${LONG[@]/%/.test.mjs}" "${JOURNEYS[@]/%/.test.mjs}" *.test.mjs; do
+        is_realtime "$file" || echo "$file"
+      done | awk '!seen[$0]++'
+      ;;
+    all) files_of browser && files_of realtime ;;
+    *) echo "error: unknown group '$1'; choose from: journeys browser realtime" >&2 && return 1 ;;
   esac
+}
+
+# Prints a file's output in one piece when it ends, without Node's totals.
+run_file() {
+  local result=ok
+  node --test --test-reporter=spec --test-timeout=1200000 "$1" >"$scratch/$1" 2>&1 || result=FAIL
+
+  {
+    flock 9
+    echo "-- $1: $result, $SECONDS s"
+    grep -avE '^ℹ (tests|suites|pass|fail|cancelled|skipped|todo|duration_ms) [0-9.]+$' "$scratch/$1"
+    printf '%s\t%s\t%s\n' "$result" "$SECONDS" "$1" >>"${TEST_RESULTS:-/dev/null}"
+  } 9>"$scratch/lock"
+  [ "$result" = ok ]
+}
+
+# run_files AT_ONCE FILE...
+run_files() {
+  # shellcheck disable=SC2016
+  printf '%s\n' "${@:2}" | xargs -r -n 1 -P "$1" bash -c 'run_file "$1"' _
+}
+
+files=$(files_of "${1:-all}") || exit 2
+if [ $# -gt 1 ]; then files=$(basename -a "${@:2}"); fi
+
+alone=()
+together=()
+for file in $files; do
+  if is_realtime "$file"; then alone+=("$file"); else together+=("$file"); fi
 done
-run() { node --test --test-reporter=spec --test-timeout=600000 "$@" || status=1; }
-if [ "${1:-}" != realtime ]; then run --test-concurrency="$(nproc)" "${together[@]}"; fi
-if [ "${1:-}" != browser ]; then run --test-concurrency=1 "${alone[@]}"; fi
-exit "$status"
+
+scratch=$(mktemp -d) || exit
+trap 'rm -rf "$scratch"' EXIT
+# The files share what axe has checked and, from Node 22, the compiled code of Playwright.
+export scratch AXE_CHECKED=$scratch/axe-checked NODE_COMPILE_CACHE=$scratch/compiled
+export -f run_file
+
+status=0
+run_files "$(nproc)" "${together[@]}" || status=1
+run_files 1 "${alone[@]}" || status=1
+[ "$status" = 0 ]
