@@ -30,11 +30,13 @@ impl Replica {
     }
 
     /// Now [`Self::propose_command`].
+    #[inline]
     pub async fn propose(&self, envelope: Envelope) -> Result<CommandOutcome, Unavailable> {
         self.propose_command(envelope.into()).await.map(CommandOutcome::from_current)
     }
 
     /// Now [`Self::set_on_applied`].
+    #[inline]
     pub fn on_applied(&self, callback: OnApplied) {
         self.set_on_applied(Box::new(move |envelope, applied| {
             if let Ok(envelope) = Envelope::try_from(envelope.clone()) {

@@ -34,10 +34,12 @@ pub fn acting_as(room: &Room, by: PersonId, command: &RoomCommand) -> PersonId {
     room_rules::acting_as(room, by, &command.clone().into())
 }
 
+#[inline]
 pub fn needed_by(command: &Command) -> u32 {
     greenroom_domain::command::Command::from(command.clone()).policy().schema_version
 }
 
+#[inline]
 pub fn time_after(newest: Time, envelope: &Envelope, applied: &Applied) -> Time {
     state::time_after(newest, &envelope.clone().into(), &applied.into())
 }
@@ -52,6 +54,7 @@ pub fn find(
     Ok(found.map(|(fingerprint, outcome)| (fingerprint, CommandOutcome::from_current(outcome))))
 }
 
+#[inline]
 pub fn of_batch(db: &Connection, batch: &Batch) -> Result<Option<Refusal>, Fault> {
     Ok(quota_checks::of_batch(db, &batch.clone().into())?.freeze())
 }
@@ -64,6 +67,7 @@ pub fn of_panel(
     Ok(quota_checks::of_panel(db, room, &command.clone().into())?.freeze())
 }
 
+#[inline]
 pub fn command(keys: &StoredKeys, now: Time, at_once: bool) -> Result<Command, SecretsError> {
     let command = key_rotation::command(keys, now, at_once)?;
     Ok(command.try_into().expect("invariant: keys are rotated with released commands"))

@@ -41,6 +41,7 @@ impl DataDir {
 #[doc(hidden)]
 impl StateDb {
     /// Now [`Self::apply_entries`].
+    #[inline]
     pub fn apply(&self, entries: &[StateEntry<'_>]) -> Result<Vec<Applied>, Fault> {
         let mut envelopes: Vec<Option<command::Envelope>> = vec![None; entries.len()];
         let entries = entries.iter().zip(&mut envelopes).map(|(entry, converted)| {

@@ -1,4 +1,7 @@
 //! Envelopes, room commands and outcomes as released, and the conversion of released commands.
+//!
+//! That conversion needs a second encoder and decoder of every command. Each function that uses it,
+//! in any crate, is `#[inline]`, so that they are compiled only into a program that calls it.
 
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
@@ -159,18 +162,22 @@ impl CommandOutcome {
 }
 
 impl Command {
+    #[inline]
     pub fn is_personal(&self) -> bool {
         command::Command::from(self.clone()).policy().is_interactive
     }
 
+    #[inline]
     pub fn is_vital(&self) -> bool {
         command::Command::from(self.clone()).policy().is_vital
     }
 
+    #[inline]
     pub fn signing_in_person(&self) -> Option<PersonId> {
         command::Command::from(self.clone()).signing_in_person()
     }
 
+    #[inline]
     pub fn lets_in(&self) -> Option<PersonId> {
         self.signing_in_person()
     }
