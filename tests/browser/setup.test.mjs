@@ -6,7 +6,7 @@ import { Browser } from './browser.mjs';
 import { Server } from './server.mjs';
 
 const MICROPHONE = ['--use-fake-ui-for-media-stream', '--use-fake-device-for-media-stream'];
-const CLICKS_MAX = 5;
+const CLICKS_MAX = 4;
 
 // A mock model hub whose downloads crawl until it goes offline, and a mock transcription service,
 // which lets the room listen without a model.
@@ -40,7 +40,7 @@ const places = async () =>
 before(async () => {
   await new Promise((ready) => mock.listen(0, '127.0.0.1', ready));
   const url = `http://127.0.0.1:${mock.address().port}`;
-  server = new Server({ HF_ENDPOINT: `${url}/hub`, GREENROOM_SPEECH_URL: `${url}/v1` });
+  server = Server.empty({ HF_ENDPOINT: `${url}/hub`, GREENROOM_SPEECH_URL: `${url}/v1` });
   await server.start();
   browser = await Browser.open(server.url, { flags: [...MICROPHONE, '--disable-audio-output'] });
   page = await browser.person();
@@ -71,7 +71,35 @@ test('setup names only the models that the server lacks', async () => {
   await other.context().close();
 });
 
-test('five clicks lead from the setup link to speaking the first answer', async () => {
+test('the models are ticked, with their use and cost, and their names are one click away', async () => {
+  await page.goto(`${server.url}/setup`);
+  assert.ok(await page.getByRole('checkbox', { name: 'Install the speech and content models' }).isChecked());
+  const offer = await page.locator('form').innerText();
+  assert.match(offer, /key points.*Answer by voice.*[\d.]+ [MG]B to download, and about [\d.]+ [MG]B of memory/s);
+  assert.doesNotMatch(offer, /int8|deberta|parakeet|whisper/i);
+
+  const { models } = await (await fetch(`${server.url}/api/v1/setup`)).json();
+  const { fits } = models[1].choices[0];
+  await page.getByText('Sizes and licences').click();
+  await page.getByText(fits ? 'CC BY 4.0; by NVIDIA' : 'whisper-base · Licence: Apache').waitFor();
+  await page.goto('about:blank');
+});
+
+test('the models are not ticked on a server that lacks the memory', async () => {
+  const other = await browser.person();
+  await other.route('**/api/v1/setup', async (route) => {
+    const status = await (await route.fetch()).json();
+    for (const choice of status.models[0].choices) choice.fits = false;
+    await route.fulfill({ json: status });
+  });
+
+  await other.goto(`${server.url}/setup`);
+  await other.getByText('This one has less.').waitFor();
+  assert.equal(await other.getByRole('checkbox', { name: /^Install/ }).isChecked(), false);
+  await other.context().close();
+});
+
+test('four clicks lead from the setup link to speaking the first answer', async () => {
   let clicks = 0;
   await page.exposeFunction('countClick', () => (clicks += 1));
   await page.addInitScript(() => addEventListener('pointerup', () => window.countClick(), true));
@@ -81,12 +109,6 @@ test('five clicks lead from the setup link to speaking the first answer', async 
   await page.getByLabel('Your name').fill('Nora Adler');
   await page.getByLabel('Email').fill('nora@example.org');
   await page.getByLabel('Password', { exact: true }).fill('a quiet river at dawn');
-  await page.getByText(/answer by voice · [\d.]+ [MG]B/).waitFor();
-  const { models } = await (await fetch(`${server.url}/api/v1/setup`)).json();
-  const { fits } = models[1].choices[0];
-  await page.getByText(fits ? 'CC BY 4.0; by NVIDIA' : 'whisper-base · Licence: Apache').waitFor();
-  await page.getByText(/your answers · [\d.]+ [MG]B download · [\d.]+ [MG]B memory/).waitFor();
-  await page.getByRole('checkbox', { name: 'Install the speech and content models' }).click();
   assert.equal(downloads.length, 0, 'the hub was contacted before the form was sent');
   await button('Create account').click();
 
@@ -114,6 +136,28 @@ test('the download survives a reload, and its failure says what to do', async ()
   await page.reload();
   await heading('Practise').waitFor();
   assert.equal(await button('Dismiss').count(), 0);
+});
+
+test('a server for coaching has members and coaches, and no calibrations or hiring roles', async () => {
+  await page.goto(`${server.url}/operation`);
+  await page.getByLabel('This server is for').selectOption('Coaching');
+  await button('Save purpose').click();
+  await page.getByText('Purpose saved.').first().waitFor();
+  await link('People').click();
+
+  const dialog = page.getByRole('dialog');
+  for (const role of ['Member', 'Coach']) {
+    await button('Add person').click();
+    await dialog.getByLabel('Name', { exact: true }).fill('Sam Berg');
+    await dialog.getByLabel('Email', { exact: true }).fill(`${role}@example.org`);
+    assert.deepEqual(await dialog.getByRole('option').allTextContents(), ['Member', 'Admin', 'Service account']);
+    await dialog.getByLabel('May coach groups').setChecked(role === 'Coach');
+    await dialog.getByRole('button', { name: 'Add person' }).click();
+    await page.getByRole('cell', { name: role, exact: true }).waitFor();
+    await page.keyboard.press('Escape');
+  }
+
+  assert.doesNotMatch(await page.locator('body').innerText(), /Calibrations|Candidate/);
 });
 
 test('an admin changes the purpose to hiring, and can still practise', async () => {
@@ -150,7 +194,7 @@ test('the size chosen at setup is downloaded, also on a retry, and System status
   await page.getByLabel('Your name').fill('Nora Adler');
   await page.getByLabel('Email').fill('nora@example.org');
   await page.getByLabel('Password', { exact: true }).fill('a quiet river at dawn');
-  await page.getByRole('checkbox', { name: 'Install the speech and content models' }).click();
+  await page.getByText('Sizes and licences').click();
   await page.getByRole('radio', { name: /^Small/ }).click();
   await page.getByText('378 MB download · 300 MB memory').waitFor();
   await other.accessible(page, 'the sizes at setup');

@@ -9,7 +9,11 @@ export function decides(role: Role | undefined): boolean {
   return role === 'manager' || role === 'admin';
 }
 
+export function serverHires(me: Me | null): boolean {
+  return me?.purpose !== 'practice' && me?.purpose !== 'coaching';
+}
+
 // Whether the navigation offers the hiring pages. Their addresses work either way.
 export function showsHiring(me: Me | null): boolean {
-  return hires(me?.role) && me?.purpose !== 'practice' && me?.purpose !== 'coaching';
+  return hires(me?.role) && serverHires(me);
 }

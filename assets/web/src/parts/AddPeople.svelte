@@ -4,10 +4,11 @@
   import { onMount, tick, untrack } from 'svelte';
   import { ApiError } from '../api/client.ts';
   import { api } from '../shared/api/admin.ts';
-  import { type Person, type Role, ROLES } from '../api/types.ts';
+  import type { Person, Role } from '../api/types.ts';
   import type { ListedPerson } from '../shared/imports/api.ts';
   import { isImportable, ListImport } from '../shared/imports/list.svelte.ts';
   import ListFields from '../shared/imports/ListFields.svelte';
+  import { offeredRoles, roleDescription, roleName } from '../shared/people/roleNames.ts';
   import { admin, imports, t } from '#messages';
   import Field from './Field.svelte';
   import { Form, needed } from './form.svelte.ts';
@@ -30,7 +31,7 @@
   let field = $state<{ focus: () => void }>();
   let closed = false;
   // A program has no link; it is added alone.
-  const roles = ROLES.filter((option) => option !== 'service');
+  const roles = offeredRoles().filter((option) => option !== 'service');
 
   onMount(() => {
     field?.focus();
@@ -99,10 +100,10 @@
     busy={form.busy}
     profiles={false}
   />
-  <Field name="role" label={admin.people.roleOfAll} about={t.rolesAbout[role]}>
+  <Field name="role" label={admin.people.roleOfAll} about={roleDescription(role)}>
     {#snippet children(wiring)}
       <select {...wiring} class="input" disabled={form.busy} bind:value={role}>
-        {#each roles as option (option)}<option value={option}>{t.roles[option]}</option>{/each}
+        {#each roles as option (option)}<option value={option}>{roleName(option)}</option>{/each}
       </select>
     {/snippet}
   </Field>

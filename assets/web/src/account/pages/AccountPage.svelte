@@ -10,7 +10,8 @@
   import PageHead from '../../parts/PageHead.svelte';
   import { hires } from '../../lib/roles.ts';
   import { session } from '../../session.svelte.ts';
-  import { accountText as s, t } from '#messages';
+  import { roleName } from '../../shared/people/roleNames.ts';
+  import { accountText as s } from '#messages';
   import Button from '../../ui/Button.svelte';
   import ListItem from '../../ui/ListItem.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';
@@ -20,7 +21,9 @@
   const sessions = new Resource(api.sessions);
   let dialog = $state<'password' | 'two-factor' | null>(null);
   let me = $derived(session.me);
-  let about = $derived(me ? [me.display_name, me.email, t.roles[me.role]].join(' · ') : '');
+  let about = $derived(
+    me ? [me.display_name, me.email, roleName(me.role, me.may_coach)].join(' · ') : '',
+  );
 </script>
 
 <div class="stack">

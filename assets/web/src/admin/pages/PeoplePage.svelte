@@ -13,7 +13,7 @@
   import PeopleTable from '../people/PeopleTable.svelte';
   import { queryParam, setQueryParam } from '../../router.svelte.ts';
   import { session } from '../../session.svelte.ts';
-  import { admin, searchText } from '#messages';
+  import { admin, peopleText, searchText } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Loaded from '../../ui/Loaded.svelte';
   import { PagedList } from '../../ui/pagedList.svelte.ts';
@@ -24,8 +24,10 @@
   const s = admin.people;
   const GROUPS = ['staff', 'candidates', 'everyone'] as const;
   const FILTERS = { staff: { staff: true }, candidates: { staff: false }, everyone: {} };
-  const options = GROUPS.map((value) => ({ value, label: s.groups[value] }));
   const isForPractice = !showsHiring(session.me);
+  const labels = isForPractice ? { ...s.groups, candidates: peopleText.members } : s.groups;
+  const options = GROUPS.map((value) => ({ value, label: labels[value] }));
+  const emptyText = isForPractice ? peopleText.noMembers : s.noCandidates;
   const coaches = new Coaches();
   let welcome = $derived(queryParam('welcome') !== null);
 
@@ -96,7 +98,7 @@
         <PeopleTable {rows} {coaches} {onchange} onopen={(opened) => (dialog = opened)} />
         <ShowMore list={people} />
       {:else}
-        <p class="soft">{search ? s.noMatch : s.noCandidates}</p>
+        <p class="soft">{search ? s.noMatch : emptyText}</p>
       {/if}
     </Loaded>
   {/if}

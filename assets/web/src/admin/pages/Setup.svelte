@@ -10,6 +10,7 @@
   import Password from '../../parts/Password.svelte';
   import { forgetHash, go, hashToken } from '../../router.svelte.ts';
   import { enter } from '../../session.svelte.ts';
+  import { installsByDefault } from '../setup/download.ts';
   import ModelOffer from '../setup/ModelOffer.svelte';
   import { modelInstall } from '../setup/modelInstall.svelte.ts';
   import { purposeText, setupText as s, t } from '#messages';
@@ -37,7 +38,7 @@
   let organisation = $state('');
   let email = $state('');
   let password = $state('');
-  let install = $state(false);
+  let install = $derived(installsByDefault(status.value?.models ?? []));
   let size = $state<string>();
 
   function checks(): Record<string, string | undefined> {

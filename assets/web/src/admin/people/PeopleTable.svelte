@@ -5,7 +5,8 @@
   import { hasWork, staffing } from '../../shared/api/staffing.ts';
   import type { Person } from '../../api/types.ts';
   import { session } from '../../session.svelte.ts';
-  import { accountText, admin, peopleText, staffingText, t } from '#messages';
+  import { isMemberRole, roleName } from '../../shared/people/roleNames.ts';
+  import { accountText, admin, peopleText, staffingText } from '#messages';
   import ActionMenu, { type Action } from '../../ui/ActionMenu.svelte';
   import Avatar from '../../ui/Avatar.svelte';
   import Badge from '../../ui/Badge.svelte';
@@ -67,6 +68,7 @@
 
 <Table showHeader label={s.title} columns={[s.name, s.role, '']} {rows}>
   {#snippet cells(person)}
+    {@const role = roleName(person.role, coaches.has(person))}
     <th scope="row">
       <button type="button" aria-haspopup="dialog" onclick={() => onopen({ kind: 'edit', person })}>
         <Avatar name={person.display_name} />
@@ -74,7 +76,9 @@
           <bdi>{person.display_name}</bdi>
           <span class="soft">{person.sign_in_email ?? person.email}</span>
           {#if person.sign_in_email}<Badge>{peopleText.selfRegistered}</Badge>{/if}
-          {#if coaches.has(person)}<Badge tone="good">{peopleText.coach}</Badge>{/if}
+          {#if coaches.has(person) && !isMemberRole(person.role)}
+            <Badge tone="good">{peopleText.coach}</Badge>
+          {/if}
           {#if person.id === session.me?.id}
             <Badge>{s.you}</Badge>
           {:else if person.state === 'disabled'}
@@ -84,11 +88,11 @@
           {:else if person.state === 'invited'}
             <Badge tone="info">{s.states.invited}</Badge>
           {/if}
-          <span class="soft role">{t.roles[person.role]}</span>
+          <span class="soft role">{role}</span>
         </span>
       </button>
     </th>
-    <td class="role">{t.roles[person.role]}</td>
+    <td class="role">{role}</td>
     <td>
       <ActionMenu
         name={admin.actionsFor({ name: person.display_name })}

@@ -2,11 +2,17 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { api } from '../../shared/api/admin.ts';
-  import { type Person, type Role, ROLES } from '../../api/types.ts';
+  import type { Person, Role } from '../../api/types.ts';
   import { address, Form, needed } from '../../parts/form.svelte.ts';
   import Notice from '../../parts/Notice.svelte';
   import { hires } from '../../lib/roles.ts';
-  import { admin, peopleText, t } from '#messages';
+  import {
+    isMemberRole,
+    offeredRoles,
+    roleDescription,
+    roleName,
+  } from '../../shared/people/roleNames.ts';
+  import { admin, peopleText } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Checkbox from '../../ui/Checkbox.svelte';
   import FormDialog from '../../ui/FormDialog.svelte';
@@ -28,9 +34,9 @@
   const before = untrack(() => person);
   const form = new Form();
   // A person cannot become a service account, nor the reverse.
-  const options = ROLES.filter(
-    (value) => !before || (value === 'service') === (before.role === 'service'),
-  ).map((value) => ({ value, label: t.roles[value] }));
+  const options = offeredRoles(before?.role)
+    .filter((value) => !before || (value === 'service') === (before.role === 'service'))
+    .map((value) => ({ value, label: roleName(value) }));
   let name = $state(before?.display_name ?? '');
   let email = $state(before?.email ?? '');
   let role = $state(before?.role ?? untrack(() => defaultRole));
@@ -98,7 +104,7 @@
   <Select
     name="role"
     label={s.role}
-    about={t.rolesAbout[role]}
+    about={roleDescription(role)}
     {options}
     error={form.errors['role']}
     bind:value={role}
@@ -107,12 +113,12 @@
   {#if offersCoaching}
     <Checkbox
       label={peopleText.mayCoach}
-      about={peopleText.mayCoachAbout}
+      about={isMemberRole(role) ? peopleText.coachAbout : peopleText.mayCoachAbout}
       bind:checked={isCoach}
       onchange={chooseCoaching}
     />
     {#if isCoach && hires(role)}
-      <Notice text={peopleText.alsoHires} />
+      <Notice text={peopleText.alsoHires({ role: roleName('candidate') })} />
     {:else if wasCoach && !isCoach}
       <Notice kind="warn" text={peopleText.losesGroups} />
     {/if}

@@ -1,11 +1,14 @@
-<!-- The models that are not installed yet, each with its use, size, memory and licence. -->
+<!-- The models that are not installed yet: what they add and cost, and on request their licences. -->
 <script lang="ts">
   import type { OfferedModel } from '../api/setup.ts';
+  import type { ModelChoice } from '../../shared/api/models.ts';
   import { bytes } from '../../operation/figures.ts';
   import ModelLicences from '../operation/ModelLicences.svelte';
   import { models as modelText, setupText as s } from '#messages';
+  import Disclosure from '../../ui/Disclosure.svelte';
   import Segmented from '../../ui/Segmented.svelte';
   import { lookUp } from '../../lib/names.ts';
+  import { installsByDefault } from './download.ts';
   import { sizeLabel } from './sizeLabel.ts';
 
   interface Props {
@@ -17,25 +20,51 @@
   let { models, install = $bindable(), size = $bindable() }: Props = $props();
   const uid = $props.id();
   let kinds = $derived(models.map(({ kind }) => kind));
+  let selection = $derived(models.flatMap(({ choices }) => selected(choices) ?? []));
+
+  function selected(choices: readonly ModelChoice[]): ModelChoice | undefined {
+    return choices.find((one) => one.size === size) ?? choices.find((one) => one.recommended);
+  }
+
+  function total(field: 'bytes' | 'memory_bytes'): string {
+    return bytes(selection.reduce((sum, choice) => sum + choice[field], 0));
+  }
 </script>
+
+{#snippet memoryWarnings(choices: readonly ModelChoice[])}
+  {#each choices.filter(({ fits }) => !fits) as choice (choice.size)}
+    {@const memory = bytes(choice.machine_bytes_min)}
+    <p class="use">{modelText.tooLarge({ size: choice.size, memory, inCluster: false })}</p>
+  {/each}
+{/snippet}
 
 <div class="offer">
   <label class="choice">
     <input type="checkbox" aria-describedby={uid} bind:checked={install} />
     <span class="name">
       {kinds.length > 1 ? s.installBoth : s.install({ kind: kinds[0] ?? '' })}
-      <span class="badge good">{s.recommended}</span>
+      {#if installsByDefault(models)}<span class="badge good">{s.recommended}</span>{/if}
     </span>
   </label>
   <div class="details small soft" id={uid}>
+    <ul class="use">
+      {#each kinds as kind (kind)}<li>{lookUp(s.models, kind)}</li>{/each}
+    </ul>
+    <p class="use">{s.totalCost({ size: total('bytes'), memory: total('memory_bytes') })}</p>
+    {@render memoryWarnings(selection)}
+    <p>
+      {s.installAbout({ count: kinds.length })}
+      <a href="/help/air-gap" target="_blank">{s.offline}</a>
+      {#if kinds.includes('content')}<br />{s.nonCommercial}{/if}
+    </p>
+  </div>
+  <Disclosure title={s.modelDetails}>
     {#each models as { kind, choices } (kind)}
-      {@const chosen =
-        choices.find((one) => one.size === size) ?? choices.find((one) => one.recommended)}
-      {@const tooLarge = choices.find((one) => !one.fits && !one.recommended)}
+      {@const chosen = selected(choices)}
       {#if chosen}
-        <div>
-          <p class="use">
-            {lookUp(s.models, kind)}
+        <div class="small">
+          <p>
+            {lookUp(modelText.name, kind)}
             <span class="soft">
               · {s.cost({ size: bytes(chosen.bytes), memory: bytes(chosen.memory_bytes) })}
             </span>
@@ -48,31 +77,22 @@
                 describedBy="{uid}-size"
                 bind:value={() => chosen.size, (next) => (size = next)}
               />
-              <p class="use" id="{uid}-size">
-                {lookUp(modelText.sizeAbout, chosen.size)}
-                {#if tooLarge}
-                  {modelText.tooLarge({
-                    size: tooLarge.size,
-                    memory: bytes(tooLarge.machine_bytes_min),
-                    inCluster: false,
-                  })}
-                {/if}
-              </p>
+              <div id="{uid}-size">
+                <p>{lookUp(modelText.sizeAbout, chosen.size)}</p>
+                {@render memoryWarnings(choices.filter((one) => !one.recommended))}
+              </div>
             </div>
           {/if}
           <ModelLicences choice={chosen} />
         </div>
       {/if}
     {/each}
-    <p>
-      {s.installAbout({ count: kinds.length })}
-      <a href="/help/air-gap" target="_blank">{s.offline}</a>
-    </p>
-  </div>
+  </Disclosure>
 </div>
 
 <style>
   .offer {
+    overflow-wrap: anywhere;
     padding-block-start: var(--s2);
     border-block-start: 1px solid var(--line);
   }
@@ -86,7 +106,12 @@
     display: grid;
     gap: 0.375rem;
     padding-inline-start: 1.625rem;
-    overflow-wrap: anywhere;
+    padding-block-end: var(--s2);
+  }
+  ul {
+    margin: 0;
+    padding-inline-start: var(--s4);
+    list-style: disc;
   }
   .sizes {
     display: grid;

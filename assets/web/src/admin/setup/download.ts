@@ -1,5 +1,11 @@
-// The state of the download of all models, from the reports of the nodes.
+// Which models to download, and the state of the download from the reports of the nodes.
 import type { ModelKind, ModelStatus } from '../../shared/api/models.ts';
+import type { OfferedModel } from '../api/setup.ts';
+
+// A server with too little memory for a model gets it only on request.
+export function installsByDefault(models: readonly OfferedModel[]): boolean {
+  return models.length > 0 && models.every(({ choices }) => choices.some(({ fits }) => fits));
+}
 
 export function missingKinds(models: readonly ModelStatus[]): ModelKind[] {
   return models.filter(({ nodes }) => !nodes.some((node) => node.model)).map(({ kind }) => kind);

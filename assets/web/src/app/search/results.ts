@@ -4,7 +4,8 @@ import { http } from '../../lib/api/http.ts';
 import type { Schemas } from '../../lib/api/schemas.ts';
 import type { Command } from '../../commands.svelte.ts';
 import { go } from '../../router.svelte.ts';
-import { searchText as s, t } from '#messages';
+import { roleName } from '../../shared/people/roleNames.ts';
+import { searchText as s } from '#messages';
 
 export interface Results {
   items: Command[];
@@ -32,7 +33,7 @@ export async function search(words: string): Promise<Results> {
     ),
     ...found.people.map(({ id, display_name, email, role }) =>
       link(`person-${id}`, display_name, `/people?q=${encodeURIComponent(email)}`, [
-        t.roles[role],
+        roleName(role),
         email,
       ]),
     ),

@@ -3,6 +3,7 @@
   import type { Me } from '../../api/types.ts';
   import Menu from '../../parts/Menu.svelte';
   import { signOut } from '../../session.svelte.ts';
+  import { roleName } from '../../shared/people/roleNames.ts';
   import { t } from '#messages';
   import Themes from './Themes.svelte';
 
@@ -44,7 +45,7 @@
     <div class="who">
       <strong>{me.display_name}</strong>
       <span class="soft small">{me.email}</span>
-      <span class="soft small">{t.roles[me.role]}</span>
+      <span class="soft small">{roleName(me.role, me.may_coach)}</span>
     </div>
     {#each me.interview ? [] : LINKS as link (link.href)}
       <a class="item" href={link.href} onclick={close}>{link.label}</a>

@@ -144,7 +144,7 @@ export function placesOf(me: Me): Places {
   const recruiting = decides(role) ? [positions(), candidates()] : [];
   const hiring = [today(), agenda(), ...recruiting, kits(), insights(role), availability()];
   const tabs = administration().tabs.filter(
-    ({ href }) => href !== '/calibrations' || me.purpose !== 'hiring',
+    ({ href }) => href !== '/calibrations' || me.purpose === 'both',
   );
   const support = role === 'admin' ? [{ ...administration(), tabs }, help] : [help];
   const coaching = me.has_groups || (me.may_coach && me.purpose !== 'hiring') ? [groups()] : [];

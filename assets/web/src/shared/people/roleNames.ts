@@ -1,0 +1,26 @@
+// The roles as this server presents them. Without hiring, a `candidate` is a member or a coach.
+import { type Role, ROLES } from '../../api/types.ts';
+import { serverHires } from '../../lib/roles.ts';
+import { session } from '../../session.svelte.ts';
+import { peopleText, t } from '#messages';
+
+const HIRING_ROLES: readonly Role[] = ['interviewer', 'manager', 'observer'];
+
+export function isMemberRole(role: Role): boolean {
+  return role === 'candidate' && !serverHires(session.me);
+}
+
+export function roleName(role: Role, isCoach = false): string {
+  if (!isMemberRole(role)) return t.roles[role];
+  return isCoach ? peopleText.coach : peopleText.member;
+}
+
+export function roleDescription(role: Role): string {
+  return isMemberRole(role) ? peopleText.memberAbout : t.rolesAbout[role];
+}
+
+// A person's current role stays on offer, so that editing their name does not change it.
+export function offeredRoles(current?: Role): readonly Role[] {
+  if (serverHires(session.me)) return ROLES;
+  return ROLES.filter((role) => role === current || !HIRING_ROLES.includes(role));
+}
