@@ -3,18 +3,18 @@ import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
+import { environment } from './server.mjs';
 
 export class Demo {
-  // Resolves to the link to the replayed report, whose fragment lets a visitor choose a person.
-  async start() {
-    const variables = Object.entries(process.env).filter(([name]) => !name.startsWith('GREENROOM_'));
-    const options = { env: Object.fromEntries(variables), stdio: ['ignore', 'pipe', 'inherit'] };
+  // Resolves to the printed link to a report or position, whose fragment lets a visitor choose a person.
+  async start(page = 'reports') {
+    const options = { env: environment({}), stdio: ['ignore', 'pipe', 'inherit'] };
     this.child = spawn(process.env.GREENROOM_BIN, ['demo'], options);
     for await (const line of createInterface({ input: this.child.stdout })) {
-      const report = /http\S+\/reports\/\S+/.exec(line)?.[0];
-      if (report) return report;
+      const link = /http\S+/.exec(line)?.[0];
+      if (link?.includes(`/${page}/`)) return link;
     }
-    return assert.fail('the demo printed no report');
+    return assert.fail(`the demo printed no link to /${page}`);
   }
 
   async stop() {
