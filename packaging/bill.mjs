@@ -63,7 +63,7 @@ function compiledCrates(target) {
   const args = ['metadata', '--locked', '--format-version', '1', '--filter-platform', target];
   const { packages } = JSON.parse(cargo(...args));
   const tree = ['tree', '--locked', '--target', target, '--edges', 'normal', '--prefix', 'none'];
-  const compiled = new Set(cargo(...tree, '--color', 'never').match(/^\S+ v\S+/gm));
+  const compiled = new Set(cargo(...tree, '--package', 'greenroom', '--color', 'never').match(/^\S+ v\S+/gm));
   return packages.filter((crate) => compiled.has(`${crate.name} v${crate.version}`));
 }
 

@@ -6,7 +6,7 @@
 #                      [--content-model SOURCE] [--only deb,rpm,tar,bundle] [--quick] [--no-sbom]
 #
 # Without --binary it builds one (profile dist). --key, or its text in RELEASE_KEY, is an SSH key that signs the sums.
-# --model is a ggml-*.bin. --content-model is a folder or name that `greenroom model install content` accepts.
+# --model is a speech model file. --content-model is a folder or name that `greenroom model install content` accepts.
 # --no-sbom leaves the SBOM and the licence notices empty, and so needs none of packaging/tools.sh. Never ship that.
 # --quick packs with little effort, for tests. Needs: dpkg-deb, rpmbuild (Debian: rpm), node, cargo, binutils.
 set -euo pipefail
@@ -72,6 +72,8 @@ deb_file=greenroom_${version}_$deb_arch.deb
 rpm_file=greenroom-$version-1.$arch.rpm
 deb_effort=(-Zxz) rpm_effort=w19 gzip_effort=-9
 if [ "$quick" ]; then deb_effort=(-Zgzip -z1) rpm_effort=w1 gzip_effort=-1; fi
+# Compression saves a test time only if a bundle's checksums read the package again.
+if [ "$quick" ] && ! wanted bundle; then deb_effort=(-Znone); fi
 
 # Puts the version, the level and the texts that several scripts share into one of them.
 fill() {
@@ -100,7 +102,7 @@ lay_out() {
   install -d "$doc"
   # Every package of one binary has the same list.
   local sum bill
-  sum=$(sha256sum "$program" | cut -c 1-16)
+  sum=${sbom:+$(sha256sum "$program" | cut -c 1-16)}
   bill=target/bill/$sum
   if [ -z "$sbom" ]; then
     bill=$work/empty
@@ -181,30 +183,20 @@ tarball() {
     gzip -n "$gzip_effort" >"$out/$name.tar.gz"
 }
 
-# Installing it first verifies the model, and the pinned checksums if it is the recommended one.
-add_content_model() {
-  "$binary" --data-dir "$work/models" model install content "$content_model"
-  mv "$work"/models/content/*/ "$1"
-  chmod -R u=rwX,go=rX "$1"
-}
-
 bundle() {
   local name=greenroom-$version-$arch-airgap
-  install -d "$work/$name/speech"
+  install -d "$work/$name"
   cp "$out/$deb_file" "$out/$rpm_file" \
     "$out/greenroom-$version-$arch.tar.gz" "$work/NOTICES.txt" "$work/sbom.cdx.json" LICENSE "$work/$name/"
-  if [ -n "$model" ]; then cp "$model" "$work/$name/speech/"; else
-    echo "No --model was given, so the bundle has no speech model." >&2
-  fi
-  if [ -n "$content_model" ]; then add_content_model "$work/$name/content"; else
-    echo "No --content-model was given, so the bundle has no content model." >&2
-  fi
-  node --input-type=module -e 'import { notice } from "./packaging/linked.mjs";
-    console.log(notice("MIT", ["2022 OpenAI (Whisper)", "Microsoft Corporation (DeBERTa)"]));
-    console.log("\nsentence-transformers/all-mpnet-base-v2:\n\n" + notice("Apache-2.0", []))' \
-    >"$work/$name/NOTICES-models.txt"
   cp -r "${handbook[@]}" "$work/$name/"
   fill packaging/airgap.txt >"$work/$name/README.txt"
+  if [ -n "$model" ]; then node packaging/add-model.mjs "$binary" "$work/$name" speech "$model"; else
+    echo "No --model was given, so the bundle has no speech model." >&2
+  fi
+  if [ -n "$content_model" ]; then node packaging/add-model.mjs "$binary" "$work/$name" content "$content_model"; else
+    echo "No --content-model was given, so the bundle has no content model." >&2
+  fi
+  chmod -R u=rwX,go=rX "$work/$name"
   packaging/sign.sh "$work/$name" "$key"
   settle "$work/$name"
   tar -C "$work" --sort=name --owner=0 --group=0 --numeric-owner -cf "$out/$name.tar" "$name"

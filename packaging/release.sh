@@ -6,6 +6,8 @@
 #
 #   --tag TAG        the tag to release [default: the commit's tag, if it has one]
 #   --snapshot       accept unreleased changes, and add +snapshot to the packages' version
+#                    [default for a version that ends in -dev]
+#   --models         also download the recommended models, and pack each into its own file
 #   --preflight      only check that the tag, Cargo.toml and the changelog agree
 #   --reuse          check the packages of an earlier run, without compiling or packing
 #   --out FOLDER     [default: target/packages/VERSION]
@@ -17,13 +19,17 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 . tests/prerequisites.sh
+# The path of the wrapper in .cargo/config.toml enters Cargo's hashes, and with them the binary.
+export RUSTC_WORKSPACE_WRAPPER=""
 
 version=$(sed -n 's/^version = "\(.*\)"/\1/p' Cargo.toml | head -1)
-tag="" snapshot="" preflight="" reuse="" out="" engine="" key="" build_options=()
+tag="" snapshot="" preflight="" reuse="" out="" engine="" key="" models="" build_options=()
+binary=${CARGO_TARGET_DIR:-target}/dist/greenroom
 while [ $# -gt 0 ]; do
   case $1 in
     --tag) tag=${2:?--tag needs a tag} && shift ;;
     --snapshot) snapshot=yes ;;
+    --models) models=yes ;;
     --preflight) preflight=yes ;;
     --reuse) reuse=yes ;;
     --out) out=${2:?--out needs a folder} && shift ;;
@@ -31,6 +37,7 @@ while [ $# -gt 0 ]; do
     --key | --binary | --model)
       [ -f "${2:-}" ] || fail "$1 needs a file, and '${2:-}' is not one"
       if [ "$1" = --key ]; then key=$2; fi
+      if [ "$1" = --binary ]; then binary=$(realpath "$2"); fi
       build_options+=("$1" "$2") && shift
       ;;
     --content-model) build_options+=("$1" "${2:?$1 needs a name or a folder}") && shift ;;
@@ -93,7 +100,7 @@ choose_engine() {
   esac
 }
 
-# The context has only the .deb, because an engine may copy all of it, and the bundle is 2 GB.
+# The context has only the .deb, because an engine may copy all of it, and the models are large.
 build_image() (
   context=$(mktemp -d)
   trap 'rm -r "$context"' EXIT
@@ -105,6 +112,10 @@ build_image() (
 )
 
 if [ -n "$tag" ]; then verify_tag "$tag"; fi
+if [[ $version == *-dev ]]; then
+  [ -z "$tag" ] || fail "$version is a version between releases; remove -dev in Cargo.toml and the tag"
+  snapshot=yes
+fi
 if [ -n "$snapshot" ]; then
   version+=+snapshot
 elif [ -z "$reuse" ]; then
@@ -130,6 +141,12 @@ if [ -z "$reuse" ]; then
   require node
   mkdir -p "$out"
   packaging/build.sh --version "$version" --out "$out" "${build_options[@]}"
+  # A build for one's own distribution may need its glibc. A tagged release may not.
+  if ! packaging/glibc.sh "$binary"; then
+    [ -z "$tag" ] || fail "$tag would not start on every supported system"
+    echo "These packages suit only systems with that glibc or a newer one." >&2
+  fi
+  if [ -n "$models" ]; then packaging/models.sh "$binary" "$version" "$out"; fi
 fi
 # Only packages that pass get checksums.
 rm -f "$out"/SHA256SUMS{,.sig} "$out/greenroom-$version-$arch.image.tar"

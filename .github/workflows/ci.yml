@@ -108,6 +108,10 @@ jobs:
         run: |
           if grep '^skipped' /home/contributor/greenroom/target/steps/results; then exit 1; fi
 
+      # Here, because releases are built on Debian 12 too.
+      - name: The binary runs on the oldest supported glibc
+        run: packaging/glibc.sh /home/contributor/greenroom/target/debug/greenroom
+
   # What people build first. The tests above run on an unoptimised build, and some faults of a source are
   # seen by an optimising compiler only.
   release:

@@ -86,19 +86,14 @@ jobs:
       - name: Packaging tools
         run: apt-get update -qq && apt-get install -y -qq --no-install-recommends rpm python3
 
-      # The sum is the one in docs/handbook/speech.md.
-      - name: Speech model
-        run: |
-          curl --fail --silent --show-error --location --retry 3 --output ggml-base.en.bin \
-            https://huggingface.co/ggerganov/whisper.cpp/resolve/main/ggml-base.en.bin
-          echo "a03779c86df3323075f5e796cb2ce5029f00ec8869eee3fdfb897afe36c6d002  ggml-base.en.bin" | sha256sum --check
-
       # Without the key: the build scripts of dependencies could read it.
       - name: Packages
+        env:
+          # The models' files suit both architectures, so one runner packs them.
+          MODELS: ${{ matrix.runner == 'ubuntu-24.04' && 'yes' || '' }}
         run: |
           git config --global --add safe.directory "$PWD"
-          packaging/release.sh --tag "$GITHUB_REF_NAME" --out packages --engine none \
-            --model ggml-base.en.bin --content-model large
+          packaging/release.sh --tag "$GITHUB_REF_NAME" --out packages --engine none ${MODELS:+--models}
           GREENROOM_BIN=target/dist/greenroom bash tests/gates/run.sh sizes --packages packages
 
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0

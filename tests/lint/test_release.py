@@ -75,6 +75,17 @@ class Preflight(unittest.TestCase):
         self.refuses("has unreleased changes")
         self.accepts("1.2.0+snapshot", "--snapshot")
 
+    def test_a_dev_version_is_a_snapshot_even_with_uncommitted_changes(self) -> None:
+        self.commit("1.3.0-dev", NOTES)
+        (self.folder / "CHANGELOG.md").write_text(UNRELEASED)
+        self.accepts("1.3.0-dev+snapshot")
+        self.accepts("1.3.0-dev+snapshot", "--snapshot")
+
+    def test_a_dev_version_cannot_be_released(self) -> None:
+        self.commit("1.3.0-dev", UNRELEASED)
+        self.refuses("between releases", "--tag", "v1.3.0-dev")
+        self.refuses("the tag is v1.3.0", "--tag", "v1.3.0")
+
     def test_an_empty_unreleased_section_is_accepted(self) -> None:
         self.commit("1.2.0", "## Unreleased\n\n" + NOTES)
         self.accepts("1.2.0")
@@ -85,6 +96,36 @@ class Preflight(unittest.TestCase):
         self.refuses("uncommitted changes")
         self.commit("1.2.0", NOTES)
         self.refuses("the tag of another commit")
+
+
+@unittest.skipUnless(shutil.which("cc"), "cc is not installed")
+class Glibc(unittest.TestCase):
+    def check(self, version: str) -> subprocess.CompletedProcess[str]:
+        """Checks a binary that calls a function from this version of glibc."""
+        folder = Path(tempfile.mkdtemp())
+        self.addCleanup(shutil.rmtree, folder)
+        (folder / "versions").write_text(f"GLIBC_{version} {{ global: recent; }};")
+        (folder / "library.c").write_text("void recent(void) {}")
+        (folder / "caller.c").write_text("void recent(void); void call(void) { recent(); }")
+
+        for arguments in [
+            ["library.c", "-Wl,--version-script=versions", "-o", "library.so"],
+            ["caller.c", "library.so", "-o", "caller"],
+        ]:
+            subprocess.run(["cc", "-shared", "-fPIC", *arguments], cwd=folder, check=True)
+
+        command = [ROOT / "packaging/glibc.sh", folder / "caller"]
+        return subprocess.run(command, capture_output=True, text=True)
+
+    def test_the_promised_version_and_older_ones_are_accepted(self) -> None:
+        self.assertIn("glibc 2.34 or newer", (ROOT / "docs/handbook/install.md").read_text())
+        for version in ["2.34", "2.9"]:
+            self.assertEqual(self.check(version).returncode, 0, version)
+
+    def test_a_newer_version_is_refused_with_the_function_that_needs_it(self) -> None:
+        result = self.check("2.35")
+        self.assertEqual(result.returncode, 1)
+        self.assertRegex(result.stderr, r"(?s)needs glibc 2\.35.*  recent")
 
 
 class Configuration(unittest.TestCase):

@@ -66,7 +66,16 @@ packages_are_made() {
   [ "$(dpkg-deb --field "$work"/next/greenroom_99.0.0-rc.1_*.deb Version)" = "99.0.0~rc.1" ]
   deb=$(echo "$work"/out/*.deb)
   [ "$(dpkg-deb --field "$deb" Version)" = "${version//-/\~}" ]
+  [ "$(rpm -qp --queryformat '%{VERSION}' "$work"/out/*.rpm)" = "${version//-/\~}" ]
+  if [[ $version == *-dev+* ]]; then
+    dpkg --compare-versions "$(dpkg-deb --field "$deb" Version)" lt "${version%-dev*}~rc.1"
+    [ "$(rpm --eval "%{lua: print(rpm.vercmp('${version//-/\~}', '${version%-dev*}~rc.1'))}")" = -1 ]
+  fi
 }
+
+needs_no_newer_glibc() { packaging/glibc.sh "$binary"; }
+
+models_have_their_notices() { node --test tests/packages/model-texts.test.mjs; }
 
 the_bundle_proves_where_it_is_from() {
   tar -C "$work" -xf "$work"/out/*-airgap.tar
@@ -74,7 +83,8 @@ the_bundle_proves_where_it_is_from() {
   sha256sum --check --quiet SHA256SUMS
   ssh-keygen -Y verify -f signers -I greenroom -n greenroom -s SHA256SUMS.sig <SHA256SUMS
   echo "changed" >>README.txt
-  if sha256sum --check --quiet SHA256SUMS; then false; fi
+  grep ' README.txt$' SHA256SUMS >"$work/readme.sum"
+  if sha256sum --check --quiet "$work/readme.sum"; then false; fi
   if [[ ${options[*]} == *--no-sbom* ]]; then return; fi
   python3 - <<'PY'
 import json
@@ -211,7 +221,7 @@ goes_back_after_undo() {
   now=$(level)
   dpkg-deb -R "$work"/out/*.deb "$work/former"
   sed -i "s/-gt [0-9]* /-gt $((now - 1)) /" "$work/former/DEBIAN/preinst"
-  dpkg-deb --root-owner-group -Zgzip -z1 -b "$work/former" "$machine_root/root/former.deb"
+  dpkg-deb --root-owner-group -Znone -b "$work/former" "$machine_root/root/former.deb"
   if machine dpkg -i /root/former.deb; then false; fi
   grep -q "upgrade undo" "$work/log"
   machine systemctl is-active greenroom
@@ -269,6 +279,11 @@ holds "the release command makes the packages, and a practice runs from each" pa
 [ "$failed" = 0 ] || exit 1
 ls -l "$work/out" | awk 'NR > 1 { printf "      %6.1f MB  %s\n", $5 / 1e6, $9 }'
 holds "the bundle proves where it is from, and lists what is in it" the_bundle_proves_where_it_is_from
+holds "each packed model has its own licence notices" models_have_their_notices
+# A binary that was linked on a newer system needs a newer glibc, whatever its source.
+if grep -q '^VERSION_CODENAME=bookworm' /etc/os-release; then
+  holds "the binary needs no newer glibc than the handbook promises" needs_no_newer_glibc
+fi
 if command -v lintian >/dev/null; then
   holds "Debian's own checks find no fault" debian_finds_no_fault
 else

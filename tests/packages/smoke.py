@@ -30,6 +30,8 @@ STORED_ANSWER = "I would look at the dashboard, call the partner"
 EMAIL, PASSWORD = "ada@example.org", "a bridge over four rivers"
 # Enough for a debug build on a busy machine.
 START_SECONDS = 120
+# GitHub refuses a larger file in a release.
+RELEASE_FILE_BYTES_MAX = 2**31 - 1
 SETTINGS = """
 listen = "127.0.0.1:0"
 media.listen = "127.0.0.1:0"
@@ -142,6 +144,16 @@ def upgrade() -> None:
         feedback(browser, practise(browser))
 
 
+def install_model_archive(archive: Path) -> None:
+    expect(archive.stat().st_size <= RELEASE_FILE_BYTES_MAX, f"{archive.name} has 2 GiB or more")
+    run("tar", "-xf", archive, "--strip-components", "1")
+    expect(Path("NOTICES-models.txt").is_file(), f"{archive.name} has no licence notices")
+
+    install_bundled_models()
+    installed = json.loads(run(*GREENROOM, "model", "list", "--json"))["items"]
+    expect(installed, f"{archive.name} has no model")
+
+
 def check_packages(version: str, folder: Path) -> None:
     arch = platform.machine()
     deb_arch = {"x86_64": "amd64", "aarch64": "arm64"}[arch]
@@ -155,6 +167,12 @@ def check_packages(version: str, folder: Path) -> None:
         with check(f"a first practice from {package.name}"):
             unpack(kind, package)
             install_bundled_models()
+            with serve() as browser:
+                first_practice(GREENROOM, browser, version)
+    for archive in sorted(folder.glob(f"greenroom-{version}-model-*.tar")):
+        with check(f"a first practice with {archive.name}"):
+            unpack("deb", packages["deb"])
+            install_model_archive(archive)
             with serve() as browser:
                 first_practice(GREENROOM, browser, version)
     with check(f"the .deb upgrades and reads data of schema version {PREVIOUS_SCHEMA}"):
