@@ -1,24 +1,28 @@
-// Takes the README's pictures from `greenroom demo`, after installing the speech and content models (2 GB).
-// It is not part of `npm test`.
-//
-//   GREENROOM_BIN=../../target/release/greenroom node readme-pictures.mjs
+// Takes the pictures of the README and the handbook from `greenroom demo`, with both real models.
+// Run it with `bash docs/pictures.sh`, which installs what it needs. All texts are model-written.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { once } from 'node:events';
+import { mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { after, before, test } from 'node:test';
+import { after, afterEach, before, test } from 'node:test';
 import { Browser, resize } from './browser.mjs';
 import { button, fakeDevices, inPhase, request } from './call.mjs';
+import { MailServer } from './mail-server.mjs';
 import * as code from './pad-steps.mjs';
 import { chooseAction, openCandidate } from './pipeline-steps.mjs';
 import * as room from './room-steps.mjs';
 
 const SCREEN = { viewport: { width: 1280, height: 720 }, deviceScaleFactor: 1.5 };
+const PICTURES = new URL('../../docs/handbook/img/', import.meta.url);
+// The binary embeds the pictures. Text is still sharp at this quality.
+const WEBP_QUALITY = 0.8;
+const PICTURE_BYTES_MAX = 200_000;
 const MODEL_WAIT = { timeout: 900_000 };
 const DAY_MS = 86_400_000;
-// Model-written, and without an ending, so that the feedback has something to ask for.
+// It has no ending, so that the feedback has something to ask for.
 const ANSWER =
   'Last summer a customer came to the counter very angry, because her order was two weeks late ' +
   'and she needed it for a wedding that weekend. I let her talk until she had finished. I said ' +
@@ -31,15 +35,46 @@ const JOB_AD = {
     'Customer support agent\n\nYour tasks\n- Answer customers by phone and email\n\n' +
     'Requirements\n- Experience in customer support\n- Clear written communication',
 };
-const SOLUTION = `def can_spend(prices: list[int], value: int) -> bool:
-    seen = set()
-    for price in prices:
-        if value - price in seen:
-            return True
-        seen.add(price)
-    return False
+// In JavaScript, because Python can miss its start timeout beside a call on a busy machine.
+const SOLUTION = `function canSpend(prices, value) {
+  const seen = new Set();
+  for (const price of prices) {
+    if (seen.has(value - price)) return true;
+    seen.add(price);
+  }
+  return false;
+}
+`;
+const APPLICANTS = ['Marta Kowalska', 'Daniel Mensah', 'Aisha Rahman', 'Tom Berger'];
+const APPLICATION = [
+  { text: 'Can you work night shifts?', kind: 'yes_no', answer: 'Yes' },
+  { text: 'How many people have you led?', kind: 'number', answer: '14' },
+  {
+    text: 'Why do you want this job?',
+    kind: 'text',
+    answer: 'I have run a shift for four years, and would like to plan the whole week.',
+  },
+];
+const CV = `Shift leader with eight years in chilled and ambient warehouses.
+
+Experience
+
+Shift leader, Northgate Foods, Leeds, 2022 to present
+- Lead 14 pickers and loaders on the night shift.
+- Halved picking errors by rearranging the 200 busiest shelves.
+- Train new starters, and run the weekly safety walk.
+
+Warehouse operative, Calder Parcels, Wakefield, 2018 to 2022
+- Received, checked and put away up to 30 deliveries a day.
+- Stood in for the shift leader during holidays.
+
+Qualifications
+
+Counterbalance and reach truck licences
+First aid at work
 `;
 
+const mail = new MailServer();
 const folder = mkdtempSync(join(tmpdir(), 'greenroom-pictures-'));
 const links = {};
 const accounts = {};
@@ -48,6 +83,7 @@ let browser;
 
 async function startDemo() {
   const { GREENROOM_BIN, ...env } = process.env;
+  env.TMPDIR = folder;
   demo = spawn(GREENROOM_BIN, ['demo'], { env, stdio: ['ignore', 'pipe', 'inherit'] });
   for await (const line of createInterface({ input: demo.stdout })) {
     const [first, second, role] = line.split(/ {2,}/);
@@ -56,6 +92,17 @@ async function startDemo() {
     if (Object.keys(accounts).length === 4) return new URL(links['start page']).origin;
   }
   throw new Error('the demo ended before it printed its accounts');
+}
+
+// A running node picks up models from its data directory. Links save copying gigabytes.
+function linkModels() {
+  const instance = readdirSync(folder).find((name) => name.startsWith('greenroom-demo'));
+
+  for (const kind of ['content', 'speech']) {
+    const link = join(folder, instance, 'data', kind);
+    rmSync(link, { recursive: true, force: true });
+    symlinkSync(join(process.env.MODELS_DIR, kind), link);
+  }
 }
 
 async function apiAs(role) {
@@ -72,10 +119,43 @@ async function openAs(choice, address) {
   return page;
 }
 
+// Runs in the page, because Node has no image encoder. Takes and returns base64.
+async function toWebp({ png, quality }) {
+  const image = new Image();
+  image.src = `data:image/png;base64,${png}`;
+  await image.decode();
+
+  const canvas = document.createElement('canvas');
+  canvas.width = image.width;
+  canvas.height = image.height;
+  canvas.getContext('2d').drawImage(image, 0, 0);
+  return canvas.toDataURL('image/webp', quality).split(',')[1];
+}
+
 async function save(page, name) {
   await page.mouse.move(0, 0);
-  await page.screenshot({ path: new URL(`../../docs/img/${name}.png`, import.meta.url).pathname });
+  const png = (await page.screenshot()).toString('base64');
+  const webp = Buffer.from(await page.evaluate(toWebp, { png, quality: WEBP_QUALITY }), 'base64');
+
   assert.deepEqual(browser.trouble, []);
+  assert.ok(webp.length <= PICTURE_BYTES_MAX, `${name} has ${webp.length} bytes`);
+  writeFileSync(new URL(`${name}.webp`, PICTURES), webp);
+}
+
+async function apply(position_id, name) {
+  const email = `${name.toLowerCase().replace(' ', '.')}@example.org`;
+  await request(browser.origin, 'POST', '/applications', { position_id, name, email });
+  const { plain } = await mail.read(email, /Complete your application/);
+
+  const answers = APPLICATION.map(({ text, answer }) => ({ question: text, answer }));
+  const body = new FormData();
+  body.append('token', /http\S+#(\S+)/.exec(plain)[1]);
+  body.append('answers', JSON.stringify(answers));
+  body.append('file', new Blob([`${name}\n${CV}`]), 'cv.txt');
+
+  const url = `${browser.origin}/api/v1/applications/confirm`;
+  const response = await fetch(url, { method: 'POST', body });
+  assert.ok(response.ok, await response.text());
 }
 
 // Opens a position with one coding round and one candidate.
@@ -89,26 +169,23 @@ async function codingPosition(api, name, email) {
 }
 
 before(async () => {
-  browser = await Browser.open(await startDemo(), { flags: fakeDevices(folder, 0) });
-  const page = await openAs('Admin', '/operation');
-  for (const [kind, name] of [
-    ['content', 'large'],
-    ['speech', 'Whisper'],
-  ]) {
-    await button(page, `Install the ${name} model`).click();
-    const done = page.getByText(`The ${kind} model is installed and in use.`).first();
-    await done.waitFor({ ...MODEL_WAIT, state: 'attached' });
-  }
-  await page.close();
+  const origin = await startDemo();
+  linkModels();
+  browser = await Browser.open(origin, { flags: fakeDevices(folder, 0) });
+});
+
+afterEach(async () => {
+  for (const page of browser.pages()) await page.context().close();
 });
 
 after(async () => {
   await browser?.close();
-  demo?.kill('SIGINT');
+  mail.stop();
+  if (demo?.kill('SIGINT')) await once(demo, 'exit');
   rmSync(folder, { recursive: true });
 });
 
-test('feedback', async () => {
+test('feedback and questions', async () => {
   const api = await apiAs('candidate');
   const body = { kind: 'practice', title: 'Customer support', kit_id: 'customer-support' };
   const { id } = await api('POST', '/interviews', body);
@@ -118,8 +195,22 @@ test('feedback', async () => {
   await button(page, 'Done').click();
   await page.locator('[data-band]').waitFor(MODEL_WAIT);
   // At this width the buttons end on a whole pixel. Otherwise Chromium draws a seam beside them.
-  await resize(page, { width: 1282, height: 680 });
+  await resize(page, { width: 1282, height: 720 });
   await save(page, 'feedback');
+
+  const interview_date = new Date(Date.now() + 6 * DAY_MS).toISOString().slice(0, 10);
+  const job = await api('POST', '/me/job-ads', { ...JOB_AD, interview_date });
+  // The question that the first picture answered.
+  const [angry] = (await api('GET', '/me/questions?view=answered&q=wedding+parcel')).items;
+  await api('PUT', `/me/job-ads/${job.id}/questions/${angry.id}`);
+  const notes = 'Wedding order, wrong shop, drove over. End with what she said.';
+  await api('PUT', `/me/questions/${angry.id}/notes`, { text: notes, revision: 0 });
+
+  await resize(page, SCREEN.viewport);
+  await page.goto(`${browser.origin}/questions?job=${job.id}&tab=answered&question=${angry.id}`);
+  await page.getByLabel('Your cue notes').waitFor();
+  await page.reload({ waitUntil: 'networkidle' });
+  await save(page, 'questions');
 });
 
 test('report', async () => {
@@ -129,22 +220,13 @@ test('report', async () => {
   await save(page, 'report');
 });
 
-test('questions', async () => {
-  const api = await apiAs('candidate');
-  const interview_date = new Date(Date.now() + 6 * DAY_MS).toISOString().slice(0, 10);
-  const job = await api('POST', '/me/job-ads', { ...JOB_AD, interview_date });
-  // The question that the first picture answered.
-  const [angry] = (await api('GET', '/me/questions?view=answered&q=wedding+parcel')).items;
-  await api('PUT', `/me/job-ads/${job.id}/questions/${angry.id}`);
-  const notes = 'Wedding order, wrong shop, drove over. End with what she said.';
-  await api('PUT', `/me/questions/${angry.id}/notes`, { text: notes, revision: 0 });
-  const page = await openAs(
-    'Job seeker',
-    `/questions?job=${job.id}&tab=answered&question=${angry.id}`,
-  );
-  await page.getByLabel('Your cue notes').waitFor();
-  await page.reload({ waitUntil: 'networkidle' });
-  await save(page, 'questions');
+test('class', async () => {
+  const page = await openAs('Coach', '/groups');
+  await page.getByRole('link', { name: 'Final year, business' }).click();
+  await page.getByRole('link', { name: 'First interview' }).click();
+  await button(page, 'Elif Kaya').click();
+  await page.getByText('Add one figure. How much was it?').first().waitFor();
+  await save(page, 'class');
 });
 
 test('pipeline and debrief', async () => {
@@ -206,10 +288,34 @@ test('interview', async () => {
   }
   await room.nextQuestion(interviewer);
   await code.shows(candidate, 'def can_spend');
+  await code.chooseLanguage(candidate, 'JavaScript');
+  await code.shows(candidate, 'function canSpend');
   await code.write(candidate, SOLUTION);
   await code.run(candidate);
   await interviewer.getByRole('checkbox', { name: /^Keeps the prices/ }).check();
   await room.writeNote(interviewer, 'Chose a set at once, and said why.');
   await code.results(interviewer).getByText('5 of 5').waitFor();
   await save(interviewer, 'interview');
+});
+
+// Last, because applying needs a mail server, which changes what the other pages offer.
+test('screening', async () => {
+  await mail.start();
+  const admin = await apiAs('admin');
+  const relay = { host: '127.0.0.1', port: Number(mail.port), security: 'none' };
+  await admin('PUT', '/admin/mail', { ...relay, from: 'jobs@example.org' });
+
+  const api = await apiAs('manager');
+  const interviewers = [(await api('GET', '/me')).id];
+  const rounds = [{ id: 'one', title: 'Phone screen', minutes: 30, interviewers }];
+  const { id } = await api('POST', '/positions', { title: 'Warehouse supervisor', rounds });
+  const questions = APPLICATION.map(({ text, kind }) => ({ text, kind }));
+  const form = { enabled: true, description: 'Lead our warehouse team.', questions };
+  await api('PUT', `/positions/${id}/application-page`, form);
+  for (const name of APPLICANTS) await apply(id, name);
+
+  const page = await openAs('Recruiter', `/positions/${id}/review`);
+  await page.getByText('Halved picking errors').waitFor();
+  await page.getByText(APPLICATION.at(-1).answer).waitFor();
+  await save(page, 'screening');
 });

@@ -1,4 +1,5 @@
 // The handbook as data: its pages in the order of docs/handbook/index.md, as HTML and as sections to search in.
+import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { Marked, Renderer } from 'marked';
 
@@ -7,7 +8,7 @@ const INDEX = 'docs/handbook/index.md';
 // Headings that a search leads to; smaller ones belong to what stands above them.
 const DEPTH_MAX = 3;
 
-// [{name, file, label, about, group, title, html, headings, sections, links}], the index first. `links` are those
+// [{name, file, label, about, group, title, html, headings, sections, links, pictures}], the index first. `links` are those
 // into the repository, [{file, anchor, href}], for whoever wants to know whether they lead somewhere.
 export function handbook() {
   const places = [{ file: INDEX, name: 'index', label: 'Handbook', about: '', group: '' }, ...listed()];
@@ -63,8 +64,16 @@ function target(href, from) {
   return { file: url.pathname.slice(1), anchor: decodeURIComponent(url.hash.slice(1)), href };
 }
 
+// A picture and its address on a node, which changes with the content so that browsers may keep it.
+function picture(file) {
+  const bytes = readFileSync(new URL(file, ROOT));
+  const hash = createHash('sha256').update(bytes).digest('base64url').slice(0, 8);
+  return { bytes, path: `/assets/help-${hash}-${file.split('/').at(-1)}` };
+}
+
 function page(file, names) {
   const [headings, links, taken] = [[], [], new Map()];
+  const pictures = [];
   const renderer = {
     heading({ tokens, depth }) {
       const html = this.parser.parseInline(tokens);
@@ -91,13 +100,18 @@ function page(file, names) {
       const html = Renderer.prototype.table.call(this, token);
       return `<div class="scroller" role="group" aria-label="Table" tabindex="0">${html}</div>\n`;
     },
-    image: ({ text }) => escaped(text),
+    // The link opens it at full size, which a phone needs.
+    image({ href, text }) {
+      const found = picture(target(href, file).file);
+      pictures.push(found);
+      return `<a class="picture" href="${found.path}"><img src="${found.path}" alt="${escaped(text)}" loading="lazy"></a>`;
+    },
     // Comments are for the tests.
     html: () => '',
   };
   const html = new Marked({ renderer }).parse(read(file));
   const title = headings.find(({ depth }) => depth === 1)?.text ?? file;
-  return { title, html, headings, links, sections: sections(html, title) };
+  return { title, html, headings, links, pictures, sections: sections(html, title) };
 }
 
 // As GitHub makes them, so that links hold there and here.

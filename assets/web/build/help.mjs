@@ -18,6 +18,8 @@ const style = await hashed('css', [
 const script = await hashed('js', [new URL('help.js', HELP)]);
 const pages = handbook();
 for (const page of pages) writeFileSync(new URL(`help/${page.name}.html`, DIST), whole(page));
+const pictures = pages.flatMap((page) => page.pictures);
+for (const { path, bytes } of pictures) writeFileSync(new URL(`.${path}`, DIST), bytes);
 // Of the schema page only the introduction: table names such as `scorecard` would outrank the guides.
 const sections = pages.slice(1).flatMap(({ name, label, group, sections }) =>
   sections.filter(({ id }) => name !== 'schema' || !id).map(({ id, heading, text }) => ({
@@ -31,6 +33,7 @@ const sections = pages.slice(1).flatMap(({ name, label, group, sections }) =>
 writeFileSync(new URL('help/search.json', DIST), JSON.stringify(sections));
 // Remove what an earlier build wrote and this one did not.
 const current = [style, script, '/help/search.json', ...pages.map(({ name }) => `/help/${name}.html`)];
+current.push(...pictures.map(({ path }) => path));
 for (const path of readdirSync(DIST, { recursive: true })) {
   const stale = /^(help\/|assets\/help-)/.test(path) && !current.includes(`/${path.replace(/\.(br|gz)$/, '')}`);
   if (stale) rmSync(new URL(path, DIST));
