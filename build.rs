@@ -53,33 +53,40 @@ fn main() {
 /// Runs the steps that are out of date. Each one also follows any step before it.
 fn build(dist: &Path) -> Result<(), String> {
     let web = Path::new(WEB);
-    let packages = watch(PACKAGES.map(|name| web.join(name)));
-    let app = watch(APP.map(|name| web.join(name)));
+    let app = watch(PACKAGES.iter().chain(&APP).map(|name| web.join(name)));
     let handbook = watch(handbook_sources());
+
+    if !has_current_packages(web) {
+        npm(web, &["ci", "--no-audit", "--no-fund"])?;
+    }
+
     // The placeholder page comes without the handbook.
     let mut stale = !dist.join("help").exists();
-    for (name, hash, arguments) in [
-        ("packages", packages, &["ci", "--no-audit", "--no-fund"][..]),
-        ("app", app, &["run", "build:app"]),
-        ("handbook", handbook, &["run", "build:handbook"]),
-    ] {
+    for (name, hash) in [("app", app), ("handbook", handbook)] {
         let stamp = web.join(format!("node_modules/.greenroom-{name}"));
-        let changed = !fs::read_to_string(&stamp).is_ok_and(|stored| stored == hash);
-        stale |= changed;
-        if changed || (stale && name != "packages") {
-            npm(web, arguments)?;
+        stale |= !fs::read_to_string(&stamp).is_ok_and(|stored| stored == hash);
+        if stale {
+            npm(web, &["run", &format!("build:{name}")])?;
             fs::write(&stamp, hash).map_err(|error| format!("{}: {error}", stamp.display()))?;
         }
     }
     Ok(())
 }
 
-/// The handbook's contents, the pages that it lists, and their style and script.
+/// The same rule as in `tests/install.sh`, so that neither repeats the other's installation.
+fn has_current_packages(web: &Path) -> bool {
+    let modified = |name: &str| fs::metadata(web.join(name)).and_then(|file| file.modified()).ok();
+    let installed = modified("node_modules/.package-lock.json");
+    PACKAGES.iter().all(|name| installed > modified(name))
+}
+
+/// The handbook's contents, the pages that it lists, and their pictures, style and script.
 fn handbook_sources() -> Vec<PathBuf> {
     let index = fs::read_to_string(INDEX).unwrap_or_default();
     let links = index.split("](").skip(1).filter_map(|rest| rest.split([')', '#']).next());
     let pages = links.map(|link| Path::new(INDEX).with_file_name(link));
-    pages.filter(|page| page.is_file()).chain([INDEX.into(), "assets/help".into()]).collect()
+    let others = [INDEX, "docs/handbook/img", "assets/help"].map(PathBuf::from);
+    pages.filter(|page| page.is_file()).chain(others).collect()
 }
 
 /// Has Cargo watch these files and folders, and returns the hash of their contents.

@@ -9,6 +9,8 @@ mod kits;
 mod migrations;
 #[path = "architecture/places.rs"]
 mod places;
+#[path = "architecture/versions.rs"]
+mod versions;
 #[path = "architecture/web.rs"]
 mod web;
 
@@ -49,7 +51,8 @@ fn released_migrations_never_change() {
 #[test]
 fn every_fuzz_target_is_declared_and_runs_nightly() {
     let script = "tests/fuzz/targets.sh";
-    let output = std::process::Command::new("bash").arg(script).output().unwrap();
+    let output =
+        std::process::Command::new("bash").arg(tree::root().join(script)).output().unwrap();
     let mut listed: Vec<String> = serde_json::from_slice(&output.stdout).unwrap();
     let manifest: toml::Table = tree::read("tests/fuzz/Cargo.toml").parse().unwrap();
     let binaries = manifest["bin"].as_array().unwrap();

@@ -7,7 +7,7 @@
 use std::path::Path;
 use std::sync::LazyLock;
 
-use greenroom_domain::analysis::{Analysis, ScoreStatus};
+use greenroom_domain::analysis::{Analysis, SIGNAL_NAMES, ScoreStatus};
 use greenroom_domain::fixed_point::Milli;
 use greenroom_insight::{AnswerInput, Engine};
 use serde_json::Value;
@@ -87,7 +87,7 @@ static TEXTS: LazyLock<Vec<Text>> = LazyLock::new(|| {
 });
 
 fn root() -> &'static Path {
-    Path::new(env!("CARGO_MANIFEST_DIR"))
+    Path::new(env!("CARGO_WORKSPACE_DIR"))
 }
 
 fn lines(path: &Path) -> Vec<Value> {
@@ -174,6 +174,7 @@ fn every_number_is_explained_in_every_mode() {
         for mode in [None, Some(modes[n % modes.len()].as_str())] {
             let id = format!("{} in {mode:?}", text.id);
             let analysis = analyse(text, mode);
+            assert!(SIGNAL_NAMES.iter().all(|name| analysis.signals.contains_key(*name)), "{id}");
             let points: Milli = analysis.drivers.iter().map(|driver| driver.points).sum();
             match analysis.status {
                 ScoreStatus::Scored => {

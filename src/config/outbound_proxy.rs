@@ -132,7 +132,6 @@ impl fmt::Display for ProxyBypass {
 #[cfg(test)]
 mod tests {
     use proptest::prelude::*;
-    use proptest::test_runner::RngSeed;
 
     use super::*;
 
@@ -160,7 +159,7 @@ mod tests {
 
     proptest! {
         #![proptest_config(ProptestConfig {
-            failure_persistence: None, rng_seed: RngSeed::Fixed(39), ..Default::default()
+            failure_persistence: None, ..Default::default()
         })]
         #[test]
         fn proxy_password_is_parsed_but_hidden_from_debug_output(

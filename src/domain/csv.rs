@@ -93,7 +93,6 @@ fn quoted(cell: String) -> String {
 #[cfg(test)]
 mod tests {
     use proptest::prelude::*;
-    use proptest::test_runner::RngSeed;
 
     use super::*;
 
@@ -103,9 +102,7 @@ mod tests {
     }
 
     proptest! {
-        #![proptest_config(ProptestConfig {
-            cases: 2_000, rng_seed: RngSeed::Fixed(15), ..ProptestConfig::default()
-        })]
+        #![proptest_config(ProptestConfig::with_cases(2_000))]
 
         #[test]
         fn escaping_is_reversible(text in cell()) {

@@ -73,7 +73,6 @@ fn page_title(text: &str) -> Option<&str> {
 #[cfg(test)]
 mod tests {
     use proptest::prelude::*;
-    use proptest::test_runner::RngSeed;
 
     use super::*;
 
@@ -93,8 +92,6 @@ mod tests {
     }
 
     proptest! {
-        #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(39), ..Default::default() })]
-
         #[test]
         fn an_excerpt_is_one_short_line_without_the_secret(
             before in "(?s).{0,300}", secret in "[A-Z0-9]{8,60}", cut in 20..60usize,

@@ -148,9 +148,11 @@ mod tests {
     }
 
     #[test]
+    #[allow(clippy::disallowed_methods, reason = "embedded, each edit would recompile the test")]
     fn the_web_catalogue_has_the_same_keys_and_arguments() {
-        let file = include_str!("../../assets/web/messages/en/fieldErrors.json");
-        let file: Value = serde_json::from_str(file).unwrap();
+        let path = concat!(env!("CARGO_WORKSPACE_DIR"), "/assets/web/messages/en/fieldErrors.json");
+        let file = std::fs::read_to_string(path).unwrap();
+        let file: Value = serde_json::from_str(&file).unwrap();
         let mut messages = file["fieldErrors"].as_object().unwrap().clone();
         for (key, names) in keys::ALL {
             let message = messages.remove(*key);

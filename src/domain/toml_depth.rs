@@ -61,7 +61,6 @@ mod tests {
 
     proptest! {
         #![proptest_config(ProptestConfig {
-            rng_seed: proptest::test_runner::RngSeed::Fixed(44),
             failure_persistence: None,
             ..ProptestConfig::default()
         })]

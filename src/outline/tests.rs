@@ -2,7 +2,6 @@
 
 use proptest::option::weighted;
 use proptest::prelude::*;
-use proptest::test_runner::RngSeed;
 
 use super::Topic::{Closing, Opening, Other, Question};
 use super::*;
@@ -163,8 +162,6 @@ fn a_title_is_the_question_without_its_lead_in() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), ..Default::default() })]
-
     #[test]
     fn every_line_is_in_one_exchange_and_earlier_texts_stay(
         said in prop::collection::vec(

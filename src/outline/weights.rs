@@ -2,7 +2,7 @@
 //!
 //! The two tables are linear-chain conditional random fields, fitted on
 //! `tests/eval/data/outline/tuning.ndjson`. The constants were set with the same rows, and the
-//! confidence with loose conversations too. `docs/evaluation.md` has the method.
+//! confidence with loose conversations too. `DESIGN.md` has the method.
 
 /// For a question that is read out word for word.
 pub(crate) const READ_OUT: f32 = 14.0;

@@ -80,6 +80,7 @@ pub(crate) fn write(path: &str, text: &str) {
     written.unwrap_or_else(|error| panic!("{path} cannot be written: {error}"));
 }
 
-fn root() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).to_path_buf()
+/// The top of the repository.
+pub(crate) fn root() -> PathBuf {
+    Path::new(env!("CARGO_WORKSPACE_DIR")).to_path_buf()
 }

@@ -177,7 +177,7 @@ fn with_styles(mut assets: BTreeSet<String>) -> BTreeSet<String> {
 
 /// The names of all built assets. A build with `GREENROOM_UI=skip` has none.
 fn built_assets() -> Vec<String> {
-    let built = std::fs::read_dir(format!("{}/{DIST}/assets", env!("CARGO_MANIFEST_DIR")));
+    let built = std::fs::read_dir(format!("{}/{DIST}/assets", env!("CARGO_WORKSPACE_DIR")));
     let names = built.into_iter().flatten().flatten().map(|file| file.file_name());
     names.map(|name| name.to_string_lossy().trim_end_matches(".gz").to_owned()).collect()
 }
@@ -190,7 +190,7 @@ fn read_asset(name: &str) -> String {
 
 /// The size of a built file as served. The build leaves very small files uncompressed.
 fn served_bytes(name: &str) -> u64 {
-    let path = format!("{}/{DIST}/{name}", env!("CARGO_MANIFEST_DIR"));
+    let path = format!("{}/{DIST}/{name}", env!("CARGO_WORKSPACE_DIR"));
     let file = std::fs::metadata(format!("{path}.br")).or_else(|_| std::fs::metadata(&path));
     file.expect("the build has written this file").len()
 }

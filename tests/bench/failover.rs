@@ -145,7 +145,7 @@ fn show(what: &str, mut times: Vec<Duration>) {
 
 #[tokio::main]
 async fn main() {
-    let org = Org::start().await;
+    let org = Org::fresh().await;
     let others = (1..3).map(|_| Node::join(&org.node)).collect();
     let mut cluster = Cluster { org, others, written: 0 };
     let mut kills = Vec::new();

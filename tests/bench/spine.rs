@@ -88,7 +88,7 @@ fn starts() {
 async fn answers() {
     let (mut p50s, mut p99s, mut sync50s, mut sync99s) = (vec![], vec![], vec![], vec![]);
     for _ in 0..RUNS {
-        let org = Org::start().await;
+        let org = Org::fresh().await;
         let mut times = Vec::new();
         for _ in 0..INTERVIEWS {
             times.extend(one_interview(&org).await);

@@ -60,7 +60,7 @@ fn assert_exit(output: &Output, code: i32) -> String {
 
 /// An organisation with a reported practice, and a backup of it.
 async fn org_with_backup(target: &BackupFile) -> Org {
-    let org = Org::start().await;
+    let org = Org::fresh().await;
     fixtures::reported(&org.admin.api).await;
     assert_exit(&backup(&org.node, "create", &target.file, &[]).await, 0);
     org
@@ -97,7 +97,7 @@ fn contents(dir: &Path) -> Vec<(PathBuf, Vec<u8>)> {
 
 #[tokio::test]
 async fn backup_taken_during_writes_restores_the_whole_organisation() {
-    let mut org = Org::start().await;
+    let mut org = Org::fresh().await;
     let practice = fixtures::reported(&org.admin.api).await;
     let cv = cv(&org.admin.api).await;
     let report = org.admin.api.get(&fixtures::path(&practice, "/report")).await.ok(200);
@@ -166,7 +166,7 @@ async fn backup_taken_during_writes_restores_the_whole_organisation() {
 
 #[tokio::test]
 async fn revoked_credentials_stay_invalid_after_a_restore() {
-    let org = Org::start().await;
+    let org = Org::fresh().await;
     let (person, api) = (org.person("manager").await, org.admin.api.clone());
     let token = json!({"name": "Nightly"});
     let token = person.api.post("/api/v1/me/tokens", token).await.ok(201);
@@ -297,7 +297,7 @@ async fn a_restore_never_writes_over_data() {
 async fn backup_file_is_private_and_overwritten_only_with_force() {
     use std::os::unix::fs::PermissionsExt;
     let target = temp_file();
-    let org = Org::start().await;
+    let org = Org::fresh().await;
     std::fs::write(&target.file, "mine").unwrap();
     let words = assert_exit(&backup(&org.node, "create", &target.file, &[]).await, 1);
     assert!(words.contains("--force"), "{words}");

@@ -24,7 +24,7 @@ const MUTATIONS: usize = 3_000;
 
 /// The files of a corpus by their names, in order.
 pub(crate) fn corpus(target: &str) -> Vec<(String, Vec<u8>)> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/fuzz/corpus").join(target);
+    let folder = Path::new(env!("CARGO_WORKSPACE_DIR")).join("tests/fuzz/corpus").join(target);
     let files = std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap());
     let files = files
         .map(|file| (file.file_name().into_string().unwrap(), std::fs::read(file.path()).unwrap()));

@@ -23,7 +23,7 @@ const FAULT: i32 = 4;
 
 /// A killed node with a practice, and that practice's events.
 async fn killed() -> (Org, Value, Vec<Value>) {
-    let mut org = Org::start().await;
+    let mut org = Org::fresh().await;
     let practice = fixtures::started(&org.admin.api).await;
     fixtures::answer(&org.admin.api, &practice, 0, fixtures::ANSWER).await;
     let events = fixtures::events(&org.admin.api, &practice).await;
@@ -387,7 +387,7 @@ async fn assert_created(org: &Org, created: &[String]) {
 
 #[tokio::test]
 async fn file_size_limit_stops_the_node_without_data_loss() {
-    let mut org = Org::start().await;
+    let mut org = Org::fresh().await;
     assert_eq!(org.node.terminate(), 0);
     let limit = 2 << 20;
     let script = format!("trap '' XFSZ; exec prlimit --fsize={limit} \"$0\" \"$@\"");

@@ -46,7 +46,7 @@ fn mode(path: &Path) -> u32 {
 
 #[tokio::test]
 async fn every_check_has_a_result_beside_a_running_node() {
-    let org = Org::start().await;
+    let org = Org::fresh().await;
     org.wait_for_backup().await;
     let url = format!("http://{}", org.node.address());
     let checks = checks(org.node.command().env("GREENROOM_PUBLIC_URL", url).arg("doctor"));
@@ -135,7 +135,7 @@ async fn connection_info_reports_the_client_address_and_proxy() {
 
 #[tokio::test]
 async fn support_bundle_contains_no_personal_data_or_secrets() {
-    let org = Org::start().await;
+    let org = Org::fresh().await;
     let somebody = json!({"email": "xanthippe.quill@example.org", "role": "candidate",
         "display_name": "Xanthippe Quill"});
     org.admin.api.post("/api/v1/people", somebody).await.ok(201);

@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::process::Command;
-use std::time::{SystemTime, UNIX_EPOCH};
 
 use serde_json::{Value, json};
 
@@ -23,13 +22,10 @@ const FRAMES: usize = 40;
 pub(crate) struct Rng(u64);
 
 impl Rng {
-    /// Seeds from `SEED` or the clock, and prints the seed so that a failure can be reproduced.
+    /// Has a fixed seed, which the nightly run varies with `TEST_SEED`.
     pub(crate) fn new() -> Rng {
-        let clock = || SystemTime::now().duration_since(UNIX_EPOCH).unwrap().as_nanos() as u64;
-        let seed = std::env::var("SEED").ok().and_then(|seed| seed.parse().ok());
-        let seed = seed.unwrap_or_else(clock);
-        println!("SEED={seed}");
-        Rng(seed | 1)
+        let seed: u64 = std::env::var("TEST_SEED").map_or(0, |seed| seed.parse().unwrap());
+        Rng::seeded(seed + 1)
     }
 
     /// Spreads the bits, so that small seeds start differently.

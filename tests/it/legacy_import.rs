@@ -271,7 +271,7 @@ async fn imported_users_keep_their_external_identity_and_get_email_addresses() {
     let issuers = json!([{"issuer": ISSUER, "audience": "greenroom", "jwks_file": keys,
         "algorithms": ["HS256"]}]);
     let wrapper = ["env".to_owned(), format!("GREENROOM_AUTH_ISSUERS={issuers}")];
-    let org = Org::on(Node::start_in(&wrapper, "127.0.0.1:0")).await;
+    let org = Org::start_in(&wrapper).await;
     counts(&mut import(&org.node, stores.path()));
     let _ = jsonwebtoken::crypto::aws_lc::DEFAULT_PROVIDER.install_default();
     let claims = json!({"iss": ISSUER, "aud": "greenroom", "sub": ADA, "exp": 9_999_999_999_u64,
@@ -349,7 +349,7 @@ async fn spreadsheet_ids_match_as_stored_or_as_displayed() {
     let owned = |id| session(id, Some(id), 1_739_785_200.0);
     let stores = stores(&json!({"42": owned("42"), "0043": owned("0043")}).to_string());
     let table = "tests/fuzz/corpus/spreadsheet/good-padded-ids.xlsx";
-    let table = Path::new(env!("CARGO_MANIFEST_DIR")).join(table);
+    let table = Path::new(env!("CARGO_WORKSPACE_DIR")).join(table);
     counts(import(&org.node, stores.path()).arg("--people").arg(&table));
     let people = people(&org).await;
     for email in ["stored@example.org", "displayed@example.org"] {

@@ -37,7 +37,7 @@ fn ms(time: &Value) -> i64 {
 
 #[tokio::test]
 async fn time_recovers_from_a_fast_clock_and_expiries_keep_their_duration() {
-    let mut org = Org::start().await;
+    let mut org = Org::fresh().await;
     let interview = fixtures::reported(&org.admin.api).await;
     let shares = fixtures::path(&interview, "/shares");
     let share = org.admin.api.post(&shares, json!({"expires_in": 3_600})).await.ok(201);
@@ -94,7 +94,7 @@ fn stranded(mut org: Org) -> (Node, Org) {
 
 #[tokio::test]
 async fn node_waiting_for_its_cluster_stops_on_sigterm() {
-    let (mut node, _org) = stranded(Org::start().await);
+    let (mut node, _org) = stranded(Org::fresh().await);
     node.restart_without_waiting();
     until("it to wait", async || node.stderr().contains("cannot be reached").then_some(())).await;
     let lines = |node: &Node| node.stderr().lines().count();
@@ -153,7 +153,7 @@ async fn isolated_node_stops_serving_stale_reads() {
 
 #[tokio::test]
 async fn recovered_cluster_has_the_same_identity_on_every_node() {
-    let mut org = Org::start().await;
+    let mut org = Org::fresh().await;
     let before = org.admin.api.clone();
     org.node.kill();
     let done = cli(&org.node, &["cluster", "recover", "--accept-data-loss"]);

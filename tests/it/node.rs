@@ -1,5 +1,8 @@
 //! Runs the real binary with its own data directory and a port that the system chooses.
 
+#[path = "binary.rs"]
+pub(crate) mod binary;
+
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::SocketAddr;
 use std::path::Path;
@@ -41,8 +44,7 @@ struct Guard {
 /// A command for the binary, without any settings from the environment. `RELEASE_BINARY` names
 /// another build, to show that a test fails without its fix.
 pub(crate) fn greenroom() -> Command {
-    let other = std::env::var_os("RELEASE_BINARY").map(|path| std::fs::canonicalize(path).unwrap());
-    let mut command = Command::new(other.unwrap_or_else(|| env!("CARGO_BIN_EXE_greenroom").into()));
+    let mut command = Command::new(binary::other().unwrap_or_else(|| binary::built().into()));
     for (name, _) in std::env::vars_os() {
         let ours = name.to_str().is_some_and(|name| name.starts_with("GREENROOM_"));
         if ours {

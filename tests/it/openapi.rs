@@ -9,7 +9,7 @@ use crate::api::Reply;
 
 /// The golden file, which another test compares with the served document.
 static DOCUMENT: LazyLock<Value> = LazyLock::new(|| {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/openapi.json");
+    let path = concat!(env!("CARGO_WORKSPACE_DIR"), "/tests/golden/openapi.json");
     serde_json::from_slice(&std::fs::read(path).unwrap()).unwrap()
 });
 

@@ -1,5 +1,8 @@
 //! An organisation with an admin. Tests share its node, and each creates its own people and rooms.
 
+#[path = "prepared.rs"]
+mod prepared;
+
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::{Duration, Instant};
 
@@ -39,7 +42,7 @@ pub(crate) const ADMIN: &str = "ada@example.org";
 static SHARED: Mutex<Option<(Instant, &'static Org)>> = Mutex::const_new(None);
 
 /// The admin's access token lasts 15 minutes, and the tests take longer on a slow machine.
-const SHARED_FOR: Duration = Duration::from_mins(8);
+const SHARED_FOR: Duration = Duration::from_mins(6);
 
 /// The shared node, replaced when it is too old. It is killed when the test process exits.
 pub(crate) async fn shared() -> &'static Org {
@@ -55,8 +58,24 @@ pub(crate) async fn shared() -> &'static Org {
 }
 
 impl Org {
-    /// An organisation on its own node.
+    /// An organisation on its own node. All of these are copies of one installation.
     pub(crate) async fn start() -> Org {
+        Org::start_in(&[]).await
+    }
+
+    /// The same with a wrapper command, such as `env` with settings.
+    pub(crate) async fn start_in(wrapper: &[String]) -> Org {
+        let mut node = Node::on(|_| {});
+        let login = prepared::copy_to(&node.data_dir()).await;
+        node.set_wrapper(&wrapper.iter().map(String::as_str).collect::<Vec<_>>());
+        node.restart();
+
+        let admin = Person::of(&node.api(), login);
+        Org { node, admin }
+    }
+
+    /// A new installation with its own keys, for tests of a first start, backups or a cluster.
+    pub(crate) async fn fresh() -> Org {
         Org::on(Node::start()).await
     }
 

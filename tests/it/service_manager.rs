@@ -67,7 +67,7 @@ async fn node_without_a_leader_feeds_the_watchdog_and_reports_why_it_waits() {
     let name = format!("greenroom-it-{}", std::process::id());
     let address = SocketAddr::from_abstract_name(&name).unwrap();
     let manager = UnixDatagram::bind_addr(&address).unwrap();
-    let mut org = Org::start().await;
+    let mut org = Org::fresh().await;
     let wrapper = ["env", &format!("NOTIFY_SOCKET=@{name}"), "WATCHDOG_USEC=200000"];
     let wrapper = wrapper.map(str::to_owned);
     let mut second = Node::join_in(&org.node, &wrapper, "127.0.0.1:0");

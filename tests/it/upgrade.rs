@@ -29,7 +29,7 @@ const NOT_DATA: [&str; 7] =
     ["run.json", "backups", "lock", "greenroom.sock", "setup-token", "backup-work", "*-shm"];
 
 fn golden(version: u32) -> PathBuf {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden/data");
+    let folder = Path::new(env!("CARGO_WORKSPACE_DIR")).join("tests/golden/data");
     folder.join(format!("level-{version}.tar.gz"))
 }
 

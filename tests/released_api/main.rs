@@ -1,5 +1,7 @@
 //! A Rust program written against a release: it uses only the `greenroom` crate.
 
+extern crate greenroom_testing as greenroom;
+
 mod shapes;
 
 use greenroom::config::help_and_template::show_json;

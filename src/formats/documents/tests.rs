@@ -3,7 +3,6 @@
 use std::io::{Cursor, Write};
 
 use proptest::prelude::*;
-use proptest::test_runner::RngSeed;
 
 use super::{odt, rtf};
 
@@ -36,9 +35,7 @@ fn rtf_has_an_encoding_per_font_and_text_outside_the_body() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig {
-        cases: 300, rng_seed: RngSeed::Fixed(16), ..ProptestConfig::default()
-    })]
+    #![proptest_config(ProptestConfig::with_cases(300))]
 
     #[test]
     fn text_survives_rtf_and_odt(text in "[^\\s\\p{C}]{1,30}") {

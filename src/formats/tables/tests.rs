@@ -1,7 +1,6 @@
 //! Lists of people in the layouts and encodings in which they arrive.
 
 use proptest::prelude::*;
-use proptest::test_runner::RngSeed;
 
 use super::people::{self, ListOptions, PeopleList};
 use super::{Row, delimited, encoding};
@@ -211,9 +210,7 @@ fn pieces(all: &'static str, most: usize) -> impl Strategy<Value = String> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig {
-        cases: 500, rng_seed: RngSeed::Fixed(16), ..ProptestConfig::default()
-    })]
+    #![proptest_config(ProptestConfig::with_cases(500))]
 
     #[test]
     fn written_rows_are_read_back(

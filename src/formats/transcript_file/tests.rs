@@ -3,7 +3,6 @@
 mod properties;
 
 use proptest::prelude::*;
-use proptest::test_runner::RngSeed;
 
 use super::*;
 
@@ -165,7 +164,6 @@ fn other_documents_are_refused_with_their_cause() {
 
 proptest! {
     #![proptest_config(ProptestConfig {
-        rng_seed: RngSeed::Fixed(40),
         failure_persistence: None,
         ..ProptestConfig::default()
     })]

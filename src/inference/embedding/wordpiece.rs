@@ -171,7 +171,6 @@ mod tests {
 
     proptest! {
         #![proptest_config(ProptestConfig {
-            rng_seed: prop::test_runner::RngSeed::Fixed(1),
             failure_persistence: None,
             ..Default::default()
         })]

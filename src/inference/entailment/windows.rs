@@ -81,7 +81,6 @@ mod tests {
     proptest! {
         #![proptest_config(ProptestConfig {
             cases: 64,
-            rng_seed: prop::test_runner::RngSeed::Fixed(1),
             failure_persistence: None,
             ..Default::default()
         })]

@@ -17,9 +17,7 @@ use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::ops::Range;
 
 pub(crate) use delivery::fillers;
-use greenroom_domain::analysis::{
-    Evidence, QuestionType, SIGNAL_NAMES, Sentence, Signal, StarPart, TimedWord,
-};
+use greenroom_domain::analysis::{Evidence, QuestionType, Sentence, Signal, StarPart, TimedWord};
 use greenroom_domain::fixed_point::Milli;
 pub(crate) use number_parser::{Amount, AmountUnit, amounts};
 
@@ -131,7 +129,6 @@ pub(crate) fn measure(of: SignalContext<'_>, input: &AnswerInput) -> BTreeMap<St
         signal.evidence.dedup();
         signal.evidence.truncate(EVIDENCE_MAX);
     }
-    debug_assert!(SIGNAL_NAMES.iter().all(|name| signals.contains_key(*name)));
     signals
 }
 

@@ -1,7 +1,6 @@
 //! Tests of the journal on real files: intact, torn, truncated and with flipped bits.
 
 use std::fs;
-use std::time::{SystemTime, UNIX_EPOCH};
 
 use tempfile::TempDir;
 
@@ -253,10 +252,8 @@ fn loss_of_an_acknowledged_write_is_detected() {
 
 #[test]
 fn a_flipped_bit_changes_nothing_or_is_refused() {
-    let clock = || SystemTime::now().duration_since(UNIX_EPOCH).unwrap().as_nanos() as u64;
-    let seed = std::env::var("SEED").ok().and_then(|seed| seed.parse().ok());
-    let mut rng = seed.unwrap_or_else(clock) | 1;
-    println!("SEED={rng}");
+    let seed: u64 = std::env::var("TEST_SEED").map_or(0, |seed| seed.parse().unwrap());
+    let mut rng = (seed + 1).wrapping_mul(0x9e37_79b9_7f4a_7c15) | 1;
     let mut below = |n: usize| {
         rng ^= rng << 13;
         rng ^= rng >> 7;

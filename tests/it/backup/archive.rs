@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use greenroom_store::backup;
 use proptest::prelude::*;
-use proptest::test_runner::{Config, RngSeed, TestRunner};
+use proptest::test_runner::{Config, TestRunner};
 
 use crate::node::{Node, run};
 use crate::operations::stored_files;
@@ -12,7 +12,7 @@ use crate::upgrade;
 
 /// A backup of the golden directory of schema version 24, whose CV is beside the state.
 fn golden(folder: &Path) -> PathBuf {
-    let packed = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden/format-2.backup.gz");
+    let packed = Path::new(env!("CARGO_WORKSPACE_DIR")).join("tests/golden/format-2.backup.gz");
     let file = folder.join("golden.backup");
     let gzip = |flag: &str, input: &Path| {
         run(std::process::Command::new("gzip").args([flag, "-nc"]).arg(input), b"").stdout
@@ -44,8 +44,7 @@ fn no_changed_or_cut_archive_passes_verification() {
     let good = std::fs::read(&file).unwrap();
     // The header, the index, the file and the state's own header come first.
     let place = prop_oneof![9 => 0..800_usize, 1 => 0..good.len()];
-    let config =
-        Config { rng_seed: RngSeed::Fixed(64), failure_persistence: None, ..Config::default() };
+    let config = Config { failure_persistence: None, ..Config::default() };
     let result = TestRunner::new(config).run(&(place, 0..=255_u8), |(at, change)| {
         let mut bytes = good.clone();
         bytes[at] ^= change;

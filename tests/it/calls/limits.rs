@@ -13,7 +13,6 @@ use super::{receives, wait_for_state};
 use crate::api::text;
 use crate::deadline::soon;
 use crate::fixtures;
-use crate::node::Node;
 use crate::org::{Org, shared};
 
 #[tokio::test]
@@ -61,7 +60,7 @@ async fn invalid_offers_are_refused_and_the_last_seat_is_kept_for_the_candidate(
 #[tokio::test]
 async fn one_interviewer_and_their_guests_cannot_take_all_seats() {
     let wrapper = ["env", "RATE_LIMIT_ENABLED=false"].map(str::to_owned);
-    let org = Org::on(Node::start_in(&wrapper, "127.0.0.1:0")).await;
+    let org = Org::start_in(&wrapper).await;
     let (greedy, sdp) = (org.person("interviewer").await.api, Offer::new().sdp);
     let mut guests = Vec::new();
     for _ in 0..4 {

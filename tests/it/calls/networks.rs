@@ -130,7 +130,7 @@ async fn turn_credentials_are_signed_with_the_secret_which_is_required() {
     let urls = "GREENROOM_MEDIA_TURN_URLS=turn:127.0.0.1:3478, turns:localhost:443?transport=tcp";
     let secret = format!("GREENROOM_MEDIA_TURN_SECRET_FILE={}", file.display());
     let wrapper = ["env".to_owned(), urls.to_owned(), secret];
-    let mut org = Org::on(Node::start_in(&wrapper, "127.0.0.1:0")).await;
+    let mut org = Org::start_in(&wrapper).await;
     let interview = Interview::with(&org, &[]).await;
     let owner = &interview.members[0];
     let joined = interview.offer(&owner.api, &Offer::new().sdp, json!({})).await.ok(200);
@@ -154,7 +154,7 @@ async fn turn_credentials_are_signed_with_the_secret_which_is_required() {
 #[tokio::test]
 async fn a_public_name_is_announced_as_its_addresses() {
     let wrapper = ["env", "GREENROOM_MEDIA_PUBLIC_ADDRESS=localhost:3478"].map(str::to_owned);
-    let joined = joined(&Org::on(Node::start_in(&wrapper, "127.0.0.1:0")).await).await;
+    let joined = joined(&Org::start_in(&wrapper).await).await;
     assert_eq!(joined["addresses"][0], "127.0.0.1:3478");
     assert!(text(&joined["answer"]).contains("127.0.0.1 3478 typ host"));
 }
@@ -164,7 +164,7 @@ async fn a_public_name_is_announced_as_its_addresses() {
 async fn replies_come_from_the_address_that_the_client_used() {
     let settings =
         ["env", "GREENROOM_MEDIA_LISTEN=0.0.0.0:0", "GREENROOM_MEDIA_PUBLIC_ADDRESS=127.0.0.2"];
-    let org = Org::on(Node::start_in(&settings.map(str::to_owned), "127.0.0.1:0")).await;
+    let org = Org::start_in(&settings.map(str::to_owned)).await;
     let floating = address(&joined(&org).await);
     assert_eq!(floating.ip().to_string(), "127.0.0.2");
     let interview = Interview::with(&org, &["candidate"]).await;

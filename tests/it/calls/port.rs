@@ -29,7 +29,7 @@ async fn off_warning(org: &Org) -> Option<String> {
 #[tokio::test]
 async fn system_status_reports_a_media_port_that_the_sites_users_cannot_reach() {
     let wrapper = ["env", "GREENROOM_PUBLIC_URL=https://rooms.example.org"].map(str::to_owned);
-    let org = Org::on(Node::start_in(&wrapper, "127.0.0.1:0")).await;
+    let org = Org::start_in(&wrapper).await;
     let warning = off_warning(&org).await.unwrap();
     assert!(warning.contains("only from this machine") && warning.contains("media.listen"));
 }
@@ -38,7 +38,7 @@ async fn system_status_reports_a_media_port_that_the_sites_users_cannot_reach() 
 async fn a_taken_port_disables_only_calls_and_a_public_address_is_announced_first() {
     let taken = UdpSocket::bind("127.0.0.1:0").unwrap();
     let setting = format!("GREENROOM_MEDIA_LISTEN={}", taken.local_addr().unwrap());
-    let mut org = Org::on(Node::start_in(&["env".to_owned(), setting], "127.0.0.1:0")).await;
+    let mut org = Org::start_in(&["env".to_owned(), setting]).await;
     let (interview, sdp) = (Interview::with(&org, &[]).await, Offer::new().sdp);
     let owner = &interview.members[0].api;
     assert!(org.node.stderr().contains("calls are unavailable"), "{}", org.node.stderr());

@@ -49,7 +49,7 @@ async fn assert_writable(cluster: &Cluster, n: usize) {
 
 #[tokio::test]
 async fn join_token_admits_one_node_once() {
-    let org = Org::start().await;
+    let org = Org::fresh().await;
     let url = format!("http://{}", org.node.address());
     let token = token(&org.node);
     let first = Node::on(|_| {});
@@ -80,7 +80,7 @@ async fn join_token_admits_one_node_once() {
 
 #[tokio::test]
 async fn join_can_be_retried_with_the_same_token_after_a_lost_response() {
-    let org = Org::start().await;
+    let org = Org::fresh().await;
     let url = format!("http://{}", org.node.address());
     let token = token(&org.node);
     let node = Node::on(|_| {});
@@ -182,7 +182,7 @@ async fn successive_leaders_can_leave_the_cluster() {
 #[tokio::test]
 async fn a_removal_that_would_stop_the_cluster_is_refused() {
     let mut cluster = Cluster::start(3).await;
-    let alone = Org::start().await;
+    let alone = Org::fresh().await;
     let last = cli(&alone.node, &["cluster", "remove", "1"]);
     assert_eq!(last.status.code(), Some(1), "{}", output_text(&last));
     assert!(output_text(&last).contains("last node"), "{}", output_text(&last));
@@ -214,7 +214,7 @@ async fn leadership_is_handed_over() {
     let nobody = cli(cluster.node(leader), &["cluster", "stepdown", "--to", "9"]);
     assert_eq!(nobody.status.code(), Some(1), "{}", output_text(&nobody));
 
-    let alone = Org::start().await;
+    let alone = Org::fresh().await;
     let refused = cli(&alone.node, &["cluster", "stepdown"]);
     assert_eq!(refused.status.code(), Some(1), "{}", output_text(&refused));
     assert!(output_text(&refused).contains("only voter"), "{}", output_text(&refused));
@@ -355,7 +355,7 @@ async fn handshake(
 #[tokio::test]
 async fn cluster_port_rejects_unknown_peers_with_a_reason() {
     let cluster = Cluster::start(2).await;
-    let elsewhere = Org::start().await;
+    let elsewhere = Org::fresh().await;
     let status = status(cluster.node(0));
     let address = status["nodes"][0]["address"].as_str().unwrap().to_owned();
     let mut ours = credentials(cluster.node(1));

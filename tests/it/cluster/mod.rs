@@ -30,7 +30,7 @@ pub(crate) struct Cluster {
 impl Cluster {
     /// Starts a cluster with this many voters.
     pub(crate) async fn start(nodes: usize) -> Cluster {
-        Cluster::of(Org::start().await, nodes).await
+        Cluster::of(Org::fresh().await, nodes).await
     }
 
     /// Builds a cluster around an existing node.

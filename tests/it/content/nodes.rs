@@ -127,7 +127,7 @@ async fn an_admin_chooses_the_size_and_the_installed_model_stays_in_use() {
 
 #[tokio::test]
 async fn companions_are_verified_and_copied_with_their_model() {
-    let org = Org::start().await;
+    let org = Org::fresh().await;
     let weights = install(&org.node, "content", "both", &with_encoder()).join(ENCODER_WEIGHTS);
     let intact = std::fs::read(&weights).unwrap();
     let mut damaged = intact.clone();
@@ -180,7 +180,7 @@ async fn a_download_shows_its_progress_and_is_not_started_twice() {
 
 #[tokio::test]
 async fn every_node_gets_the_newest_model_and_a_deleted_one_stays_deleted() {
-    let org = Org::start().await;
+    let org = Org::fresh().await;
     let weights = install(&org.node, "content", "first", &tiny::marker()).join("model.safetensors");
     let intact = std::fs::read(&weights).unwrap();
     let mut damaged = intact.clone();

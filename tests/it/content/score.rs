@@ -41,7 +41,7 @@ fn a_short_correct_answer_is_scored_and_older_calibrations_ignore_content() {
     results.iter().for_each(check_analysis);
     assert!(number(&results[0]["score"]) >= 80.0 && number(&results[1]["score"]) <= 20.0);
 
-    let older = concat!(env!("CARGO_MANIFEST_DIR"), "/assets/calibration/core-10.toml");
+    let older = concat!(env!("CARGO_WORKSPACE_DIR"), "/assets/calibration/core-10.toml");
     let plain = json!({"id": 1, "question": QUESTION, "answer": RIGHT});
     let results = score(&["--calibration", older], &[factual(RIGHT), plain, line("Loops.")], 0);
     assert_eq!(results[0]["content"]["method"], "lexical");

@@ -23,7 +23,7 @@ fn backup_header_format_is_stable() {
     };
     let text = String::from_utf8(header(&written).unwrap()).unwrap();
     same_as_golden("backup-header.txt", &text);
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/backup-header.txt");
+    let path = concat!(env!("CARGO_WORKSPACE_DIR"), "/tests/golden/backup-header.txt");
     assert_eq!(manifest(path.as_ref()).unwrap(), written);
     // A later release may add fields, but the existing ones keep their meaning.
     let blank = BackupManifest { organisation: None, cluster_id: None, log_id: None, ..written };

@@ -21,7 +21,7 @@ use serde_json::Value;
 
 /// Compares a text with the file of this name.
 pub(crate) fn same_as_golden(name: &str, text: &str) {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden").join(name);
+    let path = Path::new(env!("CARGO_WORKSPACE_DIR")).join("tests/golden").join(name);
     if std::env::var_os("BLESS").is_some() {
         std::fs::write(&path, text).unwrap();
     }
@@ -38,7 +38,7 @@ where
 {
     let lines: Vec<Value> = values.iter().map(|v| serde_json::to_value(v).unwrap()).collect();
     same_as_golden(name, &(serde_json::to_string_pretty(&lines).unwrap() + "\n"));
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden").join(name);
+    let path = Path::new(env!("CARGO_WORKSPACE_DIR")).join("tests/golden").join(name);
     let stored: Vec<Value> = serde_json::from_str(&std::fs::read_to_string(path).unwrap()).unwrap();
     for (stored, value) in stored.into_iter().zip(values) {
         let read: T = serde_json::from_value(stored.clone()).unwrap();

@@ -133,7 +133,7 @@ async fn a_consent_keeps_the_text_and_language_that_were_shown() {
 #[tokio::test]
 async fn the_consent_setting_applies_to_each_language_without_a_text_of_its_own() {
     let settings = ["env", "GREENROOM_PRIVACY_CONSENT_TEXT=Akkoord."].map(str::to_owned);
-    let org = Org::on(Node::start_in(&settings, "127.0.0.1:0")).await;
+    let org = Org::start_in(&settings).await;
     org.admin.api.put(GERMAN_CONSENT, json!({"text": "Ja."})).await.ok(200);
     for item in items(&org.admin.api.get("/api/v1/admin/consent-texts").await.ok(200)) {
         assert_eq!(item["text"], if item["language"] == "de" { "Ja." } else { "Akkoord." });

@@ -8,7 +8,6 @@ use serde_json::{Value, json};
 
 use crate::api::{Api, items, text};
 use crate::fixtures;
-use crate::node::Node;
 use crate::org::{Org, PASSWORD, Person, shared};
 use crate::socket::Socket;
 
@@ -167,7 +166,7 @@ async fn unconfirmed_second_factor_is_ignored_and_removal_needs_the_password() {
 #[tokio::test]
 async fn wrong_codes_are_rate_limited_per_account_across_addresses() {
     let wrapper = ["env", "GREENROOM_TRUSTED_PROXIES=127.0.0.0/8"].map(str::to_owned);
-    let org = Org::on(Node::start_in(&wrapper, "127.0.0.1:0")).await;
+    let org = Org::start_in(&wrapper).await;
     let person = org.person("candidate").await;
     let (secret, _) = with_factor(&person).await;
     let from = |n: usize| org.node.api().with("x-forwarded-for", &format!("2001:db8:{n:x}::1"));

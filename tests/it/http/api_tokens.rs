@@ -219,7 +219,7 @@ async fn tokens_are_bounded_and_a_retry_makes_no_second_one() {
 
 #[tokio::test]
 async fn api_token_records_only_the_day_of_its_last_use() {
-    let mut org = Org::start().await;
+    let mut org = Org::fresh().await;
     let person = org.person("candidate").await;
     let (api_client, created) = token(&person.api, TOKENS, json!({})).await;
     assert_eq!(created["last_used_on"], Value::Null);
@@ -270,7 +270,7 @@ pub(super) async fn kids(api: &Api) -> Vec<String> {
 
 #[tokio::test]
 async fn signing_key_rotation_keeps_sessions_valid() {
-    let mut org = Org::start().await;
+    let mut org = Org::fresh().await;
     let mut second = Node::join(&org.node);
     let admin = org.admin.api.clone();
     let there = org.admin.api.at(second.address());

@@ -14,7 +14,6 @@ use serde_json::json;
 use crate::api::text;
 use crate::deadline::until;
 use crate::fixtures;
-use crate::node::Node;
 use crate::org::{Org, Person, shared};
 
 /// A node with this model and these extra settings.
@@ -29,7 +28,7 @@ async fn with(model: &Model, more: &[String]) -> Org {
     .map(str::to_owned)
     .to_vec();
     wrapper.extend_from_slice(more);
-    Org::on(Node::start_in(&wrapper, "127.0.0.1:0")).await
+    Org::start_in(&wrapper).await
 }
 
 /// A person with a CV, and the path of the example for an answer.

@@ -21,7 +21,7 @@ const SECRET: &str = "whsec_AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=";
 async fn with(settings: &[String]) -> Org {
     let mut wrapper = vec!["env".to_owned()];
     wrapper.extend_from_slice(settings);
-    Org::on(Node::start_in(&wrapper, "127.0.0.1:0")).await
+    Org::start_in(&wrapper).await
 }
 
 fn file(text: &str) -> tempfile::NamedTempFile {

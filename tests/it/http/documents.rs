@@ -17,7 +17,7 @@ const DOCUMENT: &str = "word/document.xml";
 const HELVETICA: &str = "/Subtype/Type1/BaseFont/Helvetica";
 
 fn file(name: &str) -> Vec<u8> {
-    let path = format!("{}/tests/documents/{name}", env!("CARGO_MANIFEST_DIR"));
+    let path = format!("{}/tests/documents/{name}", env!("CARGO_WORKSPACE_DIR"));
     std::fs::read(path).unwrap()
 }
 

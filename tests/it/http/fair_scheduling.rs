@@ -173,7 +173,7 @@ async fn send_raw(node: &Node, head: &str, rest: &[u8], expected: &str) -> (TcpS
 
 #[tokio::test]
 async fn rejection_reaches_the_client_before_or_after_it_sends_the_body() {
-    let org = Org::start().await;
+    let org = Org::fresh().await;
     let follower = Node::join(&org.node);
     let bearer = format!("Authorization: Bearer {}\r\n", text(&org.admin.login["access_token"]));
     let head = |more: &str, bytes: usize| {

@@ -433,7 +433,7 @@ async fn unsigned_tokens_are_accepted_only_in_local_development() {
             org.crash();
         }
     }
-    let usual = Org::start().await;
+    let usual = Org::fresh().await;
     let reply = usual.node.api().bearer(&unsigned(json!({"sub": "dev"}))).get("/api/v1/me").await;
     reply.refused(401, "auth.invalid");
 }

@@ -163,7 +163,7 @@ fn policy(limits: &Value, class: &str, tier: &str) -> (u64, String) {
 
 #[tokio::test]
 async fn admin_changes_rate_limit_policies_on_all_nodes_at_runtime() {
-    let mut org = Org::start().await;
+    let mut org = Org::fresh().await;
     let follower = Node::join(&org.node);
     let (path, candidate) = ("/api/v1/admin/limits", org.person("candidate").await);
     let before = org.admin.api.get(path).await.ok(200);
@@ -189,7 +189,7 @@ async fn admin_changes_rate_limit_policies_on_all_nodes_at_runtime() {
     .await;
     drop(follower);
     // It survives a crash.
-    let mut alone = Org::start().await;
+    let mut alone = Org::fresh().await;
     let body = json!({"policies": [rule("upload", "admin", 7)]});
     alone.admin.api.put(path, body).await.ok(200);
     alone.crash();

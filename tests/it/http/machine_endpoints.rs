@@ -22,7 +22,7 @@ async fn a_node_that_serves_is_live_and_ready() {
 
 #[tokio::test]
 async fn metrics_have_the_documented_names() {
-    let org = Org::start().await;
+    let org = Org::fresh().await;
     fixtures::reported(&org.admin.api).await;
     let reply = org.node.api().get("/metrics").await;
     assert_eq!(reply.status, 200, "a collector on this machine needs no token");
@@ -138,7 +138,7 @@ async fn operator(org: &Org, method: &str, path: &str, body: Value) -> (u16, Val
 
 #[tokio::test]
 async fn operator_can_manage_people_but_cannot_join_a_room() {
-    let mut org = Org::start().await;
+    let mut org = Org::fresh().await;
     let (status, people) = operator(&org, "GET", "/api/v1/people", json!({})).await;
     assert_eq!((status, items(&people).len()), (200, 1));
     let practice = json!({"kind": "practice"});

@@ -97,7 +97,7 @@ async fn invited(org: &Org, api: &Api) -> String {
 
 #[tokio::test]
 async fn links_use_the_request_host_but_never_an_untrusted_one() {
-    let org = Org::start().await;
+    let org = Org::fresh().await;
     let own = format!("http://{}", org.node.address());
     let admin = org.admin.api.clone();
     let follower = Node::join(&org.node);
@@ -129,7 +129,7 @@ async fn links_use_the_request_host_but_never_an_untrusted_one() {
 
 #[tokio::test]
 async fn unconfigured_proxy_is_not_trusted_and_is_logged() {
-    let org = Org::start().await;
+    let org = Org::fresh().await;
     let api = org.node.api();
     assert_eq!(api.get("/metrics").await.status, 200);
     for (name, value) in [
@@ -160,7 +160,7 @@ async fn unconfigured_proxy_is_not_trusted_and_is_logged() {
 
 #[tokio::test]
 async fn stripped_upgrade_header_logs_the_proxy_setting_to_add() {
-    let org = Org::start().await;
+    let org = Org::fresh().await;
     let practice = crate::fixtures::practice(&org.admin.api, &[]).await;
     let path = format!("/api/v1/rooms/{}/socket", crate::fixtures::id(&practice));
     org.node.api().get(&path).await.refused(426, "input.invalid");
@@ -174,7 +174,7 @@ async fn stripped_upgrade_header_logs_the_proxy_setting_to_add() {
 
 #[tokio::test]
 async fn browser_behind_a_host_rewriting_proxy_can_open_room_sockets() {
-    let org = Org::start().await;
+    let org = Org::fresh().await;
     let practice = crate::fixtures::practice(&org.admin.api, &[]).await;
     let id = crate::fixtures::id(&practice);
     let cookies = login(&org.node.api(), PASSWORD).await.cookies();

@@ -37,7 +37,7 @@ async fn line(node: &Node, words: &[&str]) -> String {
 
 #[tokio::test]
 async fn healthy_node_overview_has_metrics_and_no_warnings() {
-    let org = Org::start().await;
+    let org = Org::fresh().await;
     org.wait_for_backup().await;
     let practice = fixtures::started(&org.admin.api).await;
     let _socket = Socket::join(&org.admin.api, &practice, None).await;
@@ -80,7 +80,7 @@ async fn overview_warnings_include_the_next_step() {
 
 #[tokio::test]
 async fn metrics_history_survives_a_restart() {
-    let mut org = Org::start().await;
+    let mut org = Org::fresh().await;
     let empty = org.admin.api.get(HISTORY).await.ok(200);
     assert_eq!(empty, json!({"step_seconds": 60, "items": []}));
     // A node that has run for some minutes.
@@ -137,7 +137,7 @@ async fn request_id_is_logged_at_every_stage_from_http_to_the_room() {
 
 #[tokio::test]
 async fn request_with_traceparent_gets_a_traceresponse_header() {
-    let org = Org::start().await;
+    let org = Org::fresh().await;
     let (trace, caller) = ("4bf92f3577b34da6a3ce929d0e0e4736", "00f067aa0ba902b7");
     let call = org.admin.api.call(Method::GET, "/api/v1/me");
     let reply = call.header("traceparent", &format!("00-{trace}-{caller}-01")).send().await;

@@ -117,7 +117,7 @@ impl Fixture {
             "roles": {"hiring": "interviewer"}},
             {"name": "Other", "issuer": Provider::start(&key).await.issuer, "client_id": "x"}]);
         let variable = format!("GREENROOM_AUTH_OIDC={settings}");
-        let org = Org::on(Node::start_in(&env_wrapper(&[variable]), "127.0.0.1:0")).await;
+        let org = Org::start_in(&env_wrapper(&[variable])).await;
         Fixture { org, key, provider, _folder: folder }
     }
 
@@ -308,7 +308,7 @@ async fn provider_with_invalid_discovery_gets_no_redirect() {
     let provider = Provider::start(&key).await;
     let settings = json!([{"name": "Acme", "issuer": provider.issuer, "client_id": "rooms"}]);
     let variable = format!("GREENROOM_AUTH_OIDC={settings}");
-    let org = Org::on(Node::start_in(&env_wrapper(&[variable]), "127.0.0.1:0")).await;
+    let org = Org::start_in(&env_wrapper(&[variable])).await;
     let path = "/.well-known/openid-configuration";
     let good = provider.responses.lock().unwrap()[path].clone();
     for (name, value) in [

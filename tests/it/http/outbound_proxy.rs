@@ -12,7 +12,7 @@ use serde_json::json;
 
 use super::issuers::env_wrapper;
 use crate::deadline::until;
-use crate::node::{Node, greenroom, run};
+use crate::node::{greenroom, run};
 use crate::org::Org;
 
 /// The requests that the proxy received, as method and target.
@@ -59,7 +59,7 @@ async fn a_node_uses_the_proxy_except_for_loopback_and_never_shows_its_password(
         "GREENROOM_TELEMETRY_OTLP_URL=http://collector.example.test".to_owned(),
         "GREENROOM_LOG_FILTER=info,reqwest=trace,hyper_util=trace".to_owned(),
     ];
-    let org = Org::on(Node::start_in(&env_wrapper(&variables), "127.0.0.1:0")).await;
+    let org = Org::start_in(&env_wrapper(&variables)).await;
     for name in ["far", "near"] {
         org.node.api().get(&format!("/api/v1/auth/oidc/{name}/start")).await;
     }

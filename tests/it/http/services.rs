@@ -33,7 +33,7 @@ fn path_of(file: &NamedTempFile) -> String {
 async fn start(settings: &Settings) -> Org {
     let variables = settings.iter().map(|(name, value)| format!("GREENROOM_{name}={value}"));
     let wrapper: Vec<String> = ["env".to_owned()].into_iter().chain(variables).collect();
-    Org::on(Node::start_in(&wrapper, "127.0.0.1:0")).await
+    Org::start_in(&wrapper).await
 }
 
 /// The status and text of one check of `greenroom doctor`.

@@ -11,10 +11,9 @@ use serde_json::{Value, json};
 use super::issuers::{env_wrapper, with};
 use crate::api::{items, text};
 use crate::deadline::until;
-use crate::node::Node;
 use crate::org::Org;
 
-const HANDBOOK: &str = include_str!("../../../docs/handbook/single-sign-on.md");
+const HANDBOOK: &str = concat!(env!("CARGO_WORKSPACE_DIR"), "/docs/handbook/single-sign-on.md");
 
 struct Site {
     org: Org,
@@ -25,7 +24,8 @@ struct Site {
 impl Site {
     /// A node with the handbook's providers after `adjust`. Only hosts and the secret are replaced.
     async fn start(adjust: impl FnOnce(&mut Vec<Value>)) -> Site {
-        let blocks = HANDBOOK.split("```toml\n").skip(1).filter_map(|rest| rest.split_once("```"));
+        let page = std::fs::read_to_string(HANDBOOK).unwrap();
+        let blocks = page.split("```toml\n").skip(1).filter_map(|rest| rest.split_once("```"));
         let files = blocks.map(|(block, _)| toml::from_str::<Value>(block).unwrap());
         let examples = files.filter_map(|file| file["auth"]["oidc"].as_array().cloned());
         let mut examples: Vec<Value> = examples.flatten().collect();
@@ -42,7 +42,7 @@ impl Site {
             example["client_secret_file"] = json!(secret);
         }
         let variable = format!("GREENROOM_AUTH_OIDC={}", Value::from(examples));
-        let org = Org::on(Node::start_in(&env_wrapper(&[variable]), "127.0.0.1:0")).await;
+        let org = Org::start_in(&env_wrapper(&[variable])).await;
         Site { org, providers, _folder: folder }
     }
 

@@ -13,7 +13,7 @@ async fn each_speaker_gets_their_words_and_the_rest_is_listed_as_skipped() {
     let live = api.post("/api/v1/interviews", json!({"kind": "live"})).await.ok(201);
     let path = fixtures::path(&live, "/transcript/preview");
     let preview = |name: &str| {
-        let file = format!("{}/tests/import/transcripts/{name}", env!("CARGO_MANIFEST_DIR"));
+        let file = format!("{}/tests/import/transcripts/{name}", env!("CARGO_WORKSPACE_DIR"));
         form(&api, &path, &std::fs::read(file).unwrap(), &json!({})).send()
     };
     let pair = |interviewer: &str, candidate: &str| json!({interviewer: 16, candidate: 20});

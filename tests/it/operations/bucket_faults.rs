@@ -26,7 +26,7 @@ struct Site {
 impl Site {
     async fn start() -> Site {
         let (org, s3, dir) =
-            (Org::start().await, S3Mock::start().await, tempfile::tempdir().unwrap());
+            (Org::fresh().await, S3Mock::start().await, tempfile::tempdir().unwrap());
         let recipient = new_key(&org.admin.api, &dir.path().join("key")).await["recipient"].take();
         Site { org, s3, recipient, dir }
     }

@@ -66,7 +66,7 @@ async fn a_damaged_file_is_repaired_from_a_peer_when_it_is_read_backed_up_or_ver
 
 #[tokio::test]
 async fn a_file_without_an_intact_copy_is_neither_served_nor_verified_until_a_backup_has_one() {
-    let org = Org::start().await;
+    let org = Org::fresh().await;
     org.wait_for_backup().await;
     let (admin, folder) = (&org.admin.api, tempfile::tempdir().unwrap());
     let bytes = upload_cv(admin, "Lost").await;
@@ -93,7 +93,7 @@ async fn a_file_without_an_intact_copy_is_neither_served_nor_verified_until_a_ba
 
 #[tokio::test]
 async fn an_erasure_removes_a_file_from_the_backups_and_rewrites_no_other() {
-    let org = Org::start().await;
+    let org = Org::fresh().await;
     org.wait_for_backup().await;
     let (erased, kept) = (org.person("candidate").await, org.person("candidate").await);
     upload_cv(&erased.api, "Zwyxerased").await;

@@ -43,7 +43,7 @@ pub(super) async fn copy_now(admin: &Api) -> Value {
 
 #[tokio::test]
 async fn a_copy_in_a_folder_restores_without_the_people_erased_since_and_only_with_its_key() {
-    let (org, dir) = (Org::start().await, tempfile::tempdir().unwrap());
+    let (org, dir) = (Org::fresh().await, tempfile::tempdir().unwrap());
     let (admin, erased) = (&org.admin.api, org.person("candidate").await);
     let bytes = upload_cv(admin, "Zwyxkept").await;
     upload_cv(&erased.api, "Zwyxerased").await;
@@ -86,7 +86,7 @@ async fn a_copy_in_a_folder_restores_without_the_people_erased_since_and_only_wi
 
 #[tokio::test]
 async fn only_own_copies_expire_and_a_failure_raises_one_task_and_one_email() {
-    let (org, dir) = (Org::start().await, tempfile::tempdir().unwrap());
+    let (org, dir) = (Org::fresh().await, tempfile::tempdir().unwrap());
     let (admin, folder) = (&org.admin.api, dir.path().join("copies"));
     let (smtp, key) = (mail_server(admin).await, new_key(admin, &dir.path().join("key")).await);
     fs::create_dir(&folder).unwrap();
@@ -136,7 +136,7 @@ fn large_cv() -> Vec<u8> {
 #[tokio::test]
 async fn a_copy_in_a_bucket_survives_a_cut_upload_opens_with_age_and_restores() {
     let Some(s3) = SeaweedFs::start().await else { return };
-    let (org, dir) = (Org::start().await, tempfile::tempdir().unwrap());
+    let (org, dir) = (Org::fresh().await, tempfile::tempdir().unwrap());
     let (admin, key) = (&org.admin.api, dir.path().join("key"));
     let recipients = [new_key(admin, &key).await["recipient"].take()];
     let body = |bucket: &str, secret: &str| {

@@ -66,7 +66,7 @@ async fn opens(node: &Api, path: &str, token: &str) -> bool {
 
 #[tokio::test]
 async fn a_restore_lists_the_ended_links_and_one_action_sends_working_ones() {
-    let org = Org::start().await;
+    let org = Org::fresh().await;
     let smtp = mail_server(&org.admin.api).await;
     let backup = send_links_and_back_up(&org, &smtp).await;
     let mut node = Node::on(|_| {});
@@ -97,7 +97,7 @@ async fn a_restore_lists_the_ended_links_and_one_action_sends_working_ones() {
 
 #[tokio::test]
 async fn a_drill_contacts_nobody_touches_no_backup_and_says_so_on_every_page() {
-    let org = Org::start().await;
+    let org = Org::fresh().await;
     let smtp = mail_server(&org.admin.api).await;
     let backup = send_links_and_back_up(&org, &smtp).await;
     let (folder, sent) = (org.node.data_dir().join("backups"), smtp.received().len());
@@ -138,7 +138,7 @@ async fn a_drill_contacts_nobody_touches_no_backup_and_says_so_on_every_page() {
 
 #[tokio::test]
 async fn a_failed_backup_raises_a_task_for_admins_only_and_an_email() {
-    let org = Org::start().await;
+    let org = Org::fresh().await;
     org.wait_for_backup().await;
     let (smtp, manager) = (mail_server(&org.admin.api).await, org.person("manager").await);
     // This waits for the scheduled backup, and a file in the folder's place fails the next one.

@@ -36,7 +36,7 @@ fn has_word(node: &Node, word: &str) -> bool {
 
 #[tokio::test]
 async fn a_start_without_the_database_is_refused_and_changes_nothing() {
-    let mut org = Org::start().await;
+    let mut org = Org::fresh().await;
     let bytes = upload_cv(&org.admin.api, "Kept").await;
     org.node.terminate();
     let (data, aside) = (org.node.data_dir(), tempfile::tempdir().unwrap());
@@ -52,7 +52,7 @@ async fn a_start_without_the_database_is_refused_and_changes_nothing() {
 
 #[tokio::test]
 async fn files_newer_than_the_database_are_set_aside_and_return_with_it() {
-    let mut org = Org::start().await;
+    let mut org = Org::fresh().await;
     let older = snapshot(&org.node);
     let bytes = upload_cv(&org.admin.api, "Zwyxlater").await;
     let newer = snapshot(&org.node);
@@ -73,7 +73,7 @@ async fn files_newer_than_the_database_are_set_aside_and_return_with_it() {
 
 #[tokio::test]
 async fn an_erasure_or_30_days_end_a_set_aside_file_and_a_hold_keeps_it() {
-    let mut org = Org::start().await;
+    let mut org = Org::fresh().await;
     let words = ["Zwyxerased", "Zwyxold", "Zwyxheld", "Zwyxother"];
     let mut people = Vec::new();
     for _ in words {
@@ -103,7 +103,7 @@ async fn an_erasure_or_30_days_end_a_set_aside_file_and_a_hold_keeps_it() {
 
 #[tokio::test]
 async fn retention_reaches_a_set_aside_file() {
-    let org = Org::start().await;
+    let org = Org::fresh().await;
     // The id of an upload in 2024.
     let file = org.node.data_dir().join("files/01900000-0000-7000-8000-000000000000");
     fs::write(file, "Zwyxexpired").unwrap();
@@ -139,7 +139,7 @@ async fn a_node_that_missed_a_deletion_deletes_the_file_after_a_snapshot() {
 
 #[tokio::test]
 async fn a_link_that_leads_nowhere_is_named_as_the_cause_of_a_failed_upload() {
-    let org = Org::start().await;
+    let org = Org::fresh().await;
     let (files, admin) =
         (org.node.data_dir().join("files"), sign_in(&org.node, &org.admin.email).await);
     fs::remove_dir(&files).unwrap();

@@ -19,7 +19,7 @@ const BACKUPS: &str = "/api/v1/admin/backups";
 
 #[tokio::test]
 async fn one_lost_file_stops_no_backup_and_an_admin_can_delete_it() {
-    let (org, dir) = (Org::start().await, tempfile::tempdir().unwrap());
+    let (org, dir) = (Org::fresh().await, tempfile::tempdir().unwrap());
     org.wait_for_backup().await;
     let (admin, owner) = (&org.admin.api, org.person("candidate").await);
     let (kept, lost) = (upload_cv(admin, "Kept").await, upload_cv(&owner.api, "Lost").await);
@@ -74,7 +74,7 @@ async fn an_upgrade_is_between_two_ordinary_backups_and_the_first_repairs_lost_f
 
 #[tokio::test]
 async fn a_data_directory_that_moves_keeps_its_sessions_and_files() {
-    let mut org = Org::start().await;
+    let mut org = Org::fresh().await;
     let bytes = upload_cv(&org.admin.api, "Moved").await;
     org.node.terminate();
     let mut moved = Node::on(|_| {});

@@ -4,12 +4,11 @@ use serde_json::{Value, json};
 
 use super::{GUIDE, Meeting, TALK, install_models, say, seqs};
 use crate::deadline::until_idle;
-use crate::node::Node;
 use crate::org::Org;
 
 async fn logging_org() -> Org {
     let wrapper = ["env", "GREENROOM_LOG_FILTER=info,greenroom_services::outline=debug"];
-    Org::on(Node::start_in(&wrapper.map(String::from), "127.0.0.1:0")).await
+    Org::start_in(&wrapper.map(String::from)).await
 }
 
 /// For each matching that began, the number of texts that were not cached.

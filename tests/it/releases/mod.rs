@@ -17,8 +17,10 @@ use std::path::{Path, PathBuf};
 use facts::{Break, Facts};
 use script::Step;
 
+use crate::node::binary;
+
 /// The commits of the releases, oldest first.
-const RELEASES: [&str; 5] = ["bdee38c", "5666f39", "ff91c03", "1bb0385", "ab7f547"];
+const RELEASES: [&str; 6] = ["bdee38c", "5666f39", "ff91c03", "1bb0385", "ab7f547", "7ccacb4"];
 
 /// The recorder keeps only what this many runs agree on, so that no fact depends on timing.
 const RECORDING_RUNS: usize = 3;
@@ -27,7 +29,7 @@ const RECORDING_RUNS: usize = 3;
 const SOMETIMES: &str = "sometimes ";
 
 fn path(name: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden/releases").join(name)
+    Path::new(env!("CARGO_WORKSPACE_DIR")).join("tests/golden/releases").join(name)
 }
 
 fn read(name: &str) -> String {
@@ -96,11 +98,11 @@ async fn record(release: &str, binary: &Path) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn every_released_interface_still_works() {
-    let other = std::env::var_os("RELEASE_BINARY").map(|path| std::fs::canonicalize(path).unwrap());
+    let other = binary::other();
     if let Ok(release) = std::env::var("RECORD_RELEASE") {
         return record(&release, &other.expect("RELEASE_BINARY is that release's binary")).await;
     }
-    let binary = other.unwrap_or_else(|| env!("CARGO_BIN_EXE_greenroom").into());
+    let binary = other.unwrap_or_else(|| binary::built().into());
     let (current, mut messages) = scenario::observe(&binary, &steps()).await;
     messages.extend(compare(&current));
     assert!(messages.is_empty(), "see tests/golden/releases/README.md\n{}", messages.join("\n"));

@@ -27,7 +27,7 @@ fn warned(kit: &Value) -> Vec<String> {
 /// A node on the stored data of a schema version, and its admin.
 async fn upgraded(version: u32) -> (Node, Api) {
     let archive =
-        format!("{}/tests/golden/data/level-{version}.tar.gz", env!("CARGO_MANIFEST_DIR"));
+        format!("{}/tests/golden/data/level-{version}.tar.gz", env!("CARGO_WORKSPACE_DIR"));
     let mut node = Node::on(|data| {
         let unpacked = Command::new("tar").args(["-xzf", &archive, "-C"]).arg(data).status();
         assert!(unpacked.unwrap().success());
@@ -140,7 +140,7 @@ async fn a_replaced_calibration_is_reported_until_an_admin_activates_one() {
 
 #[tokio::test]
 async fn a_new_organisation_has_no_calibration_warning() {
-    let org = Org::start().await;
+    let org = Org::fresh().await;
     let (warning, check) = calibration_warning(&org.node, &org.admin.api).await;
     assert_eq!((warning, &check["status"]), (None, &json!("ok")));
 }
@@ -151,7 +151,7 @@ fn the_version_names_the_commit() {
     let start = concat!("greenroom ", env!("CARGO_PKG_VERSION"), " (commit ");
     let commit = printed.strip_prefix(start).and_then(|rest| rest.strip_suffix(")\n"));
     let commit = commit.unwrap_or_else(|| panic!("{printed}"));
-    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let root = Path::new(env!("CARGO_WORKSPACE_DIR"));
     let head = Command::new("git").args(["rev-parse", "HEAD"]).current_dir(root).output().ok();
     let head = head.filter(|head| head.status.success() && root.join(".git").exists());
     let head = head.map(|head| String::from_utf8(head.stdout).unwrap());

@@ -20,6 +20,7 @@ use crate::deadline::until;
 use crate::http::delivery::smtp_server::SmtpServer;
 use crate::node::{Node, greenroom, run};
 use crate::openapi;
+use crate::operations::stored_files;
 use crate::socket::Socket;
 use crate::speech::voice;
 
@@ -92,6 +93,7 @@ impl Scenario<'_> {
         match step.verb.as_str() {
             "SETTING" => self.environment.push(format!("{first}={more}")),
             "FILE" => std::fs::write(self.file(first), more.replace(" ;; ", "\n")).unwrap(),
+            "DAMAGE" => self.damage(first).await,
             "VALUE" => return Ok(json!(rest)),
             "SERVE" => self.mock.serve(first, &more.replace(" ;; ", "\n")),
             "LINK" => return Ok(until(&rest, async || self.emailed_link(first, more)).await),
@@ -136,6 +138,16 @@ impl Scenario<'_> {
         self.operator = operator(&self.node).await;
     }
 
+    /// Corrupts the node's copy of a file that was uploaded.
+    async fn damage(&self, name: &str) {
+        let mut bytes = std::fs::read(self.file(name)).unwrap();
+        let is_copy = |path: &PathBuf| std::fs::read(path).is_ok_and(|found| found == bytes);
+        let copy = until(name, async || stored_files(&self.node).into_iter().find(is_copy)).await;
+
+        bytes[0] ^= 1;
+        std::fs::write(copy, bytes).unwrap();
+    }
+
     /// The first link with this path that was emailed to this address.
     fn emailed_link(&self, address: &str, path: &str) -> Option<Value> {
         let emails = self.smtp.emails_to(address);
@@ -166,7 +178,7 @@ impl Scenario<'_> {
         }
         response::describe(&mut self.facts, subject, &reply);
         // The document describes this build, not a release that is being recorded.
-        if self.binary == Path::new(env!("CARGO_BIN_EXE_greenroom"))
+        if self.binary == crate::node::binary::built()
             && let Err(why) = openapi::validate(step.method(), path, &reply)
         {
             self.failures.push(format!("{subject}: differs from the OpenAPI document: {why}"));

@@ -48,7 +48,7 @@ const PIECES: [&[u8]; 22] = [
 
 /// The files of the corpus by their names, in order.
 fn corpus() -> Vec<(String, Vec<u8>)> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/fuzz/corpus/frame");
+    let folder = Path::new(env!("CARGO_WORKSPACE_DIR")).join("tests/fuzz/corpus/frame");
     let files = std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap());
     let files = files
         .map(|file| (file.file_name().into_string().unwrap(), std::fs::read(file.path()).unwrap()));

@@ -10,7 +10,6 @@ use serde_json::{Value, json};
 
 use crate::api::text;
 use crate::deadline::{until, until_idle};
-use crate::node::Node;
 use crate::org::{Org, Person, fresh_email};
 
 /// Interviews of one [`department`].
@@ -33,7 +32,7 @@ pub(crate) struct Team {
 pub(crate) async fn organisation(variables: &[&str]) -> Org {
     let words = ["env", "RATE_LIMIT_ENABLED=false"].iter().chain(variables);
     let wrapper: Vec<String> = words.map(|word| (*word).to_owned()).collect();
-    Org::on(Node::start_in(&wrapper, "127.0.0.1:0")).await
+    Org::start_in(&wrapper).await
 }
 
 /// The time this many hours from now.

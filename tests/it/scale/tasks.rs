@@ -121,7 +121,7 @@ async fn the_manager_does_not_wait_for_the_scorecard_of_a_disabled_account() {
 
 #[tokio::test]
 async fn an_interview_from_before_scorecards_is_no_task_after_the_upgrade() {
-    let archive = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden/data/level-9.tar.gz");
+    let archive = Path::new(env!("CARGO_WORKSPACE_DIR")).join("tests/golden/data/level-9.tar.gz");
     let mut node = Node::on(|data| {
         let status = Command::new("tar").arg("-xzf").arg(archive).arg("-C").arg(data).status();
         assert!(status.unwrap().success());

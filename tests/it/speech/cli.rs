@@ -23,7 +23,7 @@ const COMPRESSED: [&str; 6] =
     ["voice.mp3", "voice.m4a", "voice.mp4", "voice.flac", "voice.ogg", "voice.opus"];
 
 pub(super) fn sample(name: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/speech/recordings").join(name)
+    Path::new(env!("CARGO_WORKSPACE_DIR")).join("tests/speech/recordings").join(name)
 }
 
 /// An unused data directory, with files beside it.

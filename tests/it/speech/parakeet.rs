@@ -27,7 +27,7 @@ async fn dictate(org: &Org) -> Value {
 async fn parakeet_replaces_whisper_and_its_doubts_are_marked_only_for_interviewers() {
     let org = with(model()).await;
     let before = dictate(&org).await;
-    let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/speech/parakeet");
+    let source = Path::new(env!("CARGO_WORKSPACE_DIR")).join("tests/speech/parakeet");
     let installed = run(org.node.command().args(["model", "install", "speech"]).arg(source), b"");
     assert!(installed.status.success(), "{}", String::from_utf8_lossy(&installed.stderr));
     let dictated = dictate(&org).await;

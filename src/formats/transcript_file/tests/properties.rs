@@ -2,7 +2,6 @@
 
 use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
-use proptest::test_runner::RngSeed;
 
 use super::super::{UNKNOWN_SPEAKER, read};
 
@@ -143,13 +142,8 @@ fn meetings() -> impl Strategy<Value = Vec<(&'static str, String)>> {
         .prop_map(|(speakers, texts)| speakers.into_iter().zip(texts).collect())
 }
 
-fn seeded(cases: u32) -> ProptestConfig {
-    ProptestConfig {
-        cases,
-        rng_seed: RngSeed::Fixed(49),
-        failure_persistence: None,
-        ..ProptestConfig::default()
-    }
+fn config(cases: u32) -> ProptestConfig {
+    ProptestConfig { cases, failure_persistence: None, ..ProptestConfig::default() }
 }
 
 #[test]
@@ -171,7 +165,7 @@ fn a_short_answer_is_speech_in_every_layout() {
 }
 
 proptest! {
-    #![proptest_config(seeded(64))]
+    #![proptest_config(config(64))]
 
     #[test]
     fn turns_that_share_a_row_keep_their_speakers(
@@ -213,7 +207,7 @@ proptest! {
 }
 
 proptest! {
-    #![proptest_config(seeded(2_000))]
+    #![proptest_config(config(2_000))]
 
     #[test]
     fn every_word_is_imported_once_or_skipped_once_or_a_label(

@@ -4,7 +4,6 @@ use std::io::Read;
 use std::path::PathBuf;
 
 use proptest::prelude::*;
-use proptest::test_runner::RngSeed;
 
 use super::*;
 
@@ -89,8 +88,6 @@ fn words_are_split_into_the_pieces_that_were_learned_first() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(75), ..Default::default() })]
-
     #[test]
     fn a_damaged_file_is_refused_with_a_reason_or_runs(
         file in 0..3_usize,

@@ -5,7 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::requests::ROUTES_MAX;
 use super::*;
 
-const DOCUMENTATION: &str = include_str!("../../../../docs/reference/metrics.md");
+static DOCUMENTATION: std::sync::LazyLock<String> = std::sync::LazyLock::new(|| {
+    let path = concat!(env!("CARGO_WORKSPACE_DIR"), "/docs/reference/metrics.md");
+    std::fs::read_to_string(path).unwrap()
+});
 const DASHBOARD: &str = include_str!("../../../../packaging/grafana/greenroom.json");
 
 /// A metric's type and labels.

@@ -32,7 +32,7 @@ pub(super) async fn with_mail() -> (Org, SmtpServer) {
         "GREENROOM_MAIL_SECURITY=none",
         "GREENROOM_MAIL_FROM=rooms@example.org",
     ];
-    (Org::on(Node::start_in(&settings.map(str::to_owned), "127.0.0.1:0")).await, smtp)
+    (Org::start_in(&settings.map(str::to_owned)).await, smtp)
 }
 
 /// A signed-in person whose address is their first name at example.org.

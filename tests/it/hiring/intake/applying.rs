@@ -15,7 +15,6 @@ use crate::hiring::leaks::unpacked;
 use crate::hiring::{at, position};
 use crate::http::cv::upload;
 use crate::http::delivery::smtp_server::SmtpServer;
-use crate::node::Node;
 use crate::org::Org;
 use crate::privacy::files_with;
 use crate::scale::seed::edit;
@@ -39,7 +38,7 @@ impl Site {
             "GREENROOM_MAIL_SECURITY=none",
             "GREENROOM_MAIL_FROM=jobs@example.org",
         ];
-        let org = Org::on(Node::start_in(&settings.map(str::to_owned), "127.0.0.1:0")).await;
+        let org = Org::start_in(&settings.map(str::to_owned)).await;
         let position = position(&org.admin, None, &[]).await;
         Site { org, smtp, position }
     }

@@ -6,7 +6,6 @@ use serde_json::json;
 use super::{form, set_page};
 use crate::hiring::{mail, position};
 use crate::http::delivery::smtp_server::SmtpServer;
-use crate::node::Node;
 use crate::org::Org;
 use crate::scale::seed::edit;
 
@@ -21,7 +20,7 @@ async fn each_network_and_address_has_a_share_of_links_and_uploads() {
         "GREENROOM_MAIL_SECURITY=none",
         "GREENROOM_MAIL_FROM=jobs@example.org",
     ];
-    let mut org = Org::on(Node::start_in(&settings.map(str::to_owned), "127.0.0.1:0")).await;
+    let mut org = Org::start_in(&settings.map(str::to_owned)).await;
     let open = position(&org.admin, None, &[]).await;
     set_page(&org.admin.api, &open, json!({"enabled": true})).await.ok(200);
     edit(&mut org, |db| {

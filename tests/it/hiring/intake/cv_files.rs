@@ -5,7 +5,6 @@ use greenroom_formats::documents::uploads::application_cv::{ApplicationCv, CvPro
 use greenroom_formats::documents::{DocumentKind, text_of};
 use proptest::prelude::*;
 use proptest::sample::Index;
-use proptest::test_runner::RngSeed;
 use serde_json::json;
 
 use super::applying::{CONFIRM, Site};
@@ -89,9 +88,7 @@ fn html_in_a_word_file_is_read_line_by_line() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig {
-        cases: 60, rng_seed: RngSeed::Fixed(65), ..ProptestConfig::default()
-    })]
+    #![proptest_config(ProptestConfig::with_cases(60))]
 
     #[test]
     fn a_corrupted_file_is_refused_or_has_clean_text(

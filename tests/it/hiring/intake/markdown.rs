@@ -2,7 +2,6 @@
 
 use greenroom_formats::documents::uploads::markdown::render;
 use proptest::prelude::*;
-use proptest::test_runner::RngSeed;
 
 #[test]
 fn markdown_is_rendered_and_plain_text_keeps_its_layout() {
@@ -32,9 +31,7 @@ const TAGS: &str = "p,h2,h3,ul,ol,li,em,strong,del,code,pre,blockquote,table,the
     a,br /,hr /";
 
 proptest! {
-    #![proptest_config(ProptestConfig {
-        cases: 1_000, rng_seed: RngSeed::Fixed(65), ..ProptestConfig::default()
-    })]
+    #![proptest_config(ProptestConfig::with_cases(1_000))]
 
     #[test]
     fn any_text_gives_only_known_tags_and_safe_links(pieces in prop::collection::vec(

@@ -20,7 +20,7 @@ async fn auth(org: &Org, step: &str, body: Value) -> Reply {
 #[tokio::test]
 async fn forgot_password_is_bounded_reveals_nothing_and_bypasses_no_other_sign_in() {
     let variables = ["env", "ALLOW_UNVERIFIED_JWT_DEV=true", "GREENROOM_ENV=development"];
-    let mut org = Org::on(Node::start_in(&variables.map(str::to_owned), "127.0.0.1:0")).await;
+    let mut org = Org::start_in(&variables.map(str::to_owned)).await;
     let (sam, left) = (org.person("manager").await, org.person("manager").await);
     let path = |person: &Person| format!("/api/v1/people/{}", person.id);
     org.admin.api.patch(&path(&left), json!({"disabled": true})).await.ok(200);

@@ -10,7 +10,6 @@ use crate::fixtures;
 use crate::hiring::candidate_page::{self, enter, put_file};
 use crate::hiring::{at, card, in_days, kit, position, publish, submit};
 use crate::http::delivery::smtp_server::SmtpServer;
-use crate::node::Node;
 use crate::org::{Org, shared};
 
 #[tokio::test]
@@ -77,7 +76,7 @@ async fn a_bounce_marks_the_row_and_the_timeline_until_the_address_is_corrected(
         "GREENROOM_MAIL_FROM=rooms@example.org",
         "RATE_LIMIT_ENABLED=false",
     ];
-    let org = Org::on(Node::start_in(&settings.map(str::to_owned), "127.0.0.1:0")).await;
+    let org = Org::start_in(&settings.map(str::to_owned)).await;
     let max = &org.admin;
     let job = position(max, None, &[max]).await;
     let ada = enter(max, &job, "Ada", "gone@example.org").await;

@@ -2,7 +2,6 @@
 
 use greenroom_formats::tables::people::{self, ListOptions, ListedPerson, PeopleList};
 use proptest::prelude::*;
-use proptest::test_runner::RngSeed;
 
 /// In a table, a capital letter stands for a name and a small one for that person's address.
 const PEOPLE: [(&str, &str); 10] = [
@@ -128,9 +127,7 @@ fn doubtful_table_gets_the_best_reading_and_a_warning() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig {
-        cases: 300, rng_seed: RngSeed::Fixed(49), ..ProptestConfig::default()
-    })]
+    #![proptest_config(ProptestConfig::with_cases(300))]
 
     #[test]
     fn only_own_addresses_are_imported_in_any_column_order(

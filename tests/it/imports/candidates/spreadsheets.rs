@@ -2,7 +2,6 @@
 
 use greenroom_formats::documents::{displayed_sheets_of, sheets_of};
 use proptest::prelude::*;
-use proptest::test_runner::RngSeed;
 use serde_json::{Value, json};
 
 use super::{PREVIEW, names, position};
@@ -58,9 +57,7 @@ fn numbers_are_read_as_displayed_without_losing_digits() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig {
-        cases: 200, rng_seed: RngSeed::Fixed(49), ..ProptestConfig::default()
-    })]
+    #![proptest_config(ProptestConfig::with_cases(200))]
 
     /// Kits and external ids use the stored number.
     #[test]

@@ -1,7 +1,6 @@
 //! Periods in other languages, as a CV's owner sees them.
 
 use proptest::prelude::*;
-use proptest::test_runner::RngSeed;
 
 use crate::Engine;
 use crate::cv::parser::Doubt;
@@ -56,8 +55,6 @@ fn a_cv_in_another_script_has_its_jobs() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(79), ..Default::default() })]
-
     #[test]
     fn any_mix_of_date_parts_gives_spans_inside_the_text(
         period in "(2016|2021|٢٠٢١|3|年|月|至今|令和|févr|seit|à|تشرين|[ ./～'\n½\u{301}-]){0,24}",

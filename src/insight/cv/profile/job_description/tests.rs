@@ -1,7 +1,6 @@
 //! Tests of what is read from job ads. The ads are model-written.
 
 use proptest::prelude::*;
-use proptest::test_runner::RngSeed;
 
 use crate::Engine;
 use crate::coach::job_questions::{QUESTIONS_MAX, Sources, choose};
@@ -250,12 +249,12 @@ fn any_text() -> impl Strategy<Value = String> {
     prop::collection::vec(piece, 0..60).prop_map(|pieces| pieces.join(" "))
 }
 
-fn seeded() -> ProptestConfig {
-    ProptestConfig { rng_seed: RngSeed::Fixed(1), ..ProptestConfig::with_cases(200) }
+fn config() -> ProptestConfig {
+    ProptestConfig::with_cases(200)
 }
 
 proptest! {
-    #![proptest_config(seeded())]
+    #![proptest_config(config())]
 
     #[test]
     fn any_text_gives_distinct_questions_with_real_quotes(ad in any_text(), cv in any_text()) {
