@@ -326,6 +326,17 @@ impl Replica {
         self.inner.raft.metrics().borrow_watched().last_applied.map_or(0, |log_id| log_id.index)
     }
 
+    /// Waits until an entry after this log index is applied. It never returns once Raft has stopped.
+    pub async fn applied_after(&self, index: u64) {
+        use openraft::async_runtime::watch::WatchReceiver;
+        let mut metrics = self.inner.raft.metrics();
+        while self.applied_index() <= index {
+            if metrics.changed().await.is_err() {
+                std::future::pending::<()>().await;
+            }
+        }
+    }
+
     /// Makes the next read linearizable: confirms leadership with a majority, and waits until all
     /// committed entries are applied.
     pub async fn linearize(&self) -> Result<(), Unavailable> {

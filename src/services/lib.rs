@@ -18,3 +18,4 @@ pub mod outline_state;
 pub mod question_index;
 pub mod tasks;
 pub mod transcription;
+mod wakeup;

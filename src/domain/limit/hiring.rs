@@ -80,7 +80,7 @@ pub const GROUP_MIN: usize = 5;
 /// The newest interviews included in agreement statistics: several years of a busy organisation.
 pub const RATED_INTERVIEWS_MAX: usize = 20_000;
 
-/// The outbox polling interval, short enough that a user sees an invitation go out.
+/// How often the outbox looks for due retries. A commit wakes it sooner.
 pub const DELIVERY_LOOK_SECONDS: u64 = 2;
 /// Deliveries sent in sequence to one webhook or the mail server per poll. The rest wait for a
 /// later poll, which sees fresher state.

@@ -19,6 +19,7 @@ use super::emails::send_now;
 use super::outbox::is_leader;
 use crate::app::{App, SharedApp};
 use crate::email_content::{EmailContent, base_url, greet, organisation};
+use crate::wakeup::Wakeup;
 
 const POLL: Duration = Duration::from_secs(limit::DELIVERY_LOOK_SECONDS);
 
@@ -27,14 +28,20 @@ const PAUSE: Duration = Duration::from_secs(120);
 
 /// Runs until shutdown.
 pub async fn run(app: SharedApp) {
-    let mut wait = POLL;
+    let mut wakeup = Wakeup::new(&app.replica);
+    let mut pause = Duration::ZERO;
     loop {
+        let due = async {
+            tokio::time::sleep(std::mem::take(&mut pause)).await;
+            wakeup.wait(POLL).await;
+        };
         tokio::select! {
             () = app.stopping() => return,
-            () = tokio::time::sleep(wait) => {}
+            () = due => {}
         }
+
         if is_leader(&app) {
-            wait = work(&app).await.unwrap_or_else(|fault| {
+            pause = work(&app).await.unwrap_or_else(|fault| {
                 tracing::error!(%fault, "cannot read the invitations to groups");
                 PAUSE
             });
@@ -42,7 +49,7 @@ pub async fn run(app: SharedApp) {
     }
 }
 
-/// Does what is due, and returns how long to wait.
+/// Does what is due, and returns how long to pause.
 async fn work(app: &App) -> Result<Duration, Fault> {
     let now = app.replica.now();
     let read = move |db: &Connection| {
@@ -65,7 +72,7 @@ async fn work(app: &App) -> Result<Duration, Fault> {
             return Ok(PAUSE);
         }
     }
-    Ok(POLL)
+    Ok(Duration::ZERO)
 }
 
 /// Makes one attempt. Also returns whether the mail server is down.

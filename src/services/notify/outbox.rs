@@ -1,5 +1,4 @@
-//! Outbox worker. The leader polls for pending emails and webhooks, sends them and records the
-//! result.
+//! Outbox worker. The leader reads pending emails and webhooks, sends them and records the result.
 //!
 //! **Invariant:** each delivery is sent at least once, always under the same id. A failure to
 //! record the result does not make this leader send it again.
@@ -24,6 +23,7 @@ use greenroom_store::query::appointment::StoredDelivery;
 
 use super::unsent::Unsent;
 use crate::app::{App, SharedApp};
+use crate::wakeup::Wakeup;
 
 const POLL_INTERVAL: Duration = Duration::from_secs(limit::DELIVERY_LOOK_SECONDS);
 
@@ -52,28 +52,27 @@ struct TargetGuard {
     target: DeliveryTarget,
 }
 
-/// Sends due deliveries until shutdown: on becoming leader, then every two seconds.
+/// Sends due deliveries until shutdown: on becoming leader, after a commit, and when a retry is due.
 pub async fn run(app: SharedApp) {
     let busy = ActiveTargets::default();
-    let mut poll = tokio::time::interval(POLL_INTERVAL);
-    poll.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
+    let mut wakeup = Wakeup::new(&app.replica);
     let mut is_first = true;
     let mut leader = app.replica.watch_leader_location();
     loop {
-        tokio::select! {
-            () = app.stopping() => return,
-            _ = poll.tick() => {}
-            changed = leader.changed() => match changed {
-                Ok(()) => poll.reset_immediately(),
-                Err(_) => return,
-            },
-        }
         super::mail_server::follow(&app).await;
         if *leader.borrow_and_update() == LeaderLocation::Here
             && !app.post.has_no_targets()
             && let Err(fault) = dispatch_due(&app, &busy, std::mem::take(&mut is_first)).await
         {
             tracing::error!(%fault, "cannot read pending deliveries");
+        }
+
+        tokio::select! {
+            () = app.stopping() => return,
+            () = wakeup.wait(POLL_INTERVAL) => {}
+            changed = leader.changed() => if changed.is_err() {
+                return;
+            },
         }
     }
 }
