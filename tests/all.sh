@@ -4,16 +4,19 @@
 #   bash tests/all.sh              the default steps; needs no root, and installs into the checkout
 #   bash tests/all.sh --full       every step, as in CI; needs root or sudo, and fails without a tool
 #   bash tests/all.sh lint rust    only these steps, with or without --full
+#   bash tests/all.sh --failed     only the tests and steps that the last run did not pass
 #
-# The default steps, without the tests in tests/slow.txt:
+# The default steps. A failure in the first four ends the run.
 #   format      cargo fmt
-#   lint        ESLint, ruff, mypy and shellcheck (tests/lint.sh), and tests of the test scripts
+#   lint        ESLint, ruff, mypy and shellcheck (tests/lint.sh)
+#   types       types of the web app
 #   clippy      Rust lints; with --full also of the benchmarks
-#   web         types and unit tests of the web app, unit tests of the JavaScript test tools
-#   rust        Rust tests
-#   browser     the pages in Chromium
+#   web         unit tests of the web app
+#   rust        Rust tests; those in tests/slow.txt only with --full
+#   browser     the main journeys in Chromium; with --full, all pages
+# --full adds:
 #   realtime    calls, speech and the code runner in Chromium
-# --full adds those tests, and:
+#   scripts     tests of the test and release scripts
 #   supply      licences, bans and sources of the Rust dependencies (cargo-deny)
 #   eval        determinism and exactness of the scoring engine (tests/eval)
 #   content     a few long answers with the real content model
@@ -22,36 +25,26 @@
 #   packages    install, upgrade, roll back and remove the packages
 #   gates       accuracy, behaviour, stress, security cases, sizes and a soak (tests/gates)
 #
-# A failed step does not stop the others. The last lines list what was left out, and each step's
-# result: ok, FAIL, skipped, or partial if it skipped some checks. The logs are in target/steps.
+# The last lines list the slowest tests, what was left out, and each step's result: ok, FAIL, skipped,
+# or partial if it skipped some checks. The logs are in target/steps. TEST_SEED=N varies random input.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 . tests/install.sh
 . tests/steps.sh
 . tests/browser/chromium.sh
 
-# Debug info and incremental state slow down a first build.
-export CARGO_PROFILE_DEV_DEBUG=${CARGO_PROFILE_DEV_DEBUG:-false}
-export CARGO_INCREMENTAL=${CARGO_INCREMENTAL:-0}
-# Several units repeat generic code, and optimised crates then get a link-time pass as well.
-export CARGO_PROFILE_DEV_CODEGEN_UNITS=${CARGO_PROFILE_DEV_CODEGEN_UNITS:-1}
-# Huge pages for the compiler's allocator: page faults are slow in a virtual machine.
-export MALLOC_CONF=${MALLOC_CONF:-thp:always,metadata_thp:always}
 # The tests look for the binary there, whatever the user's Cargo settings say.
 export CARGO_TARGET_DIR=$PWD/target
-unset RELEASE_BINARY
+# The wrapper in .cargo/config.toml runs Clippy.
+unset RELEASE_BINARY RUSTC_WORKSPACE_WRAPPER
 
-default_steps=(format lint clippy web rust browser realtime)
-binary_steps=(eval content schema handbook packages gates)
-full_steps=(supply "${binary_steps[@]}")
+default_steps=(format lint types clippy web rust browser)
+binary_steps=(realtime eval content schema handbook packages gates)
+full_steps=(scripts supply "${binary_steps[@]}")
 binary=$PWD/target/debug/greenroom
 logs=target/steps
-full=""
-
-# slow_tests STEP prints the tests that this run leaves out of a step.
-slow_tests() {
-  if [ -z "$full" ]; then awk -v step="$1" '$1 == step { print $2 }' tests/slow.txt; fi
-}
+pending=target/pending
+full="" rerun=""
 
 install_system_tools() {
   local commands=()
@@ -90,53 +83,54 @@ step_install() {
   install_system_tools
   if wanted supply; then install_conda cargo-deny cargo-deny; fi
   if wanted schema; then install_pip target/venv tests/schema/requirements.txt; fi
-  if [ -n "$full" ] && wanted realtime; then install_speech base; fi
+  if wanted realtime; then install_speech base; fi
 }
 
-# build.rs installs and builds the web app. `cargo build` would resolve other features than the
-# tests do and compile every crate a second time, so the binary always comes from `cargo test`.
-step_build() { cargo test --no-run --test architecture; }
-
-# Runs beside the browser, and uses the time in which that waits.
-step_build_tests() {
-  if [ -n "$full" ] && wanted clippy; then set -- --all-targets; fi
-  nice cargo test --no-run "$@"
+# The same build as that of `cargo run`. build.rs builds the web app.
+step_build() {
+  local targets=(--bins)
+  if wanted clippy rust; then targets+=(--tests); fi
+  if [ -n "$full" ] && wanted clippy; then targets+=(--bench '*'); fi
+  cargo build "${targets[@]}"
 }
 
 step_format() { cargo fmt --all --check; }
 
-step_lint() {
-  bash tests/lint.sh
-  python3 -m unittest discover --start-directory tests/lint
+step_lint() { bash tests/lint.sh; }
+
+step_types() {
+  install_npm assets/web
+  npm run --silent --prefix assets/web check
 }
 
 # Cargo repeats the warnings of targets that were built earlier, so that log has them all. Every
 # Clippy release adds lints, so only warnings from the version in Cargo.toml fail the step.
 step_clippy() {
-  grep -A "$FAILURE_LINES" '^warning' "$logs/build-tests.log" || return 0
+  grep -A "$FAILURE_LINES" '^warning' "$logs/build.log" || return 0
   if [[ $(rustc --version) == "rustc $(rust_version)."* ]]; then return 1; fi
   echo "skipped: the warnings in $logs/clippy.log are from a newer Rust than $(rust_version)"
 }
 
 step_web() {
   install_npm assets/web
-  (cd assets/web && npm run --silent check && npm test --silent)
+  npm test --silent --prefix assets/web
+}
+
+step_scripts() {
+  python3 -m unittest discover --start-directory tests/lint
   node --test tests/speech/words.test.mjs tests/gates/gates.test.mjs
 }
 
-# A test that needs root prints "skipped: …" and passes. Of the output of passing tests, only those
-# lines are kept, with the test's name. The gates read the log.
+# The gates read the log, in which a test's last result counts.
 step_rust() {
-  local name skips=() end='failures:$|test result:'
-  for name in $(slow_tests rust); do skips+=(--skip "$name"); done
-  # Two tests per core, because many wait for a timeout or an election.
-  export RUST_TEST_THREADS=${RUST_TEST_THREADS:-$((2 * $(nproc)))}
-  cargo test --no-fail-fast -- --show-output "${skips[@]}" |
-    sed -uE "/^successes:\$/,/^($end)/{
-      /^---- /h
-      /^skipped:/{G;s/\n---- (\S+) .*/ (\1)/}
-      /^(skipped:|$end)/!d
-    }" | tee target/gates/rust.log
+  local filters
+  mapfile -t filters < <(failed_tests rust)
+  if [ "${#filters[@]}" -gt 0 ]; then
+    filters+=(--exact)
+  elif [ -z "$full" ]; then
+    mapfile -t filters < <(sed -nE 's/^[^#]/--skip=&/p' tests/slow.txt)
+  fi
+  BUILT_BINARY=$binary bash tests/rust.sh "${filters[@]}" | tee --append target/gates/rust.log
 }
 
 in_chromium() {
@@ -148,14 +142,20 @@ in_chromium() {
   CHROMIUM_BIN=$chromium GREENROOM_BIN=$binary "$@"
 }
 
+# browser_tests STEP GROUP
 browser_tests() {
-  SKIP_FILES=$(slow_tests "$1") in_chromium bash tests/browser/run.sh "$1" |
-    tee --append target/gates/browser.log
+  local files log=target/gates/$1.part
+  mapfile -t files < <(failed_tests "$1")
+  # The gates read the log, and this run repeats the failures in it.
+  if [ -f "$log" ]; then sed -i /✖/d "$log"; fi
+  in_chromium bash tests/browser/run.sh "$2" "${files[@]}" | tee --append "$log"
 }
 
-step_browser() { browser_tests browser; }
+step_browser() {
+  if [ -n "$full" ]; then browser_tests browser browser; else browser_tests browser journeys; fi
+}
 
-step_realtime() { browser_tests realtime; }
+step_realtime() { browser_tests realtime realtime; }
 
 step_supply() { bash tests/supply.sh; }
 
@@ -180,57 +180,76 @@ step_packages() {
 
 # Unless all tests that they depend on have run, the gates run those themselves.
 step_gates() {
-  if [ -n "$full" ] && wanted rust && wanted browser && wanted realtime; then set -- --tested; fi
+  if [ -n "$full" ] && ls target/gates/{rust.log,browser.part,realtime.part} >/dev/null 2>&1; then
+    cat target/gates/*.part >target/gates/browser.log
+    set -- --tested
+  fi
   in_chromium bash tests/gates/run.sh quality --minutes 3 "$@"
 }
 
 list_left_out() {
-  local step name others=()
-  for step in "${default_steps[@]}" "${full_steps[@]}"; do
-    if ! wanted "$step"; then others+=("$step") && continue; fi
-    for name in $(slow_tests "$step"); do leave_out "$step: $name (runs with --full)"; done
-  done
+  if [ -n "$rerun" ]; then leave_out "all that passed before, or was left out then" && return; fi
+
+  local step others=()
+  for step in "${default_steps[@]}" "${full_steps[@]}"; do wanted "$step" || others+=("$step"); done
+  if [ -z "$full" ]; then
+    if wanted rust; then leave_out "rust: the tests in tests/slow.txt (run with --full)"; fi
+    if wanted browser; then leave_out "browser: all but the main journeys (run with --full)"; fi
+  fi
   if [ "${#others[@]}" -gt 0 ]; then leave_out "${others[*]}: run bash tests/all.sh --full"; fi
   leave_out "advisories, Traefik, network scenarios, accuracy, benchmarks: see tests/nightly.sh"
 }
 
 for argument in "$@"; do
   case $argument in
-    --full) full=yes strict=yes ;;
+    --full) full=yes ;;
+    --failed) rerun=yes ;;
     -h | --help) usage tests/all.sh && exit ;;
-    -*) fail "unknown option '$argument'; choose from: --full --help" ;;
+    -*) fail "unknown option '$argument'; choose from: --full --failed --help" ;;
     *) selected+=("$argument") ;;
   esac
 done
 check_selection "${default_steps[@]}" "${full_steps[@]}"
-if [ "${#selected[@]}" = 0 ]; then selected=("${default_steps[@]}" ${full:+"${full_steps[@]}"}); fi
+if [ -n "$rerun" ]; then
+  [ "${#selected[@]}" = 0 ] || fail "--failed chooses the steps itself; remove '${selected[*]}'"
+  [ -f "$pending/.options" ] || fail "there is no earlier run; start with: bash tests/all.sh"
+  mapfile -t selected < <(pending_steps)
+  if [ "${#selected[@]}" = 0 ]; then echo "The last run left nothing to repeat" && exit; fi
+  read -r TEST_SEED full <"$pending/.options"
+  PROPTEST_RNG_SEED=$TEST_SEED
+elif [ "${#selected[@]}" = 0 ]; then
+  selected=("${default_steps[@]}" ${full:+"${full_steps[@]}"})
+fi
+strict=$full
 selected+=(install)
-if wanted clippy rust browser realtime "${binary_steps[@]}"; then selected+=(build); fi
-if wanted clippy rust; then selected+=(build-tests); fi
+if wanted clippy rust browser "${binary_steps[@]}"; then selected+=(build); fi
 
 require rust rust_lints compiler node python chromium_setting ${full:+root}
 echo "$(cargo --version), Node $(node --version), $(python3 --version)"
 if wanted browser realtime gates && ! find_chromium >/dev/null; then
   echo "Chromium is not installed, so it is fetched into target/system during the build."
 fi
-# Clippy compiles our own crates, so one build gives both the binaries and the lints. A separate
-# `cargo clippy` would check every dependency and those crates a second time.
-RUSTC_WORKSPACE_WRAPPER=$(rustup which clippy-driver 2>/dev/null || command -v clippy-driver)
-export RUSTC_WORKSPACE_WRAPPER
 
 clear_logs
-rm -rf target/gates
+if [ -z "$rerun" ]; then
+  expect_steps "${selected[@]}"
+  echo "$TEST_SEED $full" >"$pending/.options"
+  rm -rf target/gates
+fi
 mkdir -p target/gates
 list_left_out
 
-side_by_side "format build" "install lint supply" 3>&2
-stop_if_failed build
-if [ -n "$full" ]; then stop_if_failed install; fi
-# The build comes last in its lane, because it can use the cores that the browser leaves.
-side_by_side "browser" "web eval build-tests"
-stop_if_failed build-tests
-# The Rust tests use every core and the browser speaks in real time, so each runs alone.
-in_order clippy rust realtime
+in_order format
+stop_if_failed format
+side_by_side lint "types web"
+stop_if_failed lint types
+side_by_side build "install supply scripts" 3>&2
+stop_if_failed build ${full:+install}
+in_order clippy
+stop_if_failed clippy
+
+# Each of these uses every core, or plays sound in real time.
+in_order rust browser realtime
 # The gates mostly wait for their soak.
-side_by_side "gates" "schema packages" "content handbook"
+side_by_side "gates" "schema packages" "content handbook eval"
 finish

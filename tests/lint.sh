@@ -87,6 +87,7 @@ require node python
 unpack_commands shellcheck:shellcheck
 install_npm tests/lint
 prettier=(tests/lint/node_modules/.bin/prettier --log-level warn)
+prettier+=(--cache --cache-location target/lint/prettier.json)
 if $format; then
   mapfile -t app < <(printf '%s\n' "${app[@]}" | grep -vxFf "$legacy" | grep .)
   check prettier "${#app[@]}" "${prettier[@]}" --write "${app[@]}"
@@ -96,7 +97,8 @@ install_pip "$venv" tests/lint/requirements.txt
 
 check "legacy list" "$(grep -vc '^#' "$legacy")" legacy_files_exist
 check eslint "${#web[@]}" tests/lint/node_modules/.bin/eslint \
-  --config tests/lint/eslint.config.mjs --max-warnings 0 "${web[@]}"
+  --config tests/lint/eslint.config.mjs --max-warnings 0 \
+  --cache --cache-strategy content --cache-location target/lint/eslint "${web[@]}"
 check prettier "${#app[@]}" "${prettier[@]}" --check "${app[@]}"
 check ruff "${#python[@]}" "$venv/bin/ruff" check --quiet \
   --config tests/lint/ruff.toml "${python[@]}"

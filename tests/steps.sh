@@ -1,8 +1,12 @@
 # shellcheck shell=bash
 # Runs a script's step_NAME functions and reports their results. The script sets `logs`, a folder,
 # and `selected`, the steps to run. With `strict` set, a check that lacks a tool fails its step.
+# A step can append a line for each test to the file TEST_RESULTS: ok or FAIL, the seconds and the
+# name, separated by tabs.
+. tests/rerun.sh
 
 FAILURE_LINES=30
+SLOWEST_TESTS=5
 # A step that could check nothing exits with this code, as in Automake.
 SKIPPED=77
 # How tests report a check that they could not run. node:test marks those with a small hyphen.
@@ -11,6 +15,8 @@ MISSING_TOOL="$SKIP_LINE.*not installed"
 logs="" strict="" selected=()
 
 export CARGO_TERM_COLOR=never PYTHONDONTWRITEBYTECODE=1
+export TEST_SEED=${TEST_SEED:-0}
+export PROPTEST_RNG_SEED=$TEST_SEED
 # The tests start their own nodes; settings of this shell must not reach them.
 for name in $(compgen -e | grep '^GREENROOM_' || true); do unset "$name"; done
 
@@ -61,14 +67,20 @@ result_of() {
 # condition: bash would then ignore `set -e` inside the steps.
 in_order() {
   local step started result
+  local -x TEST_RESULTS
   for step in "$@"; do
     wanted "$step" || continue
     printf '\n== %s (%ss)\n' "$step" "$SECONDS"
     started=$SECONDS
+    touch "$logs/$step.tests"
+    TEST_RESULTS=$(realpath "$logs/$step.tests")
+
     set +e
     (set -e && "step_${step//-/_}") 2>&1 </dev/null | tee "$logs/$step.log"
     result=$(result_of "${PIPESTATUS[0]}" "$logs/$step.log")
     set -e
+
+    update_pending "$step" "$result" "$TEST_RESULTS"
     printf '%-7s %-19s %5s s\n' "$result" "$step" "$((SECONDS - started))" >>"$logs/results"
   done
 }
@@ -83,15 +95,30 @@ side_by_side() {
   cat "$others"
 }
 
-# Ends the run if a step that the rest depends on has failed.
+# Ends the run if one of these steps has failed.
 stop_if_failed() {
-  if ! grep -qE "^FAIL +$1 " "$logs/results"; then return; fi
-  leave_out "the remaining steps, because $1 failed"
-  finish
+  local step
+  for step in "$@"; do
+    grep -qE "^FAIL +$step " "$logs/results" || continue
+    leave_out "the remaining steps, because $step failed"
+    finish
+  done
+}
+
+print_slowest_tests() {
+  local file
+  for file in "$logs"/*.tests; do
+    [ -s "$file" ] || continue
+    printf '\n== Slowest in %s\n' "$file"
+    LC_ALL=C sort -k 2,2 -rn "$file" |
+      awk -F '\t' -v count="$SLOWEST_TESTS" 'NR <= count { printf "%5d s  %s\n", $2, $3 }'
+  done
 }
 
 finish() {
   local step failed
+  print_slowest_tests
+
   mapfile -t failed < <(awk '$1 == "FAIL" { print $2 }' "$logs/results")
   { grep -aHE "$SKIP_LINE" "$logs"/*.log || true; } |
     sed -E "s,^$logs/,,; s/\\.log: *(skipped:|﹣)/:/" | sort -u >>"$logs/left-out"
@@ -104,6 +131,8 @@ finish() {
   done
   printf '\n== Results (%ss)\n' "$SECONDS"
   cat "$logs/results"
-  [ "${#failed[@]}" = 0 ] || fail "failed: ${failed[*]}; the output is in $logs"
-  echo "No check failed"
+  if [ "${#failed[@]}" = 0 ]; then echo "No check failed" && return; fi
+
+  if [ -n "$pending" ]; then echo "To run only what has not passed: bash $0 --failed"; fi
+  fail "failed with TEST_SEED=$TEST_SEED: ${failed[*]}; the output is in $logs"
 }

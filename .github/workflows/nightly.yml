@@ -48,6 +48,24 @@ jobs:
           echo "seeds $SIM_SEEDS"
           cargo test --lib no_seed_breaks -- --nocapture
 
+  # The tests with other random input. A failure names the seed that repeats it.
+  seeds:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    env:
+      TEST_SEED: ${{ github.run_number }}
+    steps:
+      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
+        with:
+          persist-credentials: false
+
+      - name: Rust stable
+        run: |
+          rustup toolchain install stable --profile minimal --component clippy,rustfmt
+          rustup default stable
+
+      - run: bash tests/all.sh --full web rust browser schema
+
   speed:
     runs-on: ubuntu-24.04
     timeout-minutes: 90

@@ -19,6 +19,25 @@ clear_logs
 side_by_side toolless empty "bad good"
 finish
 """
+RERUN = r"""set -euo pipefail
+. tests/prerequisites.sh
+. tests/steps.sh
+logs=$1/logs pending=$1/pending broken=$2
+step_lint() { [ "$broken" != lint ]; }
+step_unit() {
+  echo "unit repeats: [$(failed_tests unit)]"
+  [ "$broken" = unit ] || return 0
+  printf 'FAIL\t9.5\tquick\nok\t12.1\tslow\n' >>"$TEST_RESULTS"
+  false
+}
+[ -d "$pending" ] || expect_steps lint unit
+mapfile -t selected < <(pending_steps)
+clear_logs
+in_order lint
+stop_if_failed lint
+in_order unit
+finish
+"""
 
 
 def bash(*arguments, env=None):
@@ -70,6 +89,19 @@ class Results(unittest.TestCase):
         status, output = steps("bad", "good")
         self.assertEqual(status, 1, output)
         self.assertRegex(output, r"the cause\n\n== Results.*\nFAIL +bad .*\nok +good ")
+
+    def test_a_rerun_has_what_failed_and_what_was_not_reached(self):
+        with tempfile.TemporaryDirectory() as folder:
+            runs = [bash("-c", RERUN, "all", folder, broken) for broken in ("lint", "unit", "", "")]
+        statuses, outputs = zip(*runs, strict=True)
+
+        self.assertEqual(statuses, (1, 1, 0, 0), outputs)
+        self.assertNotIn("== unit", outputs[0])
+        self.assertIn("unit repeats: []", outputs[1])
+        self.assertRegex(outputs[1], r"Slowest.*\n +12 s  slow\n +9 s  quick")
+        self.assertIn("unit repeats: [quick]", outputs[2])
+        self.assertNotIn("== lint", outputs[2])
+        self.assertNotIn("== unit", outputs[3])
 
     def test_skips_are_listed_and_fail_only_a_strict_run(self):
         status, output = steps("toolless", "empty")

@@ -92,18 +92,16 @@ class Scripts(unittest.TestCase):
 
     def test_every_rust_test_and_benchmark_is_a_cargo_target(self):
         manifest = (ROOT / "Cargo.toml").read_text()
+        manifest += (ROOT / "src/testing/Cargo.toml").read_text().replace("../../", "")
         for pattern in ("*.rs", "*/main.rs", "bench/*.rs", "bench/*/main.rs"):
             for path in ROOT.glob(f"tests/{pattern}"):
                 name = path.relative_to(ROOT)
-                self.assertTrue(f'"{name}"' in manifest, f"add {name} to Cargo.toml")
+                self.assertTrue(f'"{name}"' in manifest, f"add {name} to a Cargo.toml")
 
     def test_the_slow_tests_exist(self):
         sources = [*files_under("tests", ".rs"), *files_under("src", ".rs")]
         rust = "".join(path.read_text() for path in sources)
         listed = COMMENT.sub("", (ROOT / "tests/slow.txt").read_text())
-        for step, name in map(str.split, filter(None, listed.splitlines())):
-            self.assertIn(step, ("rust", "browser", "realtime"))
-            file = ROOT / "tests/browser" / name
-            item = f"mod {name[:-2]};" if name.endswith("::") else f"fn {name}("
-            exists = item in rust if step == "rust" else file.exists()
-            self.assertTrue(exists, f"tests/slow.txt lists {name}, which does not exist")
+        for name in listed.split():
+            item = f"mod {name.split('::')[-2]};" if name.endswith("::") else f"fn {name}("
+            self.assertTrue(item in rust, f"tests/slow.txt lists {name}, which does not exist")

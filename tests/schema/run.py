@@ -17,7 +17,7 @@ import tempfile
 import threading
 import urllib.request
 
-SEED = 1
+SEED = 1 + int(os.environ.get("TEST_SEED", "0"))
 # Answers within this are the product's; the time of a whole run is bounded below.
 REQUEST_SECONDS = 30
 RUN_SECONDS = 240
