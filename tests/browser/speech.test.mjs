@@ -1,28 +1,27 @@
 // People who speak: real recordings go into the browsers' microphones, a real model reads them, and
-// the pages are asked what they understood.
+// the pages are asked what they understood. A busy model drops previews, so the tests that wait for
+// one use a scripted transcriber.
 import assert from 'node:assert/strict';
-import { execFile } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { after, before, test } from 'node:test';
-import { promisify } from 'node:util';
+import { after, afterEach, before, test } from 'node:test';
 import { corpus } from '../speech/corpus.mjs';
 import { model, Unavailable } from '../speech/model.mjs';
 import { RATE, samplesOf, scene, wav } from '../speech/sound.mjs';
 import { errors, wordsOf } from '../speech/words.mjs';
 import { Browser } from './browser.mjs';
 import * as room from './room-steps.mjs';
+import { ScriptedTranscriber } from './scripted-transcriber.mjs';
 import { Server } from './server.mjs';
 
-const run = promisify(execFile);
 const PASSWORD = 'a quiet river at dawn';
 // A model mishears a few of the candidate's 70 words. A lost sentence costs more than this
 // leaves.
 const WRONG_MAX = 0.15;
 // So many words tell that the end of a text is there.
 const END_WORDS = 6;
-// Two readings of the same sound may cut it at other pauses, which changes a word at the seam.
+// A word at the seam of two passages may be in both or in neither.
 const SEAM_WORDS = 3;
 // The pauses that the speaker of the practice makes.
 const PAUSE_S = 2.5;
@@ -30,17 +29,17 @@ const PAUSE_S = 2.5;
 const SPOKEN_MS = 120_000;
 
 const folder = mkdtempSync(join(tmpdir(), 'greenroom-speech-'));
-const server = new Server();
+const transcriber = new ScriptedTranscriber();
+const scripted = { GREENROOM_SPEECH_URL: await transcriber.start() };
+const server = Server.empty();
 // Of the same cluster, for whoever talks to a node that does not lead.
-const others = [new Server(), new Server()];
+const others = [Server.empty(scripted), Server.empty(scripted)];
 const browsers = [];
 const people = {};
 // Why nobody can speak here; empty where they can.
 let silent = '';
 let austen;
 let dickens;
-// What was understood of the practice's answer.
-let understood = '';
 
 before(async () => {
   await prepare();
@@ -62,8 +61,13 @@ before(async () => {
   }
 });
 
+// An open microphone would keep the transcriber busy during the next test.
+afterEach(async () => {
+  for (const browser of browsers.splice(0)) await browser.close();
+});
+
 after(async () => {
-  for (const browser of browsers) await browser.close();
+  transcriber.stop();
   for (const node of [server, ...others]) await node.remove();
   rmSync(folder, { recursive: true });
 });
@@ -92,19 +96,21 @@ async function prepare() {
   const half = samplesOf(novel.file).subarray(0, 17 * RATE);
   const words = novel.text.slice(0, novel.text.indexOf(' it was the spring'));
   dickens = { sound: scene(1.5, half), text: words };
-  for (const node of [server, ...others]) await greenroom(node, 'speech', 'install', file);
-  const { took_s, audio_s } = JSON.parse(await greenroom(server, 'speech', 'read', parts[0].file));
+  await server.command('speech', 'install', file);
+  const { took_s, audio_s } = JSON.parse(await server.command('speech', 'read', parts[0].file));
   if (took_s > audio_s) {
     silent = `this build needs ${took_s} s for ${audio_s} s of speech`;
   }
 }
 
-// The command line beside a node.
-async function greenroom(node, ...words) {
-  // It refuses settings that it does not know, such as the tests' own.
-  const own = ([name]) => !name.startsWith('GREENROOM_');
-  const env = Object.fromEntries(Object.entries(process.env).filter(own));
-  return (await run(node.binary, ['--data-dir', node.data, ...words], { env })).stdout;
+// Replaces the model with the script of this recording, so the model's tests come first.
+async function script(recording) {
+  transcriber.expect(recording);
+  if (server.settings === scripted) return;
+
+  await server.stop();
+  server.settings = scripted;
+  await server.start();
 }
 
 const spoken = (name, act) =>
@@ -151,17 +157,21 @@ async function inRoom(browser, name, id, initScript) {
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 const answerBox = (page) => page.getByRole('textbox', { name: 'Your answer' });
 
-// Waits until a text has what was said to its end, apart from what a model mishears.
-async function comes(read, { text }) {
+// Whether a text has what was said to its end, apart from what a model mishears.
+function isComplete(found, { text }) {
   const said = wordsOf(text);
+  const heard = wordsOf(found);
+  const ends = errors(said.slice(-END_WORDS), heard.slice(-END_WORDS)) <= END_WORDS / 2;
+  return ends && errors(said, heard) <= said.length * WRONG_MAX;
+}
+
+// Waits until a text is complete.
+async function comes(read, recording) {
   const late = Date.now() + SPOKEN_MS;
   for (;;) {
     const found = await read();
-    const heard = wordsOf(found);
-    const wrong = errors(said, heard);
-    const ends = errors(said.slice(-END_WORDS), heard.slice(-END_WORDS)) <= END_WORDS / 2;
-    if (ends && wrong <= said.length * WRONG_MAX) return found;
-    assert.ok(Date.now() < late, `${wrong} of ${said.length} words wrong\n${text}\n${found}`);
+    if (isComplete(found, recording)) return found;
+    assert.ok(Date.now() < late, `too many words are wrong\n${recording.text}\n${found}`);
     await new Promise((done) => setTimeout(done, 250));
   }
 }
@@ -176,7 +186,13 @@ async function speak(page) {
 // Words that are being said, and may still change.
 function coming(page) {
   const there = () => document.querySelector('[data-coming]')?.textContent;
-  return page.waitForFunction(there, undefined, { timeout: SPOKEN_MS });
+  return page.waitForFunction(there, undefined, { timeout: SPOKEN_MS, polling: 100 });
+}
+
+// Words that are final.
+function durable(page) {
+  const there = () => document.querySelector('textarea[name="answer"]').value;
+  return page.waitForFunction(there, undefined, { timeout: SPOKEN_MS, polling: 100 });
 }
 
 // The log has these words, and none of them twice.
@@ -227,14 +243,14 @@ spoken('a mock interview is done by voice, and its report has the audio and the 
   await page.waitForFunction((text) => window.spokenAloud.at(-1)?.text === text, question);
   assert.equal(await page.locator('[data-speech="off"]').count(), 1);
   await page.evaluate(() => window.spokenAloud.at(-1).onend());
-  await coming(page);
+  await page.locator('[data-speech="listening"]').waitFor();
   await browser.look(page, 'speech-practice');
   // On a busy machine the countdown is over before the last words are transcribed.
   await Promise.all([
-    comes(() => answerBox(page).inputValue(), austen),
+    durable(page),
     page.locator('[data-countdown]').waitFor({ timeout: SPOKEN_MS }),
   ]);
-  await page.waitForURL('**/reports/*');
+  await page.waitForURL('**/reports/*', { timeout: SPOKEN_MS });
   await page.locator('article summary').first().click();
   await page.locator('[data-delivery]').getByText(/^3\d seconds/).waitFor();
   await button(page, 'Listen').click();
@@ -245,53 +261,8 @@ spoken('a mock interview is done by voice, and its report has the audio and the 
   // 70 words and four pauses in some 34 seconds.
   assert.ok(pace > 100 && pace < 145, `${pace} words a minute`);
   assert.ok(pauses > 0.2 && pauses < 0.55, `pauses are ${pauses} of the time`);
-  understood = report.answers[0].answer.text;
-  assert.deepEqual(browser.trouble, []);
-});
-
-spoken('nobody is told to talk before the microphone gives sound', async () => {
-  const browser = await mouth(austen);
-  const { id } = await newPractice('What do you say first?');
-  const page = await inRoom(browser, 'Sam', id);
-  // Some devices need seconds when they are first used.
-  await page.evaluate(() => {
-    MediaStreamAudioSourceNode.prototype.connect = function (node) {
-      window.wake = () => void AudioNode.prototype.connect.call(this, node);
-      return node;
-    };
-  });
-  await button(page, 'Start').click();
-  await button(page, 'Speak').click();
-  await page.waitForFunction(() => window.wake);
-  await page.locator('[data-speech="asking"]').getByText('Starting the microphone').waitFor();
-  await page.evaluate(() => window.wake());
-  await page.locator('[data-speech="listening"]').waitFor();
-  // An open microphone would keep the transcriber busy during the next test.
-  await page.close();
-  assert.deepEqual(browser.trouble, []);
-});
-
-spoken('a node killed while somebody talks costs no word', async () => {
-  const browser = await mouth(austen);
-  const { id } = await newPractice('And somebody whom you would like to know?');
-  const page = await inRoom(browser, 'Sam', id);
-  await speak(page);
-  // Some words are durable, and the next ones are on their way.
-  const durable = () => document.querySelector('textarea[name="answer"]').value;
-  await page.waitForFunction(durable, undefined, { timeout: SPOKEN_MS });
-  await coming(page);
-  await server.kill();
-  await page.getByText('Connection lost. Keep talking').waitFor();
-  await browser.look(page, 'speech-interrupted');
-  await server.start();
-  await comes(() => answerBox(page).inputValue(), austen);
-  await button(page, 'Pause').click();
-  await page.locator('[data-speech="off"]').waitFor();
-  const text = await answerBox(page).inputValue();
-  assert.notEqual(understood, '', 'the answer before was not understood');
-  const changed = errors(wordsOf(understood), wordsOf(text));
-  assert.ok(changed <= SEAM_WORDS, `${changed} words differ:\n${understood}\n${text}`);
-  await written(id, text);
+  const understood = report.answers[0].answer.text;
+  assert.ok(isComplete(understood, austen), `the model understood: ${understood}`);
   assert.deepEqual(browser.trouble, []);
 });
 
@@ -340,10 +311,54 @@ spoken('two people talk, and the transcript has both with their names', async ()
   for (const browser of [hers, his]) assert.deepEqual(browser.trouble, []);
 });
 
+spoken('nobody is told to talk before the microphone gives sound', async () => {
+  const browser = await mouth(austen);
+  const { id } = await newPractice('What do you say first?');
+  const page = await inRoom(browser, 'Sam', id);
+  // Some devices need seconds when they are first used.
+  await page.evaluate(() => {
+    MediaStreamAudioSourceNode.prototype.connect = function (node) {
+      window.wake = () => void AudioNode.prototype.connect.call(this, node);
+      return node;
+    };
+  });
+  await button(page, 'Start').click();
+  await button(page, 'Speak').click();
+  await page.waitForFunction(() => window.wake);
+  await page.locator('[data-speech="asking"]').getByText('Starting the microphone').waitFor();
+  await page.evaluate(() => window.wake());
+  await page.locator('[data-speech="listening"]').waitFor();
+  assert.deepEqual(browser.trouble, []);
+});
+
+spoken('a node killed while somebody talks costs no word', async () => {
+  await script(austen);
+  const browser = await mouth(austen);
+  const { id } = await newPractice('And somebody whom you would like to know?');
+  const page = await inRoom(browser, 'Sam', id);
+  await speak(page);
+  // Some words are durable, and the next ones are on their way.
+  await durable(page);
+  await coming(page);
+  await server.kill();
+  await page.getByText('Connection lost. Keep talking').waitFor();
+  await browser.look(page, 'speech-interrupted');
+  await server.start();
+  await comes(() => answerBox(page).inputValue(), austen);
+  await button(page, 'Pause').click();
+  await page.locator('[data-speech="off"]').waitFor();
+  const text = await answerBox(page).inputValue();
+  const changed = errors(wordsOf(austen.text), wordsOf(text));
+  assert.ok(changed <= SEAM_WORDS, `${changed} words differ:\n${austen.text}\n${text}`);
+  await written(id, text);
+  assert.deepEqual(browser.trouble, []);
+});
+
 spoken('a leader killed while somebody talks to another node costs no word', async () => {
+  await script(dickens);
   for (const node of others) {
-    const { token } = JSON.parse(await greenroom(server, 'cluster', 'token', '--json'));
-    await greenroom(node, 'cluster', 'join', server.url, '--token', token);
+    const { token } = JSON.parse(await server.command('cluster', 'token', '--json'));
+    await node.command('cluster', 'join', server.url, '--token', token);
     await node.start();
   }
   const browser = await mouth(dickens, others[0]);
