@@ -15,9 +15,9 @@ cd "$(dirname "$0")" || exit
 
 # Long files start first, so that no core is idle at the end.
 JOURNEYS=(journey hiring.self-service groups-coach review-applicants groups-member hiring.scorecard
-  consent account privacy demo shell visit)
+  consent privacy shell visit)
 LONG=(hiring hiring.pseudo-language pseudo-language hiring.week proxy room rounds languages
-  hiring.pipeline start review transcript)
+  hiring.pipeline demo start review transcript)
 REALTIME=(speech coding call speech.room runner)
 
 is_realtime() { [[ " ${REALTIME[*]} " == *" ${1%.test.mjs} "* ]]; }
