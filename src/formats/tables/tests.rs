@@ -19,6 +19,13 @@ fn summary(list: &PeopleList) -> String {
 }
 
 #[test]
+fn an_address_in_place_of_a_name_is_shown_unless_it_repeats_the_address() {
+    assert_eq!(summary(&list("<a@x.org( me@y.org")), "me@y.org <a@x.org>");
+    assert_eq!(summary(&list("me@y.org <a@x.org>")), "me@y.org <a@x.org>");
+    assert_eq!(summary(&list("'A@x.org' <a@x.org>")), " <a@x.org>");
+}
+
+#[test]
 fn one_person_is_read_the_same_from_every_layout() {
     for text in [
         "Inès Roux, i@x.org",

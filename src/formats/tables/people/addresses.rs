@@ -143,9 +143,12 @@ fn bracketed(text: &str) -> Vec<Mailbox> {
         }
         found.push(Mailbox { name, address });
     }
-    // After an unbalanced quote or bracket, the parser may take addresses for a name.
+    // After an unbalanced quote or bracket, the parser may take addresses for a name. It also
+    // takes whatever precedes a colon for the name of a group.
     let at_signs = |text: &str| text.matches('@').count();
+    let groups = parsed.as_address().and_then(|list| list.as_group()).unwrap_or_default();
     let is_complete = found.iter().any(|one| !one.address.is_empty())
+        && !groups.iter().any(|group| group.name.as_deref().is_some_and(has_address))
         && found.iter().all(|one| at_signs(&one.name) <= 1 && at_signs(&one.address) <= 1);
     if is_complete { found } else { loose(text) }
 }

@@ -98,7 +98,7 @@ fn listed(line: usize, mailboxes: Vec<Mailbox>, whole: &str) -> Vec<ListedPerson
             ("", only) | (only, "") => only.to_owned(),
             _ => format!("\"{}\" <{address}>", name.replace('"', "\\\"")),
         };
-        let person = ListedPerson::new(line, &text, &name, &address);
+        let person = ListedPerson::from_mailbox(line, &text, &name, &address);
         people.push(if has_lone_name && name.is_empty() {
             let detail = "the row has a second address; put each person on a new line";
             person.rejected(ErrorKey::RowSecondAddress.explain(detail))

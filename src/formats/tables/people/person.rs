@@ -75,6 +75,18 @@ impl ListedPerson {
         person
     }
 
+    /// The same for `Name <address>`. A different address in place of the name stays the name, so
+    /// that the preview shows it.
+    pub(super) fn from_mailbox(line: usize, text: &str, name: &str, address: &str) -> ListedPerson {
+        let mut person = ListedPerson::new(line, text, name, address);
+        let name = in_one_line(name);
+        let is_repeated = deliverable(&name).is_ok_and(|email| email.as_str() == person.email);
+        if is_bare_address(&name) && !is_repeated && name_problem(&name).is_none() {
+            person.name = name;
+        }
+        person
+    }
+
     /// The name, or else the part of the address before the @.
     pub fn display_name(&self) -> &str {
         if self.name.is_empty() {
