@@ -16,12 +16,15 @@ pending_steps() { if [ -d "$pending" ]; then ls "$pending"; fi; }
 
 failed_tests() { if [ -f "$pending/$1" ]; then cat "$pending/$1"; fi; }
 
-# update_pending STEP RESULT TEST_RESULTS
+# update_pending STEP RESULT TEST_RESULTS LOG
 update_pending() {
   if [ -z "$pending" ]; then return; fi
-  if [ "$2" = FAIL ]; then
-    awk -F '\t' '$1 == "FAIL" { print $3 }' "$3" >"$pending/$1"
-  else
+  if [ "$2" != FAIL ]; then
     rm -f "$pending/$1"
+  elif grep -qF "process didn't exit successfully" "$4"; then
+    # A test program crashed, so some tests have no result.
+    : >"$pending/$1"
+  else
+    awk -F '\t' '$1 == "FAIL" { print $3 }' "$3" >"$pending/$1"
   fi
 }

@@ -80,7 +80,7 @@ in_order() {
     result=$(result_of "${PIPESTATUS[0]}" "$logs/$step.log")
     set -e
 
-    update_pending "$step" "$result" "$TEST_RESULTS"
+    update_pending "$step" "$result" "$TEST_RESULTS" "$logs/$step.log"
     printf '%-7s %-19s %5s s\n' "$result" "$step" "$((SECONDS - started))" >>"$logs/results"
   done
 }

@@ -26,7 +26,8 @@ logs=$1/logs pending=$1/pending broken=$2
 step_lint() { [ "$broken" != lint ]; }
 step_unit() {
   echo "unit repeats: [$(failed_tests unit)]"
-  [ "$broken" = unit ] || return 0
+  [ -n "$broken" ] || return 0
+  [ "$broken" != crash ] || echo "process didn't exit successfully: it (signal: 6)"
   printf 'FAIL\t9.5\tquick\nok\t12.1\tslow\n' >>"$TEST_RESULTS"
   false
 }
@@ -102,6 +103,11 @@ class Results(unittest.TestCase):
         self.assertIn("unit repeats: [quick]", outputs[2])
         self.assertNotIn("== lint", outputs[2])
         self.assertNotIn("== unit", outputs[3])
+
+    def test_a_crash_makes_the_rerun_repeat_its_whole_step(self):
+        with tempfile.TemporaryDirectory() as folder:
+            bash("-c", RERUN, "all", folder, "crash")
+            self.assertIn("unit repeats: []", bash("-c", RERUN, "all", folder, "")[1])
 
     def test_skips_are_listed_and_fail_only_a_strict_run(self):
         status, output = steps("toolless", "empty")
