@@ -30,6 +30,7 @@ export async function enter(role) {
   await page.getByRole('button', { name: /^Account menu/ }).waitFor();
   const untranslated = await usePseudoLanguage(page);
   await page.reload();
+  const devTools = await page.context().newCDPSession(page);
   const faults = new Map();
   const inspected = new Set();
   async function inspect(place) {
@@ -40,7 +41,9 @@ export async function enter(role) {
     inspected.add(shown);
     for (const text of await untranslated(await page.evaluate(allText))) note(`not in the catalogue: ${text}`);
     for (const size of SIZES) {
-      await page.setViewportSize(size);
+      // `setViewportSize` also resizes the window, which fails after a control went full screen.
+      await devTools.send('Emulation.setDeviceMetricsOverride', { ...size, deviceScaleFactor: 1, mobile: false });
+      await page.waitForFunction((width) => innerWidth === width, size.width);
       await page.evaluate(() => new Promise(requestAnimationFrame));
       const known = faults.size;
       // A name or question at the end of a line may be shortened on purpose.
