@@ -4,7 +4,7 @@ import { http } from '../../lib/api/http.ts';
 import type { Schemas } from '../../lib/api/schemas.ts';
 import type { Command } from '../../commands.svelte.ts';
 import { go } from '../../router.svelte.ts';
-import { roleName } from '../../shared/people/roleNames.ts';
+import { isMemberRole, roleName } from '../../shared/people/roleNames.ts';
 import { searchText as s } from '#messages';
 
 export interface Results {
@@ -33,7 +33,8 @@ export async function search(words: string): Promise<Results> {
     ),
     ...found.people.map(({ id, display_name, email, role }) =>
       link(`person-${id}`, display_name, `/people?q=${encodeURIComponent(email)}`, [
-        roleName(role),
+        // A result does not say whether a member is a coach.
+        ...(isMemberRole(role) ? [] : [roleName(role)]),
         email,
       ]),
     ),
