@@ -19,7 +19,7 @@ const AT_ONCE: usize = 16;
 /// Storing a huge job description would slow down every other user's writes.
 #[tokio::test]
 async fn oversized_job_description_is_rejected_without_affecting_others() {
-    let org = Org::start().await;
+    let org = Org::fresh().await;
     let (sender, other) = (org.person("candidate").await, org.person("candidate").await);
     let context = |job: &str| {
         json!({"cv_text": "", "job_description": job, "target_role": "Baker", "mode": "general",

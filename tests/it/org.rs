@@ -74,7 +74,7 @@ impl Org {
         Org { node, admin }
     }
 
-    /// A new installation with its own keys, for tests of a first start, backups or a cluster.
+    /// A new installation with its own keys, for tests of a first start, backups, clusters or memory.
     pub(crate) async fn fresh() -> Org {
         Org::on(Node::start()).await
     }

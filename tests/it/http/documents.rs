@@ -312,7 +312,7 @@ async fn words_that_a_style_hides_are_not_read() {
 
 #[tokio::test]
 async fn malicious_documents_are_rejected_with_a_reason_and_change_nothing() {
-    let org = Org::start().await;
+    let org = Org::fresh().await;
     let person = org.person("candidate").await;
     upload(&person.api, "cv.txt", "text/plain", b"Good.").send().await.ok(200);
     let before = org.node.peak_kib();

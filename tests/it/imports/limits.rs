@@ -14,7 +14,7 @@ const GROWTH_KIB_MAX: u64 = 100 << 10;
 
 #[tokio::test]
 async fn deeply_nested_files_are_refused_with_their_cause() {
-    let org = Org::start().await;
+    let org = Org::fresh().await;
     let key = format!("{}a", "a.".repeat(70));
     let toml = format!("{}1{}", format!("{key} = {{").repeat(70) + "a = ", "}".repeat(70));
     let author = org.person("interviewer").await.api;
@@ -47,7 +47,7 @@ async fn a_body_with_countless_errors_gets_the_first_thousand() {
 
 #[tokio::test]
 async fn oversized_lists_and_transcripts_are_refused_without_filling_the_node() {
-    let org = Org::start().await;
+    let org = Org::fresh().await;
     let list: String = (0..1_000_000).map(|n| format!("{n:x}@b.c\n")).collect();
     let cues = format!("WEBVTT\n\n{}", "00:01.000 --> 00:02.000\na\n\n".repeat(190_000));
     let mut managers = Vec::new();
@@ -69,7 +69,7 @@ async fn oversized_lists_and_transcripts_are_refused_without_filling_the_node() 
 
 #[tokio::test]
 async fn a_very_wide_list_is_imported_in_bounded_memory() {
-    let org = Org::start().await;
+    let org = Org::fresh().await;
     let header: String = (0..290).map(|n| format!(",Field {n}")).collect();
     let rows: String = (0..1_500).map(|n| format!("p{n}@wide.org{}\n", ",x".repeat(290))).collect();
     let created = org.admin.api.post("/api/v1/positions", json!({"title": "Porter"})).await.ok(201);
