@@ -8,4 +8,5 @@ pub(crate) mod extras;
 pub(crate) mod import;
 pub(crate) mod library;
 mod preconditions;
+pub(crate) mod question_list;
 pub(crate) mod role_choice;

@@ -8,7 +8,7 @@ use greenroom_http::router::query::{PAGED, Parameter, STALE, count, text};
 use greenroom_http::router::{Route, delete, get, post, put};
 
 use super::WITH_DRAFT;
-use crate::kits::{catalog, drafts, import, library};
+use crate::kits::{catalog, drafts, import, library, question_list};
 
 const VERSION: Parameter = count("version", "Defaults to the latest version");
 
@@ -25,6 +25,10 @@ pub(super) fn table() -> Vec<Route> {
             .summary("Preview a kit import")
             .file_bytes_max(tables::FILE_BYTES_MAX)
             .rate_class(RateClass::Write)
+            .unkeyed("it writes nothing")
+            .access(Tokens::Allowed, Audit::None),
+        post("/api/v1/question-lists/read", Person, question_list::read)
+            .summary("Preview pasted questions")
             .unkeyed("it writes nothing")
             .access(Tokens::Allowed, Audit::None),
         get("/api/v1/kit-library", ManageKits, library::search)

@@ -4,6 +4,7 @@ mod chunks;
 mod formatting;
 mod layout;
 pub(super) mod links;
+mod outline;
 mod shapes;
 mod styles;
 
@@ -14,6 +15,7 @@ use std::io::{BufReader, Cursor, Read};
 use greenroom_domain::error_key::{ErrorKey, Explanation};
 use greenroom_domain::text_coverage::TextCoverage;
 use layout::Layout;
+use outline::Numbering;
 use quick_xml::Reader;
 use quick_xml::events::{BytesRef, BytesStart, Event};
 use styles::DocxStyles;
@@ -32,6 +34,7 @@ pub(super) const XML_BYTES_MAX: u64 = 20 << 20;
 const PARTS: &str = "_rels/.rels";
 const DOCUMENT: &str = "word/document.xml";
 const STYLES: &str = "word/styles.xml";
+const NUMBERING: &str = "word/numbering.xml";
 
 /// Parts read before and after the body, with an optional number in their names. Footers go first
 /// too: they often hold contact details, which at the end would seem part of the last job.
@@ -48,7 +51,16 @@ pub(super) fn read(bytes: &[u8]) -> ReadResult {
     read_nested(bytes, NESTING_MAX)
 }
 
+/// The body alone, with its headings and lists as in Markdown, and tabs between its cells.
+pub(super) fn read_outline(bytes: &[u8]) -> ReadResult {
+    read_parts(bytes, NESTING_MAX, true)
+}
+
 fn read_nested(bytes: &[u8], depth: usize) -> ReadResult {
+    read_parts(bytes, depth, false)
+}
+
+fn read_parts(bytes: &[u8], depth: usize, is_outline: bool) -> ReadResult {
     let mut archive = ZipArchive::new(Cursor::new(bytes))
         .map_err(|_| damaged_message("is damaged or incomplete"))?;
     if archive.len() > ENTRIES_MAX {
@@ -65,6 +77,15 @@ fn read_nested(bytes: &[u8], depth: usize) -> ReadResult {
         None => DocxStyles::default(),
     };
     let chunks = chunks::read(&mut archive, document, depth)?;
+
+    if is_outline {
+        let numbering = Numbering::read(&part(&mut archive, NUMBERING)?.unwrap_or_default());
+        let xml = part(&mut archive, document)?.unwrap_or_default();
+        let parser =
+            PartParser { styles: Some(&styles), chunks: Some(&chunks), ..PartParser::default() };
+        return parser.read(&xml, Some(numbering)).map_err(|what| damaged_message(&what));
+    }
+
     let mut texts: Vec<String> = Vec::new();
     let mut coverage = TextCoverage::default();
     let numbered = |kind: &'static str| {
@@ -76,7 +97,7 @@ fn read_nested(bytes: &[u8], depth: usize) -> ReadResult {
         let Some(xml) = part(&mut archive, &name)? else { continue };
         let chunks = (name == document).then_some(&chunks);
         let text = PartParser { styles: Some(&styles), chunks, ..PartParser::default() };
-        let (text, own) = text.read(&xml).map_err(|what| damaged_message(&what))?;
+        let (text, own) = text.read(&xml, None).map_err(|what| damaged_message(&what))?;
         if name == document {
             coverage = own;
         }
@@ -183,10 +204,14 @@ struct PartParser<'a> {
 }
 
 impl PartParser<'_> {
-    fn read(mut self, xml: &[u8]) -> Result<(String, TextCoverage), String> {
+    fn read(
+        mut self,
+        xml: &[u8],
+        numbering: Option<Numbering>,
+    ) -> Result<(String, TextCoverage), String> {
         let mut reader = Reader::from_reader(BufReader::new(xml));
         let mut buffer = Vec::new();
-        self.layout = Layout::new(xml);
+        self.layout = Layout::new(xml, numbering);
         loop {
             let event = reader.read_event_into(&mut buffer);
             match event.map_err(|_| "is not well-formed XML".to_owned())? {
@@ -306,7 +331,7 @@ impl PartParser<'_> {
                 }
             }
             // A list item, whose bullet is not in the text.
-            "numPr" => self.push("• "),
+            "numPr" if self.layout.numbering.is_none() => self.push("• "),
             _ => {}
         }
     }

@@ -12,6 +12,7 @@ pub mod logo;
 pub mod mail_links;
 pub mod markdown;
 pub mod plain_text;
+pub mod questions;
 pub mod transcript;
 pub mod wav;
 
@@ -109,6 +110,7 @@ pub(super) fn parse(kind: &str, input: &[u8]) -> io::Result<Vec<u8>> {
         logo::LogoFile::KIND => respond::<logo::LogoFile>(input),
         markdown::Markdown::KIND => respond::<markdown::Markdown>(input),
         plain_text::PlainText::KIND => respond::<plain_text::PlainText>(input),
+        questions::PastedQuestions::KIND => respond::<questions::PastedQuestions>(input),
         transcript::TranscriptFile::KIND => respond::<transcript::TranscriptFile>(input),
         wav::WavFile::KIND => respond::<wav::WavFile>(input),
         _ => Err(io::Error::other(format!("{kind} is not a supported file type"))),

@@ -12,8 +12,8 @@ mod tree;
 
 mod cells;
 mod columns;
+pub mod list;
 mod mapping;
-mod markdown;
 mod prose;
 mod question_rows;
 mod spreadsheet;
@@ -84,7 +84,9 @@ impl KitFormat {
             let keys = text.split(['\n', '\r']).filter_map(|line| line.split_once(':'));
             keys.map(|(name, _)| words::key(name)).any(|name| build::KIT.contains(&name.as_str()))
         };
-        if first.starts_with('[') || after_key.starts_with('=') && !first.starts_with("sep=") {
+        // A check box or a number in brackets starts a list.
+        let is_table = first.starts_with('[') && list::without_marker(first) == first;
+        if is_table || after_key.starts_with('=') && !first.starts_with("sep=") {
             KitFormat::Toml
         } else if ["---", "{"].iter().any(|start| first.starts_with(start))
             || (after_key == ":" || after_key.starts_with(": "))

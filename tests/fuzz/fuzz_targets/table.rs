@@ -1,4 +1,4 @@
-//! Lists of people and kit tables: `cargo +nightly fuzz run --fuzz-dir tests/fuzz table`.
+//! Lists of people or questions, and kit tables: `cargo +nightly fuzz run --fuzz-dir tests/fuzz table`.
 
 #![no_main]
 
@@ -19,5 +19,9 @@ fuzz_target!(|bytes: &[u8]| {
     if let Ok(decoded) = encoding::decode(bytes) {
         let (kit, wrong) = file::draft(KitFormat::Csv, &decoded.text);
         assert!(kit.is_some() || !wrong.is_empty());
+
+        for question in file::list::read(&decoded.text).questions {
+            assert!(!question.text.is_empty());
+        }
     }
 });

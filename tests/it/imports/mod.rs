@@ -5,6 +5,7 @@ mod cv_links;
 mod cvs;
 mod kits;
 mod limits;
+mod questions;
 mod transcripts;
 mod workbooks;
 

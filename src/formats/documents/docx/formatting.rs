@@ -3,6 +3,7 @@
 use quick_xml::Reader;
 use quick_xml::events::{BytesStart, Event};
 
+use super::outline::OutlinePlace;
 use super::{attribute, is_on};
 use crate::documents::flow::{Area, Metrics, length};
 
@@ -91,6 +92,7 @@ pub(super) struct ParagraphFormat {
     indent: Option<f32>,
     alignment: Option<f32>,
     uses_grid: Option<bool>,
+    pub(super) place: OutlinePlace,
 }
 
 impl ParagraphFormat {
@@ -120,7 +122,7 @@ impl ParagraphFormat {
                 });
             }
             "snapToGrid" => self.uses_grid = self.uses_grid.or(Some(is_on(element))),
-            _ => {}
+            _ => self.place.set(element),
         }
     }
 
@@ -135,6 +137,7 @@ impl ParagraphFormat {
             indent: self.indent.or(base.indent),
             alignment: self.alignment.or(base.alignment),
             uses_grid: self.uses_grid.or(base.uses_grid),
+            place: self.place.or(base.place),
         }
     }
 

@@ -4,6 +4,7 @@ use greenroom_domain::text_coverage::TextCoverage;
 use quick_xml::events::BytesStart;
 
 use super::formatting::{PageSetup, ParagraphFormat, number, twips};
+use super::outline::{self, Numbering};
 use super::shapes::{EMU_PER_POINT, Shapes};
 use super::styles::DocxStyles;
 use super::{attribute, is_on};
@@ -32,6 +33,8 @@ struct TableRow {
 #[derive(Debug, Default)]
 pub(super) struct Layout {
     pub(super) shapes: Shapes,
+    /// Set if the text is to show the outline.
+    pub(super) numbering: Option<Numbering>,
     page: PageSetup,
     body: Flow,
     /// Table cells and text boxes.
@@ -44,9 +47,9 @@ pub(super) struct Layout {
 }
 
 impl Layout {
-    pub(super) fn new(xml: &[u8]) -> Layout {
+    pub(super) fn new(xml: &[u8], numbering: Option<Numbering>) -> Layout {
         let page = PageSetup::read(xml);
-        Layout { page, body: Flow::new(page.body), ..Layout::default() }
+        Layout { numbering, page, body: Flow::new(page.body), ..Layout::default() }
     }
 
     pub(super) fn flow(&mut self) -> &mut Flow {
@@ -119,6 +122,7 @@ impl Layout {
         }
 
         match name {
+            "pPr" => self.write_prefix(styles),
             "p" => self.end_paragraph(styles),
             "tc" => {
                 if let Some((cell, row)) = self.nested.pop().zip(self.rows.last_mut()) {
@@ -128,7 +132,8 @@ impl Layout {
             }
             "tr" => {
                 let row = self.rows.pop().unwrap_or_default();
-                self.flow().add_row(&join_cells(&row.cells), row.bottom);
+                let join = if self.numbering.is_some() { outline::row_text } else { join_cells };
+                self.flow().add_row(&join(&row.cells), row.bottom);
             }
             "txbxContent" => {
                 let content = self.nested.pop().unwrap_or_default();
@@ -147,6 +152,14 @@ impl Layout {
         let height = self.shapes.end(name, depth);
         if let Some(paragraph) = self.paragraphs.last_mut() {
             paragraph.drawing_height = paragraph.drawing_height.max(height);
+        }
+    }
+
+    fn write_prefix(&mut self, styles: &DocxStyles) {
+        if let Some((numbering, paragraph)) = self.numbering.as_mut().zip(self.paragraphs.last()) {
+            let format = paragraph.format.or(styles.format(paragraph.style.as_deref()));
+            let prefix = numbering.prefix(format.place);
+            self.flow().text.push_str(&prefix);
         }
     }
 

@@ -1,4 +1,4 @@
-//! Reads a kit from TOML, YAML, CSV or a workbook. The result is a [`ParsedKit`].
+//! Reads a kit from TOML, YAML, CSV, a workbook or a document. The result is a [`ParsedKit`].
 
 use greenroom_domain::error_key::{ErrorKey, Explanation};
 use greenroom_domain::kit::{Kit, KitExtras};
@@ -7,7 +7,7 @@ use greenroom_domain::text_validation::wrong;
 use serde::{Deserialize, Serialize};
 
 use super::{UploadParser, json, unreadable, utf8};
-use crate::documents;
+use crate::documents::{self, DocumentKind};
 use crate::kits::file::{self, FILE_BYTES_MAX, KitColumn, KitFormat, KitOptions, KitPreview};
 use crate::tables::{self, encoding};
 
@@ -58,20 +58,45 @@ impl UploadParser for KitFile {
     const ADVICE: &'static str = "check that it is the right file";
 
     fn parse(self, file: &[u8]) -> Result<Vec<u8>, Refusal> {
-        let FileText { text, sheets, warning } = match &self.name {
-            None => FileText { text: utf8(file)?.to_owned(), ..FileText::default() },
-            Some(_) if documents::is_spreadsheet(file) => sheet_text(file, self.sheet.as_deref())?,
-            Some(_) => decoded(file)?,
+        let document = self.name.as_ref().and_then(|_| document_kind(file));
+        let FileText { text, sheets, warning } = match (&self.name, document) {
+            (None, _) => FileText { text: utf8(file)?.to_owned(), ..FileText::default() },
+            (_, Some(kind)) => document_text(kind, file)?,
+            _ if documents::is_spreadsheet(file) => sheet_text(file, self.sheet.as_deref())?,
+            _ => decoded(file)?,
         };
         let detected = || KitFormat::detect(self.name.as_deref().unwrap_or_default(), &text);
-        let format =
-            if sheets.is_empty() { self.format.unwrap_or_else(detected) } else { KitFormat::Csv };
+        let is_text = sheets.is_empty() && document.is_none();
+        let format = if is_text { self.format.unwrap_or_else(detected) } else { KitFormat::Csv };
         let (KitPreview { kit, wrong: errors, mut warnings }, extras, columns) =
             file::preview_with_options(format, &text, &self.options);
         warnings.extend(warning.map(|warning| warning.about("the file")));
         let text = (self.name.is_some() && text.len() <= FILE_BYTES_MAX).then_some(text);
         Ok(json(&ParsedKit { kit, extras, wrong: errors, warnings, format, text, sheets, columns }))
     }
+}
+
+/// The kind of a file that has paragraphs. Workbooks are the same kinds of archive.
+fn document_kind(file: &[u8]) -> Option<DocumentKind> {
+    DocumentKind::of(file).filter(|kind| match kind {
+        DocumentKind::Docx => documents::contains(file, b"word/document"),
+        DocumentKind::Odt => documents::contains(file, b"opendocument.text"),
+        DocumentKind::Pdf => file.trim_ascii_start().starts_with(b"%PDF-"),
+        DocumentKind::Rtf => true,
+    })
+}
+
+fn document_text(kind: DocumentKind, file: &[u8]) -> Result<FileText, Refusal> {
+    let text = match kind {
+        DocumentKind::Docx => documents::docx::read_outline(file).map(|(text, _)| text),
+        _ => documents::read_text(kind, file).map(|read| read.text),
+    };
+
+    let text = text.map_err(|mut why| {
+        why.detail = why.detail.replace("the text of the CV", "the questions");
+        unreadable(why)
+    })?;
+    Ok(FileText { text, ..FileText::default() })
 }
 
 fn decoded(file: &[u8]) -> Result<FileText, Refusal> {
@@ -82,7 +107,8 @@ fn decoded(file: &[u8]) -> Result<FileText, Refusal> {
     }
     let decoded = encoding::decode(file).map_err(|why| {
         unreadable(
-            ErrorKey::KitFileType.explain(format!("{why}; use TOML, YAML, CSV, XLSX or ODS")),
+            ErrorKey::KitFileType
+                .explain(format!("{why}; use DOCX, PDF, TOML, YAML, CSV, XLSX or ODS")),
         )
     })?;
     let warning = decoded.alternative.map(|other| {

@@ -82,7 +82,7 @@ pub(super) fn mostly(rows: &[Row], column: usize, test: impl Fn(&str) -> bool) -
 }
 
 /// The field that a word in a heading suggests.
-fn suggested(heading: &str) -> Option<KitColumnField> {
+pub(super) fn suggested(heading: &str) -> Option<KitColumnField> {
     if fold(heading).split(|c: char| !c.is_alphabetic()).any(|word| MINUTE_UNITS.has(word)) {
         return Some(Minutes);
     }

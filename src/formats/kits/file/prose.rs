@@ -44,20 +44,6 @@ pub(super) fn minutes(cell: &str) -> Option<u32> {
     number.parse().ok().filter(|_| is_minutes)
 }
 
-/// The text after a bullet or a number.
-pub(super) fn item(line: &str) -> Option<&str> {
-    let line = line.trim_start_matches(|c: char| c.is_whitespace() || c == '\u{200f}');
-    let is_bullet = |c: char| "•◦▪●・".contains(c) || ('①'..='⒛').contains(&c);
-    let is_letter = |marker: &str| {
-        matches!(marker.trim_start_matches('(').as_bytes(), [b'a'..=b'z', b'.' | b')'])
-    };
-    let spaced = line.split_once(char::is_whitespace);
-    let spaced =
-        spaced.filter(|(start, _)| matches!(*start, "-" | "*" | "+" | "–") || is_letter(start));
-    let text = spaced.map(|(_, text)| text).or_else(|| line.strip_prefix(is_bullet));
-    text.or_else(|| after_number(line)).map(str::trim_start)
-}
-
 /// The text after `1.`, `1、`, `（１）`, `1.-` or `Frage 1:`.
 pub(super) fn after_number(line: &str) -> Option<&str> {
     let is_digit = |c: char| c.is_numeric() || CHINESE_NUMERALS.contains(&c);

@@ -31,9 +31,14 @@ pub(super) fn select(
         } else if question.is_some_and(|n| row.cell(n).is_empty()) {
             let detail = "has no question and is not imported";
             wrong.push(KitFileError::warning(place, ErrorKey::RowWithoutQuestion.explain(detail)));
-        } else if !is_header(row) && !row.cell(0).starts_with("```") {
+        } else if !is_header(row) && !is_rule(row) && !row.cell(0).starts_with("```") {
             selected.push(row.clone());
         }
     }
     selected
+}
+
+/// The line below the header of a Markdown table.
+fn is_rule(row: &Row) -> bool {
+    row.filled().all(|cell| cell.trim_matches(['-', ':']).is_empty())
 }

@@ -13,7 +13,7 @@ use super::cells::{cell_text, exact};
 use super::columns::{self, ESSENTIAL, FOLLOW_UPS, HEADINGS, KIT, NAME, SheetColumn, SheetLayout};
 use super::mapping::{self, KitColumn, KitColumnField};
 use super::tree::{FileLocation, KitFileError, TreeNode, TreeValue, plain};
-use super::{markdown, prose, question_rows};
+use super::{list, prose, question_rows};
 use crate::tables::{Row, delimited};
 
 /// The columns of each row kind, with their field names.
@@ -52,8 +52,8 @@ pub(super) fn read(
     let parsed = parsed.map_err(|detail| {
         KitFileError::new(FileLocation::default(), ErrorKey::KitFileTooLarge.explain(detail))
     })?;
-    if markdown::is_list(text, &parsed.rows) {
-        return Ok(markdown::read(text));
+    if let Some(kit) = list::import::read(text, &parsed.rows) {
+        return Ok(kit);
     }
     if let Some((row, detail)) = parsed.misquoted {
         return Err(KitFileError::new(FileLocation::row(row), ErrorKey::Misquoted.explain(detail)));
@@ -112,10 +112,10 @@ pub(super) fn read(
 
 /// Reads the rows above the header: properties such as `Role,Porter`, and a title.
 fn use_titles(titles: &[Row], root: &mut Vec<(String, TreeNode)>, wrong: &mut Vec<KitFileError>) {
-    for row in titles {
+    for row in titles.iter().filter(|row| !row.cell(0).starts_with("```")) {
         let place = FileLocation::row(row.number);
         let (name, text) = match row.filled().collect::<Vec<_>>()[..] {
-            [text] => ("title".to_owned(), text),
+            [text] => ("title".to_owned(), list::without_hashes(text)),
             [name, text] => (plain(name.trim_end_matches(':')), text),
             _ => (String::new(), ""),
         };
