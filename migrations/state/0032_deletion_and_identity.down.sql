@@ -84,3 +84,18 @@ DELETE FROM file WHERE id IN (
 DROP TABLE candidate_document;
 ALTER TABLE candidate_cv DROP COLUMN is_internal;
 ALTER TABLE candidate_cv DROP COLUMN coverage;
+
+DROP TABLE announcement_usage;
+DROP TABLE saved_comment;
+DROP TABLE former_member;
+DROP TABLE hand_in_receipt;
+DROP TABLE assignment_extension;
+
+-- Earlier releases would show coaches the answers that a member left out.
+UPDATE hand_in SET withdrawn_at = handed_in_at WHERE chosen IS NOT NULL AND withdrawn_at IS NULL;
+UPDATE hand_in SET reviewed_at = NULL WHERE unseen <> 0;
+ALTER TABLE hand_in DROP COLUMN chosen;
+ALTER TABLE hand_in DROP COLUMN unseen;
+ALTER TABLE hand_in DROP COLUMN is_suspended;
+ALTER TABLE assignment DROP COLUMN ad;
+ALTER TABLE assignment DROP COLUMN earlier_wordings;

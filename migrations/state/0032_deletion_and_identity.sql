@@ -249,3 +249,98 @@ CREATE TABLE candidate_document (
     text      TEXT NOT NULL,
     PRIMARY KEY (person, scope, number)
 ) STRICT;
+
+-- The job ad that members see, and a JSON array of [position, text] with the former wordings of the
+-- questions. A practice's question belongs to the position that has or had its text.
+ALTER TABLE assignment ADD COLUMN ad TEXT;
+ALTER TABLE assignment ADD COLUMN earlier_wordings TEXT NOT NULL DEFAULT '[]';
+
+-- One member's own due date.
+CREATE TABLE assignment_extension (
+    assignment TEXT NOT NULL REFERENCES assignment (id),
+    person     TEXT NOT NULL REFERENCES person (id),
+    due_at     INTEGER NOT NULL,
+    PRIMARY KEY (assignment, person)
+) STRICT, WITHOUT ROWID;
+CREATE INDEX assignment_extension_of_person ON assignment_extension (person);
+
+-- Sets of questions have one bit for each position. `chosen` is NULL if the whole practice is
+-- handed in, and `unseen` has those that its review left out.
+ALTER TABLE hand_in ADD COLUMN chosen INTEGER;
+ALTER TABLE hand_in ADD COLUMN unseen INTEGER NOT NULL DEFAULT 0;
+-- Whether it is withdrawn only because a coach removed its owner.
+ALTER TABLE hand_in ADD COLUMN is_suspended INTEGER NOT NULL DEFAULT 0;
+
+-- The record that a member handed in an assignment. It has no words, and outlasts their practices.
+CREATE TABLE hand_in_receipt (
+    assignment         TEXT NOT NULL REFERENCES assignment (id),
+    person             TEXT NOT NULL REFERENCES person (id),
+    first_handed_in_at INTEGER NOT NULL,
+    -- When `answered` last grew.
+    answered_at        INTEGER NOT NULL,
+    reviewed_at        INTEGER,
+    -- Sets of questions, with one bit for each position.
+    answered           INTEGER NOT NULL,
+    reviewed           INTEGER NOT NULL,
+    readable           INTEGER NOT NULL,
+    taken_back         INTEGER NOT NULL,
+    -- The number of answers that wait for a coach.
+    waiting            INTEGER NOT NULL,
+    -- The practice at which a review opens, or else why there is none.
+    practice           TEXT,
+    gone               TEXT,
+    PRIMARY KEY (assignment, person)
+) STRICT, WITHOUT ROWID;
+CREATE INDEX hand_in_receipt_of_person ON hand_in_receipt (person);
+CREATE INDEX hand_in_receipt_waiting ON hand_in_receipt (assignment, waiting) WHERE waiting > 0;
+
+-- Work that was taken back before there were receipts gets none. A round without any of the
+-- assignment's questions has no `bit`, and waits as one answer.
+WITH answered AS (
+    SELECT h.*, 1 << asked.key AS bit FROM hand_in AS h JOIN assignment AS a ON a.id = h.assignment
+    LEFT JOIN json_each(a.questions) AS asked ON asked.value IN (
+        SELECT text FROM question WHERE interview = h.interview AND answer_id IS NOT NULL)
+    WHERE h.withdrawn_at IS NULL
+), compared AS (
+    SELECT *, bit IS NOT NULL AND seq = min(seq) OVER same AS is_first,
+        reviewed_at IS NULL AND (bit IS NULL OR seq = max(seq) OVER same) AS waits
+    FROM answered WINDOW same AS (PARTITION BY assignment, person, bit)
+), opened AS (
+    SELECT *, first_value(interview)
+        OVER (PARTITION BY assignment, person ORDER BY waits DESC, seq DESC) AS practice
+    FROM compared
+)
+INSERT INTO hand_in_receipt
+SELECT assignment, person, min(handed_in_at),
+    ifnull(max(handed_in_at) FILTER (WHERE is_first), min(handed_in_at)), max(reviewed_at),
+    ifnull(sum(DISTINCT bit), 0), ifnull(sum(DISTINCT bit) FILTER (WHERE reviewed_at NOTNULL), 0),
+    ifnull(sum(DISTINCT bit), 0), 0, sum(waits), min(practice), NULL
+FROM opened GROUP BY assignment, person;
+
+-- A member who left a group or was removed from it. They stay in its record.
+CREATE TABLE former_member (
+    group_id    TEXT NOT NULL REFERENCES coaching_group (id),
+    person      TEXT NOT NULL REFERENCES person (id),
+    sort_name   TEXT NOT NULL,
+    is_renamed  INTEGER NOT NULL,
+    joined_at   INTEGER NOT NULL,
+    left_at     INTEGER NOT NULL,
+    was_removed INTEGER NOT NULL,
+    PRIMARY KEY (person, group_id)
+) STRICT, WITHOUT ROWID;
+CREATE INDEX former_member_by_name ON former_member (group_id, sort_name, person);
+
+-- A text that a coach saved for reuse in comments.
+CREATE TABLE saved_comment (
+    id     TEXT PRIMARY KEY,
+    person TEXT NOT NULL REFERENCES person (id),
+    text   TEXT NOT NULL
+) STRICT;
+CREATE INDEX saved_comment_of_person ON saved_comment (person, id);
+
+-- How many new assignments a coach emailed on the last day that they emailed any.
+CREATE TABLE announcement_usage (
+    person    TEXT PRIMARY KEY REFERENCES person (id),
+    day       INTEGER NOT NULL,
+    announced INTEGER NOT NULL
+) STRICT, WITHOUT ROWID;

@@ -2,12 +2,17 @@
 
 pub(crate) mod assignments;
 pub(crate) mod comments;
+pub(crate) mod export;
 pub(crate) mod hand_ins;
+pub(crate) mod own_answers;
 pub(crate) mod own_work;
 pub(crate) mod people;
 pub(crate) mod questions;
+pub(crate) mod reviews;
 pub(crate) mod roster;
+pub(crate) mod saved_comments;
 pub(crate) mod settings;
+pub(crate) mod table;
 
 use std::str::FromStr;
 

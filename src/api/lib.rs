@@ -34,6 +34,7 @@ pub mod practice;
 mod recording_import;
 mod rename_limit;
 mod services;
+mod spreadsheet;
 mod staffing;
 mod tasks;
 mod transcript_import;

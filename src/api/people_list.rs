@@ -6,7 +6,7 @@ use axum::response::IntoResponse;
 use greenroom_domain::refusal::Refusal;
 use greenroom_formats::documents::uploads;
 use greenroom_formats::documents::uploads::list::ListFile;
-use greenroom_formats::tables::people::{ColumnField, ListOptions, PeopleList};
+use greenroom_formats::tables::people::{ColumnField, ListOptions, ListPurpose, PeopleList};
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::Reply;
 use greenroom_http::write::{JsonOrFile, Upload, WriteRequest};
@@ -37,7 +37,7 @@ pub(crate) async fn preview(
 ) -> Result<Reply<PeopleList>, ApiError> {
     let JsonOrFile { fields, file } = &write.body;
     // The parser's JSON is passed on as it is: decoded, it would take many times the memory.
-    let json = parse(fields.clone(), file.as_ref(), None).await?;
+    let json = parse(fields.clone(), file.as_ref(), ListPurpose::Import, None).await??;
     let response = ([(header::CONTENT_TYPE, "application/json")], json).into_response();
     Ok(Reply::unchecked(response, false))
 }
@@ -46,17 +46,18 @@ pub(crate) async fn preview(
 pub(crate) async fn parse(
     body: PeopleListBody,
     file: Option<&Upload>,
+    purpose: ListPurpose,
     import: Option<Vec<(String, String)>>,
-) -> Result<Bytes, ApiError> {
+) -> Result<Result<Bytes, Refusal>, ApiError> {
     let PeopleListBody { csv, columns, header, sheet, encoding, skip_hidden } = body;
     let bytes = match (file, &csv) {
         (Some(_), Some(_)) => {
-            return Err(Refusal::field("csv", "must be omitted with a file").into());
+            return Ok(Err(Refusal::field("csv", "must be omitted with a file")));
         }
         (Some(file), None) => &file.bytes[..],
         (None, text) => text.as_deref().unwrap_or_default().as_bytes(),
     };
     let options = ListOptions { columns, header, sheet, encoding };
-    let parser = ListFile { options, skip_hidden, is_file: file.is_some(), import };
-    Ok(uploads::run(&parser, bytes).await??)
+    let parser = ListFile { options, purpose, skip_hidden, is_file: file.is_some(), import };
+    Ok(uploads::run(&parser, bytes).await?)
 }

@@ -3,6 +3,7 @@
 
 mod accounts;
 mod admin;
+mod assignments;
 mod candidates;
 mod groups;
 mod interviews;
@@ -36,6 +37,7 @@ pub(crate) fn table() -> Vec<Route> {
     let subjects = [
         accounts::table(),
         admin::table(),
+        assignments::table(),
         candidates::table(),
         groups::table(),
         interviews::table(),

@@ -16,19 +16,27 @@ const SEPARATORS: [char; 5] = [';', '\t', '|', '\r', '\n'];
 #[derive(Debug)]
 pub struct CsvWriter {
     text: String,
+    has_semicolons: bool,
 }
 
 impl Default for CsvWriter {
     fn default() -> CsvWriter {
-        CsvWriter { text: String::from('\u{FEFF}') }
+        CsvWriter { text: String::from('\u{FEFF}'), has_semicolons: false }
     }
 }
 
 impl CsvWriter {
+    /// A writer for locales with a decimal comma. It also guards the text after a comma, where other
+    /// locales would split. [`unescape`] leaves that apostrophe.
+    pub fn with_semicolons() -> CsvWriter {
+        CsvWriter { has_semicolons: true, ..CsvWriter::default() }
+    }
+
     /// Adds a row.
     pub fn row(&mut self, cells: impl IntoIterator<Item = impl AsRef<str>>) {
-        let cells: Vec<String> = cells.into_iter().map(|c| quoted(escape(c.as_ref()))).collect();
-        self.text += &cells.join(",");
+        let guarded = if self.has_semicolons { escape_with_commas } else { escape };
+        let cells: Vec<String> = cells.into_iter().map(|c| quoted(guarded(c.as_ref()))).collect();
+        self.text += &cells.join(if self.has_semicolons { ";" } else { "," });
         self.text += "\r\n";
     }
 
@@ -54,6 +62,21 @@ fn escape(cell: &str) -> String {
     let mut escaped = String::with_capacity(cell.len());
     for (n, part) in cell.split_inclusive(SEPARATORS).enumerate() {
         if starts_formula(part) || (n == 0 && starts_blank(part)) {
+            escaped.push('\'');
+        }
+        escaped += part;
+    }
+    escaped
+}
+
+fn escape_with_commas(cell: &str) -> String {
+    if is_number(&cell.replace(',', ".")) {
+        return cell.to_owned();
+    }
+
+    let mut escaped = String::with_capacity(cell.len());
+    for (n, part) in escape(cell).split_inclusive(',').enumerate() {
+        if n > 0 && starts_formula(part) {
             escaped.push('\'');
         }
         escaped += part;
@@ -107,6 +130,16 @@ mod tests {
         #[test]
         fn escaping_is_reversible(text in cell()) {
             prop_assert_eq!(unescape(&escape(&text)), text);
+        }
+
+        #[test]
+        fn no_comma_starts_a_formula_between_semicolons(first in cell(), second in cell()) {
+            let mut writer = CsvWriter::with_semicolons();
+            writer.row(["id", &first, &second]);
+            for part in writer.finish().split([',', '\r', '\n']) {
+                let part = part.trim_start_matches([' ', '"']);
+                prop_assert!(!part.starts_with(FORMULA_STARTS), "{:?}", part);
+            }
         }
 
         #[test]

@@ -2,15 +2,18 @@
 
 pub mod assignment;
 pub mod hand_in;
+pub mod progress;
+pub mod question_set;
+pub mod receipt;
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::command_policy::Policy;
 use crate::error_key::ErrorKey;
-use crate::id::{GroupId, PersonId};
+use crate::id::{AssignmentId, GroupId, PersonId};
 use crate::refusal::{Refusal, RefusalCode};
-use crate::schema_version::GROUPS;
+use crate::schema_version::{GROUPS, TERMS};
 use crate::text_validation::Email;
 use crate::time::Time;
 
@@ -57,6 +60,21 @@ pub enum GroupRole {
     Member,
 }
 
+/// Why a person is in a group's record.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+#[schema(as = GroupMembership)]
+pub enum Membership {
+    /// They are in the group.
+    Member,
+    /// They are on its list, and have not joined.
+    Invited,
+    /// They left by themselves.
+    Left,
+    /// A coach removed them.
+    Removed,
+}
+
 /// Changes to a group. A field that is left out stays as it is.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GroupChange {
@@ -89,6 +107,12 @@ pub enum GroupCommand {
     SetCoaches { group: GroupId, coaches: Vec<PersonId> },
     /// Removes a member, and takes back what they handed in.
     Leave { group: GroupId, person: PersonId },
+    /// Brings back a member whom a coach removed, with what they had handed in.
+    Restore { group: GroupId, person: PersonId },
+    /// Gives one member their own due date, or removes it.
+    Extend { assignment: AssignmentId, person: PersonId, due_at: Option<Time> },
+    /// Deletes a group and its record. Members keep their practices, and the comments on them.
+    Delete { group: GroupId },
 }
 
 impl GroupCommand {
@@ -102,6 +126,8 @@ impl GroupCommand {
             | Self::ReplaceLink { .. }
             | Self::Leave { .. } => policy.vital(),
             Self::Create { .. } | Self::Change { .. } | Self::Join { .. } => policy,
+            Self::Restore { .. } | Self::Extend { .. } => Policy::since(TERMS),
+            Self::Delete { .. } => Policy::since(TERMS).interactive().vital(),
         }
     }
 }

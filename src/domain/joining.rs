@@ -43,8 +43,9 @@ pub const ACCOUNTS_PER_NETWORK: RatePolicy =
 /// People on one group's list, and people whom one coach can invite in a day: two lecture halls.
 pub const INVITATIONS_MAX: usize = 1_000;
 
-/// How long the name and address of a person who never joined are kept: about a term.
-pub const INVITATION_MS: i64 = 90 * DAY_MS;
+/// How long the name and address of a person who never joined are kept: an academic year, so that
+/// they are still in the group's record when its term ends.
+pub const INVITATION_MS: i64 = 365 * DAY_MS;
 
 /// Emails of one kind to an unproven mailbox, in a day or in the hour that a reset link lasts: one
 /// for each account that can have the address, and one more.

@@ -27,6 +27,8 @@ pub const ACCOUNT_INVITATION: &str = "account.invitation";
 pub const PASSWORD_RESET: &str = "password.reset";
 /// The event of a password reset that was requested on the sign-in page.
 pub const PASSWORD_FORGOT: &str = "password.forgot";
+/// The event of a new assignment, which is its reference.
+pub const ASSIGNMENT_SET: &str = "assignment.set";
 /// The event of a coach's reminder. Its reference is the assignment.
 pub const ASSIGNMENT_REMINDER: &str = "assignment.reminder";
 /// The event of a coach's review. Its reference is the practice.

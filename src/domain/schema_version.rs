@@ -123,6 +123,10 @@ pub const APPLICATION_FILES: u32 = 32;
 /// of replies.
 pub const REPLIES: u32 = 32;
 
+/// The schema version that adds a group's record for the term: receipts, extensions, former members
+/// and reworded assignments.
+pub const TERMS: u32 = 32;
+
 /// A kit without the fields that a state of this schema version does not store.
 pub fn storable(mut kit: Kit, version: u32) -> Kit {
     for question in &mut kit.questions {

@@ -73,6 +73,20 @@ impl Sheet {
         writer.finish()
     }
 
+    /// The table as CSV for locales with a decimal comma, which the numbers in these columns get.
+    pub fn csv_with_semicolons(&self, numbers: &[usize]) -> String {
+        let text = |(column, cell): (usize, &SheetCell)| {
+            let text = cell.text();
+            let is_number = numbers.contains(&column) && text.parse().is_ok_and(f64::is_finite);
+            if is_number { text.replace('.', ",") } else { text }
+        };
+
+        let mut writer = CsvWriter::with_semicolons();
+        writer.row(&self.header);
+        self.rows.iter().for_each(|row| writer.row(row.iter().enumerate().map(text)));
+        writer.finish()
+    }
+
     /// The table as a workbook, with a frozen header row and column filters.
     pub fn xlsx(&self) -> io::Result<Vec<u8>> {
         self.xlsx_with_numbers(&[])

@@ -1,4 +1,4 @@
-"""Compares the roster and a review in a group of 40 members and in one of 400.
+"""Compares the table, a roster and a review in groups of 40 and 400 members with 20 assignments.
 
     python3 tests/bench/class_roster.py BINARY
 
@@ -29,11 +29,12 @@ Json = dict[str, Any]
 SIZES = (40, 400)
 RATIO_MAX = 2
 ROUNDS = 21
+ASSIGNMENTS = 20
 SAMPLE = ["not_started"] * 2 + ["started"] + ["handed_in"] * 4 + ["reviewed"] * 3
 QUESTIONS = [f"Tell me about a time when you {did}." for did in ("led", "failed", "won", "taught")]
 TABLES = (
     "person group_member interview member question answer report assigned_practice hand_in "
-    "coach_comment comment_draft"
+    "hand_in_receipt coach_comment comment_draft"
 )
 
 
@@ -45,10 +46,15 @@ class Group:
         node.start()
         self.coach.set_up(node)
         group = self.call("POST", "/groups", {"name": "Spring"})
-        body = {"title": "Week 1", "questions": QUESTIONS}
-        self.assignment = self.call("POST", f"/groups/{group['id']}/assignments", body)["id"]
-        for number, state in enumerate(SAMPLE):
-            self.add_member(group["join_url"].split("#")[1], number, state)
+        self.path = f"/groups/{group['id']}"
+        members = [self.add_member(group["join_url"].split("#")[1], n) for n in range(len(SAMPLE))]
+
+        for week in range(ASSIGNMENTS):
+            body = {"title": f"Week {week + 1}", "questions": QUESTIONS}
+            self.assignment = self.call("POST", f"{self.path}/assignments", body)["id"]
+            for member, state in zip(members, SAMPLE, strict=True):
+                self.add_work(member, state)
+
         node.stop()
         multiply(node.data, size // len(SAMPLE))
         node.start()
@@ -57,11 +63,14 @@ class Group:
     def call(self, method: str, path: str, body: Json | None = None) -> Json:
         return dict(self.coach.ok(self.node, method, path, body) or {})
 
-    def add_member(self, token: str, number: int, state: str) -> None:
+    def add_member(self, token: str, number: int) -> Callable[..., Any]:
         login = LOGIN | {"email": f"member{number}@example.org"}
         self.call("POST", "/people", login | {"display_name": "Sam", "role": "candidate"})
         call = functools.partial(Admin(login=login).ok, self.node)
         call("POST", "/groups/join", {"token": token})
+        return call
+
+    def add_work(self, call: Callable[..., Any], state: str) -> None:
         if state == "not_started":
             return
         practice = call("POST", "/me/practices", {"assignment_id": self.assignment})
@@ -77,6 +86,9 @@ class Group:
         self.draft()
         if state == "reviewed":
             self.send()
+
+    def table(self) -> Json:
+        return self.call("GET", f"{self.path}/table")
 
     def roster(self, query: str) -> Json:
         return self.call("GET", f"/assignments/{self.assignment}/roster?{query}")
@@ -138,7 +150,8 @@ def main() -> int:
             running.callback(node.kill)
             groups.append(Group(node, size))
         print(f"{SIZES[0]:>8} {SIZES[1]:>8}  ratio  (ms)")
-        missed = misses("roster", groups, lambda group: group.roster(""))
+        missed = misses("table", groups, Group.table)
+        missed |= misses("roster", groups, lambda group: group.roster(""))
         for view in ("to_review", "handed_in", "not_handed_in", "handed_in&question=0"):
             query = f"view={view}"
             filled = f"{query}&limit={len(groups[0].roster(query)['items'])}"

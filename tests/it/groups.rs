@@ -5,12 +5,16 @@ mod assignments;
 mod audit;
 mod comments;
 mod emails;
+mod export;
 mod forgot_password;
 mod hand_ins;
 mod invitations;
 mod joining;
 mod limits;
+mod lists;
 mod membership;
+mod record;
+mod retries;
 mod roster;
 mod second_accounts;
 mod upgrade;
@@ -117,6 +121,40 @@ impl Class {
 
     pub(crate) async fn roster(&self, query: &str) -> Value {
         self.coach.api.get(&self.assignment_path(&format!("/roster?{query}"))).await.ok(200)
+    }
+
+    pub(crate) async fn table(&self, query: &str) -> Value {
+        self.coach.api.get(&self.group_path(&format!("/table?{query}"))).await.ok(200)
+    }
+
+    /// Some fields of the table's first cell.
+    async fn cell(&self, fields: &[&str]) -> Value {
+        pick(&self.table("").await["items"][0]["cells"][0], fields)
+    }
+
+    /// A running practice with only these questions, each answered.
+    async fn answer(&self, member: &Person, answers: &[(usize, &str)]) -> Value {
+        let positions: Vec<usize> = answers.iter().map(|(position, _)| *position).collect();
+        let body =
+            json!({"assignment_id": self.assignment["id"], "assignment_questions": positions});
+        let planned = member.api.post(PRACTICES, body).await.ok(201);
+
+        let started = member.api.post(&path(&planned, "/start"), json!({})).await.ok(200);
+        for (n, (_, words)) in answers.iter().enumerate() {
+            fixtures::answer(&member.api, &started, n, words).await;
+        }
+        member.api.get(&path(&planned, "")).await.ok(200)
+    }
+
+    /// The same, handed in.
+    async fn round(&self, member: &Person, answers: &[(usize, &str)]) -> Value {
+        let practice = self.answer(member, answers).await;
+        hand_in(member, &practice).await.ok(200);
+        practice
+    }
+
+    fn own_path(&self, rest: &str) -> String {
+        format!("{OWN_ASSIGNMENTS}/{}{rest}", id(&self.assignment))
     }
 
     /// Some fields of the roster's first row.

@@ -121,6 +121,8 @@ email-address-button = Confirm address
 email-address-note = This link works for { $days } days. If you did not join, ignore this email and do not forward it.
 # The value of $sender after the coach was erased.
 email-your-coach = Your coach
+email-assignment-new-subject = New assignment: { $title }
+email-assignment-new-text = { $sender } asks you to practise "{ $title }" and hand in your answers.
 email-assignment-text = { $sender } reminds you to hand in "{ $title }".
 email-assignment-late = The due date has passed, but you still can.
 email-assignment-button = Open the assignment

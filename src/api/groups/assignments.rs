@@ -1,14 +1,23 @@
-//! Sets, lists and changes the assignments of a group.
+//! Sets, lists, copies and changes the assignments of a group.
+
+pub(crate) mod emails;
+pub(crate) mod key_points;
 
 use axum::Json;
 use axum::extract::{Path, Query, State};
 use greenroom_cluster::fresh;
-use greenroom_domain::group::assignment::{Assignment, AssignmentCommand, NOTE_BYTES_MAX};
-use greenroom_domain::id::AssignmentId;
+use greenroom_domain::error_key::ErrorKey;
+use greenroom_domain::group::assignment::{
+    Assignment, AssignmentCommand, AssignmentRevision, NOTE_BYTES_MAX,
+};
+use greenroom_domain::id::{AssignmentId, GroupId, PersonId};
+use greenroom_domain::job_ad::AD_BYTES_MAX;
+use greenroom_domain::limit::QUESTION_BYTES_MAX;
 use greenroom_domain::permission::GroupPermission;
 use greenroom_domain::person::Person;
 use greenroom_domain::practice::PracticeStyle;
-use greenroom_domain::text_validation;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::text_validation::{self, in_one_line};
 use greenroom_domain::time::Time;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
@@ -16,7 +25,7 @@ use greenroom_http::extract::pagination::{Page, Paging};
 use greenroom_http::router::reply::{Created, NoContent, Reply};
 use greenroom_http::write::{EmptyBody, WriteRequest};
 use greenroom_services::app::SharedApp;
-use greenroom_services::notify::reminders::sync_email_setting;
+use greenroom_services::question_index::wording::key_of;
 use greenroom_store::Fault;
 use greenroom_store::query::{self, Connection, group as groups};
 use serde::{Deserialize, Serialize};
@@ -25,6 +34,7 @@ use utoipa::ToSchema;
 use super::roster::RosterCounts;
 use super::{assignment_for, created, group_for, path_id, questions};
 use crate::interview_context::moment;
+use crate::practice::key_points::{ChosenKeyPoints, KeyPointChoice};
 
 /// A new assignment with 1 to 20 questions.
 #[derive(Deserialize, ToSchema)]
@@ -33,13 +43,19 @@ pub(crate) struct NewAssignment {
     title: String,
     /// A text from your library or from `ad` brings its key points. Others get general ones.
     #[serde(default)]
-    pub(super) questions: Vec<String>,
+    questions: Vec<String>,
     /// Ids from `GET /api/v1/me/questions`. They are asked after `questions`.
     #[serde(default)]
-    pub(super) question_ids: Vec<String>,
+    question_ids: Vec<String>,
     /// A job ad, which is not stored. Without any questions, five are chosen for it.
     #[serde(default)]
-    pub(super) ad: Option<String>,
+    ad: Option<String>,
+    /// A job ad that is stored and shown to members, at most 30,000 bytes.
+    #[serde(default)]
+    shared_ad: Option<String>,
+    /// One entry for each question of the preview. Null keeps the key points that it brings.
+    #[serde(default)]
+    key_points: Option<Vec<Option<KeyPointChoice>>>,
     /// Defaults to `coached`.
     #[serde(default)]
     style: Option<PracticeStyle>,
@@ -49,9 +65,32 @@ pub(crate) struct NewAssignment {
     #[serde(default)]
     #[schema(format = DateTime)]
     due_at: Option<String>,
+    /// Members to email, from `GET /api/v1/groups/{id}/recipients`. You can email 20 assignments a
+    /// day.
+    #[serde(default)]
+    email_to: Vec<PersonId>,
 }
 
-/// All that can change in an assignment. A note or a due date that is left out is removed.
+/// A copy with the same questions, key points, style, note and job ad.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct AssignmentCopy {
+    /// A group that you coach. It may be the same one.
+    group_id: GroupId,
+    /// Defaults to the original's.
+    #[serde(default)]
+    title: Option<String>,
+    /// Defaults to none.
+    #[serde(default)]
+    #[schema(format = DateTime)]
+    due_at: Option<String>,
+    /// Members of that group to email, as for a new assignment.
+    #[serde(default)]
+    email_to: Vec<PersonId>,
+}
+
+/// All that can change in an assignment. A note or a due date that is left out is removed. The
+/// other optional fields keep their value.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct AssignmentChange {
@@ -61,6 +100,16 @@ pub(crate) struct AssignmentChange {
     #[serde(default)]
     #[schema(format = DateTime)]
     due_at: Option<String>,
+    /// The wording of every question, in the same order. Key points stay, and answers to an earlier
+    /// wording still count. An assignment can have 100 earlier wordings.
+    #[serde(default)]
+    questions: Option<Vec<String>>,
+    /// One entry for each question; null keeps its key points. They apply to new practices.
+    #[serde(default)]
+    key_points: Option<Vec<Option<KeyPointChoice>>>,
+    /// The job ad that members see. An empty text removes it.
+    #[serde(default)]
+    shared_ad: Option<String>,
 }
 
 /// An assignment, as a coach sees it.
@@ -68,6 +117,8 @@ pub(crate) struct AssignmentChange {
 pub(crate) struct AssignmentResponse {
     #[serde(flatten)]
     assignment: Assignment,
+    /// For each question.
+    key_points: Vec<ChosenKeyPoints>,
     counts: RosterCounts,
     /// Null if a reminder can be sent now.
     #[schema(required)]
@@ -96,20 +147,61 @@ pub(crate) async fn create(
     Path(id): Path<String>,
     write: WriteRequest<NewAssignment>,
 ) -> Result<Created<AssignmentResponse>, ApiError> {
-    let (coach, group_id, body) = (write.caller.person()?, path_id("group", &id)?, &write.body);
+    let coach = write.caller.person()?;
+    let group_id = path_id("group", &id)?;
+    let body = &write.body;
     group_for(&app, coach, group_id, GroupPermission::Coach).await?;
+
     let command = async || {
-        let (questions, rubrics) = questions::pin(&app, coach, body).await?.into_iter().unzip();
+        let ad = body.ad.as_deref();
+        let pinned = questions::pin(&app, coach, &body.questions, &body.question_ids, ad).await?;
+        let (questions, brought): (_, Vec<_>) = pinned.into_iter().unzip();
         let assignment = Box::new(Assignment {
             id: AssignmentId(fresh()),
             group_id,
             title: text_validation::name("title", &body.title)?,
             note: text_validation::optional_prose("note", body.note.trim(), NOTE_BYTES_MAX)?,
+            ad: shared_ad(body.shared_ad.as_deref())?.filter(|ad| !ad.is_empty()),
             style: body.style.unwrap_or(PracticeStyle::Coached),
             questions,
             due_at: moment("due_at", body.due_at.as_deref())?,
             reminded_at: None,
         });
+
+        let choices = body.key_points.as_deref();
+        let mut chosen =
+            key_points::chosen(&app, coach.id, &assignment, choices).await?.into_iter();
+        let rubrics = brought.into_iter().map(|it| chosen.next().flatten().unwrap_or(it)).collect();
+
+        write.staged.after(emails::announce(&app, assignment.id, &body.email_to).await?);
+        Ok(AssignmentCommand::Create { assignment, rubrics }.into())
+    };
+    let done = write.run(&app, command).await?;
+    Ok(done.reply(view(&app, coach, AssignmentId(created(&done.outcome)?)).await?))
+}
+
+pub(crate) async fn copy(
+    State(app): State<SharedApp>,
+    Path(id): Path<String>,
+    write: WriteRequest<AssignmentCopy>,
+) -> Result<Created<AssignmentResponse>, ApiError> {
+    let coach = write.caller.person()?;
+    let id = path_id("assignment", &id)?;
+    let body = &write.body;
+
+    let command = async || {
+        let original = assignment_for(&app, coach, id, GroupPermission::Coach).await?;
+        let rubrics = app.replica.read(move |db| groups::assignment::rubrics(db, id)).await?;
+        let assignment = Box::new(Assignment {
+            id: AssignmentId(fresh()),
+            group_id: body.group_id,
+            title: text_validation::name("title", body.title.as_ref().unwrap_or(&original.title))?,
+            due_at: moment("due_at", body.due_at.as_deref())?,
+            reminded_at: None,
+            ..original
+        });
+
+        write.staged.after(emails::announce(&app, assignment.id, &body.email_to).await?);
         Ok(AssignmentCommand::Create { assignment, rubrics }.into())
     };
     let done = write.run(&app, command).await?;
@@ -129,15 +221,35 @@ pub(crate) async fn change(
     Path(id): Path<String>,
     write: WriteRequest<AssignmentChange>,
 ) -> Result<Reply<AssignmentResponse>, ApiError> {
-    let (assignment, body) = (path_id("assignment", &id)?, &write.body);
+    let coach = write.caller.person()?;
+    let assignment = path_id("assignment", &id)?;
+    let body = &write.body;
     let change = AssignmentCommand::Change {
         assignment,
         title: text_validation::name("title", &body.title)?,
         note: text_validation::optional_prose("note", body.note.trim(), NOTE_BYTES_MAX)?,
         due_at: moment("due_at", body.due_at.as_deref())?,
     };
-    let done = write.run(&app, async || Ok(change.into())).await?;
-    Ok(done.reply(view(&app, write.caller.person()?, assignment).await?))
+
+    let command = async || {
+        let mut current = assignment_for(&app, coach, assignment, GroupPermission::Coach).await?;
+        if let Some(typed) = &body.questions {
+            current.questions = wordings(&current, typed)?;
+        }
+
+        let choices = body.key_points.as_deref();
+        let revision = AssignmentRevision {
+            rubrics: key_points::chosen(&app, coach.id, &current, choices).await?,
+            questions: body.questions.is_some().then_some(current.questions),
+            ad: shared_ad(body.shared_ad.as_deref())?,
+        };
+        if revision != AssignmentRevision::default() {
+            write.staged.after([AssignmentCommand::Revise { assignment, revision }.into()]);
+        }
+        Ok(change.into())
+    };
+    let done = write.run(&app, command).await?;
+    Ok(done.reply(view(&app, coach, assignment).await?))
 }
 
 pub(crate) async fn remove(
@@ -149,16 +261,27 @@ pub(crate) async fn remove(
     Ok(write.run(&app, async || Ok(delete.into())).await?.no_content())
 }
 
-pub(crate) async fn remind(
-    State(app): State<SharedApp>,
-    Path(id): Path<String>,
-    write: WriteRequest<EmptyBody>,
-) -> Result<Reply<AssignmentResponse>, ApiError> {
-    let assignment = path_id("assignment", &id)?;
-    sync_email_setting(&app).await?;
-    let done =
-        write.run(&app, async || Ok(AssignmentCommand::Remind { assignment }.into())).await?;
-    Ok(done.reply(view(&app, write.caller.person()?, assignment).await?))
+/// The new wording of each question. No two may be the same.
+fn wordings(assignment: &Assignment, typed: &[String]) -> Result<Vec<String>, Refusal> {
+    assignment.check_count("questions", typed.len())?;
+
+    let mut texts: Vec<String> = Vec::new();
+    for (position, text) in typed.iter().enumerate() {
+        let field = format!("questions[{position}]");
+        let text = text_validation::prose(&field, &in_one_line(text), QUESTION_BYTES_MAX)?;
+        if texts.iter().any(|other| key_of(other) == key_of(&text)) {
+            let detail = "repeats an earlier question; use other words";
+            return Err(Refusal::field(&field, detail).with_key(ErrorKey::Duplicate));
+        }
+        texts.push(text);
+    }
+    Ok(texts)
+}
+
+fn shared_ad(text: Option<&str>) -> Result<Option<String>, Refusal> {
+    let check =
+        |text: &str| text_validation::optional_prose("shared_ad", text.trim(), AD_BYTES_MAX);
+    Ok(text.map(check).transpose()?)
 }
 
 async fn view(
@@ -176,7 +299,9 @@ fn response(
     assignment: Assignment,
     now: Time,
 ) -> Result<AssignmentResponse, Fault> {
+    let rubrics = groups::assignment::rubrics(db, assignment.id)?;
     Ok(AssignmentResponse {
+        key_points: rubrics.into_iter().map(Into::into).collect(),
         counts: RosterCounts::of(db, &assignment)?,
         next_reminder_at: assignment.next_reminder(now),
         sends_email: query::appointment::invitation::email_enabled(db)? == Some(true),

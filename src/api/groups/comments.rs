@@ -1,7 +1,7 @@
-//! Saves a coach's drafts, and offers their earlier comments for reuse.
+//! Saves a coach's drafts, and withdraws sent comments.
 
 use axum::Json;
-use axum::extract::{Path, Query, State};
+use axum::extract::{Path, State};
 use axum::http::Extensions;
 use greenroom_cluster::fresh;
 use greenroom_domain::band::Band;
@@ -15,12 +15,11 @@ use greenroom_domain::text_validation;
 use greenroom_feedback::review::PracticeReview;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
-use greenroom_http::extract::pagination::{Page, Paging};
 use greenroom_http::router::reply::{Created, NoContent, Reply};
 use greenroom_http::write::{EmptyBody, WriteRequest};
 use greenroom_services::app::SharedApp;
 use greenroom_store::query::{Connection, group as groups};
-use serde::{Deserialize, Serialize};
+use serde::Deserialize;
 use utoipa::ToSchema;
 
 use super::{created, hand_ins, path_id};
@@ -43,13 +42,6 @@ pub(crate) struct CommentDraft {
     /// Your grade for the answer. It overrules the model's grade and advice.
     #[serde(default)]
     band: Option<Band>,
-}
-
-/// The text of some of your latest 500 comments and 500 drafts.
-#[derive(Serialize, ToSchema)]
-pub(crate) struct ReusableComment {
-    text: String,
-    uses: u32,
 }
 
 pub(crate) async fn add(
@@ -92,14 +84,16 @@ pub(crate) async fn remove(
     Ok(write.run(&app, async || Ok(delete.into())).await?.no_content())
 }
 
-pub(crate) async fn reusable(
+pub(crate) async fn withdraw(
     State(app): State<SharedApp>,
-    caller: Caller,
-    Query(paging): Query<Paging>,
-) -> Result<Json<Page<ReusableComment>>, ApiError> {
-    let coach = caller.person()?.id;
-    let all = app.replica.read(move |db| groups::comment::reusable(db, coach)).await?.into_iter();
-    Ok(Json(paging.paginate(all.map(|(text, uses)| ReusableComment { text, uses }).collect())?))
+    Path((id, comment)): Path<(String, String)>,
+    write: WriteRequest<EmptyBody>,
+) -> Result<NoContent, ApiError> {
+    let withdraw = HandInCommand::WithdrawComment {
+        interview: path_id("interview", &id)?,
+        comment: path_id("comment", &comment)?,
+    };
+    Ok(write.run(&app, async || Ok(withdraw.into())).await?.no_content())
 }
 
 /// A comment's quote is read from its answer, so that must be one which the coach may read.

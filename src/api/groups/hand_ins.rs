@@ -1,21 +1,24 @@
-//! Shows a hand-in to a coach, as its share preview has it, and sends reviews.
+//! Shows a member's hand-in to a coach, with each answer as its share preview has it.
 
 use axum::Json;
 use axum::extract::{Path, State};
 use axum::http::Extensions;
 use greenroom_domain::command::CommandOutcome;
-use greenroom_domain::group::hand_in::{CoachComment, HandIn, HandInCommand};
+use greenroom_domain::group::assignment::Assignment;
+use greenroom_domain::group::hand_in::{CoachComment, HandIn, HandInCommand, Round};
+use greenroom_domain::group::progress::WorkStatus;
 use greenroom_domain::id::{AssignmentId, InterviewId, PersonId};
+use greenroom_domain::person::Person;
 use greenroom_domain::practice_privacy::ShareScope;
+use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Time;
-use greenroom_feedback::review::PracticeReview;
+use greenroom_feedback::review::{PracticeReview, ReviewSummary, ReviewedAnswer};
 use greenroom_http::audit::{self, AuditOrigin};
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
-use greenroom_http::router::reply::NoContent;
-use greenroom_http::write::{EmptyBody, WriteRequest};
 use greenroom_services::app::SharedApp;
-use greenroom_services::notify::reminders::sync_email_setting;
+use greenroom_store::Fault;
+use greenroom_store::query::group::wording::Wordings;
 use greenroom_store::query::{Connection, group as groups};
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -23,7 +26,7 @@ use utoipa::ToSchema;
 use super::path_id;
 use crate::interviews::share_links::view::SharedView;
 
-/// A hand-in, as a coach sees it.
+/// A hand-in, as a coach sees it. `review` and `comments` are those of the requested round.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct HandInResponse {
     #[serde(flatten)]
@@ -36,6 +39,33 @@ pub(crate) struct HandInResponse {
     comments: Vec<CoachComment>,
     /// All of this member's hand-ins for the assignment, oldest first.
     rounds: Vec<HandInRound>,
+    status: WorkStatus,
+    /// The assignment's questions in order, and then any harder ones that were handed in.
+    questions: Vec<HandInQuestion>,
+    /// The sent comments and your drafts in all rounds.
+    all_comments: Vec<CoachComment>,
+}
+
+/// One question of a hand-in.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct HandInQuestion {
+    /// Its current wording.
+    question: String,
+    /// Whether no coach has reviewed `latest`.
+    waiting: bool,
+    #[schema(required)]
+    latest: Option<HandedInAnswer>,
+    /// The last reviewed answer before it, or else the one before it.
+    #[schema(required)]
+    earlier: Option<HandedInAnswer>,
+}
+
+/// An answer with its round.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct HandedInAnswer {
+    interview_id: InterviewId,
+    handed_in_at: Time,
+    answer: ReviewedAnswer,
 }
 
 /// One of a member's hand-ins for an assignment.
@@ -59,42 +89,99 @@ pub(crate) async fn show(
     extensions: Extensions,
     Path(id): Path<String>,
 ) -> Result<Json<HandInResponse>, ApiError> {
-    let coach = caller.person()?;
-    let (hand_in, review) =
-        open(&app, &caller, (&extensions).into(), path_id("interview", &id)?).await?;
-    let (HandIn { interview, assignment, person, .. }, coach) = (hand_in, coach.id);
-    let read = move |db: &Connection| {
-        let rounds = groups::hand_in::progress(db, assignment, person)?.rounds;
-        Ok(HandInResponse {
-            round: HandInRound::from(&hand_in),
-            assignment_id: assignment,
-            person_id: person,
-            review,
-            comments: groups::comment::of_practice(db, interview, Some(coach))?,
-            rounds: rounds.iter().map(HandInRound::from).collect(),
-        })
+    let coach = caller.person()?.clone();
+    let interview = path_id("interview", &id)?;
+    let read = move |db: &Connection| Stored::read(db, &coach, interview);
+    let Stored { assignment, hand_in, rounds, status, comments } = app.replica.read(read).await??;
+
+    let shown = rounds.iter().map(|round| round.hand_in.interview).collect();
+    record_opening(&app, &caller, (&extensions).into(), assignment.id, shown).await?;
+
+    let mut reviewed = Vec::new();
+    for round in &rounds {
+        reviewed.push((round, readable(&app, &round.hand_in).await?));
+    }
+    let questions = by_question(assignment.questions, &reviewed);
+    let own = reviewed.into_iter().find(|(round, _)| round.hand_in.interview == interview);
+    let (_, review) = own.ok_or_else(|| Refusal::not_found("interview"))?;
+
+    Ok(Json(HandInResponse {
+        round: HandInRound::from(&hand_in),
+        assignment_id: assignment.id,
+        person_id: hand_in.person,
+        review,
+        comments: comments.iter().filter(|it| it.interview_id == interview).cloned().collect(),
+        rounds: rounds.iter().map(|round| HandInRound::from(&round.hand_in)).collect(),
+        status,
+        questions,
+        all_comments: comments,
+    }))
+}
+
+/// What the state has about a member's hand-in, besides the feedback.
+struct Stored {
+    assignment: Assignment,
+    hand_in: HandIn,
+    rounds: Vec<Round>,
+    status: WorkStatus,
+    comments: Vec<CoachComment>,
+}
+
+impl Stored {
+    fn read(
+        db: &Connection,
+        coach: &Person,
+        interview: InterviewId,
+    ) -> Result<Result<Stored, Refusal>, Fault> {
+        let (_, assignment, hand_in) = match groups::hand_in::to_review(db, coach, interview)? {
+            Ok(found) => found,
+            Err(refusal) => return Ok(Err(refusal)),
+        };
+        let rounds = groups::hand_in::rounds(db, assignment.id, hand_in.person)?;
+        let status =
+            groups::hand_in::progress(db, assignment.id, hand_in.person)?.status(&assignment);
+
+        let mut comments = Vec::new();
+        for Round { hand_in, .. } in &rounds {
+            comments.extend(groups::comment::of_practice(db, hand_in.interview, Some(coach.id))?);
+        }
+        Ok(Ok(Stored { assignment, hand_in, rounds, status, comments }))
+    }
+}
+
+fn by_question(texts: Vec<String>, rounds: &[(&Round, PracticeReview)]) -> Vec<HandInQuestion> {
+    let handed_in = |round: &Round, answer: &ReviewedAnswer| HandedInAnswer {
+        interview_id: round.hand_in.interview,
+        handed_in_at: round.hand_in.handed_in_at,
+        answer: answer.clone(),
     };
-    Ok(Json(app.replica.read(read).await?))
-}
 
-pub(crate) async fn send(
-    State(app): State<SharedApp>,
-    Path(id): Path<String>,
-    write: WriteRequest<EmptyBody>,
-) -> Result<NoContent, ApiError> {
-    sync_email_setting(&app).await?;
-    let send = HandInCommand::Send { interview: path_id("interview", &id)? };
-    Ok(write.run(&app, async || Ok(send.into())).await?.no_content())
-}
+    let mut questions = Vec::new();
+    for (position, question) in texts.into_iter().enumerate() {
+        let mut newest_first = rounds.iter().rev().filter_map(|(round, review)| {
+            let id = round.answers.get(&position)?;
+            Some((*round, review.answers.iter().find(|answer| answer.answer_id == *id)?))
+        });
+        let latest = newest_first.next();
+        let earlier = newest_first.min_by_key(|(round, _)| round.unreviewed().contains(position));
+        questions.push(HandInQuestion {
+            question,
+            waiting: latest.is_some_and(|(round, _)| round.waiting().contains(position)),
+            latest: latest.map(|(round, answer)| handed_in(round, answer)),
+            earlier: earlier.map(|(round, answer)| handed_in(round, answer)),
+        });
+    }
 
-pub(crate) async fn send_all(
-    State(app): State<SharedApp>,
-    Path(id): Path<String>,
-    write: WriteRequest<EmptyBody>,
-) -> Result<NoContent, ApiError> {
-    sync_email_setting(&app).await?;
-    let send = HandInCommand::SendAll { assignment: path_id("assignment", &id)? };
-    Ok(write.run(&app, async || Ok(send.into())).await?.no_content())
+    for (round, review) in rounds {
+        let is_extra = |it: &&ReviewedAnswer| round.answers.values().all(|id| *id != it.answer_id);
+        questions.extend(review.answers.iter().filter(is_extra).map(|answer| HandInQuestion {
+            question: answer.question.clone(),
+            waiting: round.hand_in.reviewed_at.is_none() && round.waiting_count() > 0,
+            latest: Some(handed_in(round, answer)),
+            earlier: None,
+        }));
+    }
+    questions
 }
 
 /// A hand-in that the caller may review, and all that they may read of it.
@@ -108,9 +195,22 @@ pub(super) async fn open(
     let read = move |db: &Connection| groups::hand_in::to_review(db, &coach, interview);
     let (_, _, hand_in) = app.replica.read(read).await??;
     record_opening(app, caller, origin, hand_in.assignment, vec![interview]).await?;
+    Ok((hand_in, readable(app, &hand_in).await?))
+}
 
+/// A practice's share preview, without the answers that its owner left out.
+async fn readable(app: &SharedApp, hand_in: &HandIn) -> Result<PracticeReview, ApiError> {
+    let HandIn { interview, assignment, chosen, .. } = *hand_in;
     let view = SharedView::load(app, interview, ShareScope { cv: false, name: true }).await?;
-    Ok((hand_in, view.review(app).await?))
+    let mut review = view.review(app).await?;
+    let Some(chosen) = chosen else { return Ok(review) };
+
+    let wordings = app.replica.read(move |db| Wordings::load(db, assignment)).await?;
+    let is_chosen = |text: &str| wordings.position(text).is_some_and(|it| chosen.contains(it));
+    review.answers.retain(|answer| is_chosen(&answer.question));
+    review.unanswered.clear();
+    review.summary = ReviewSummary::of(&review.answers);
+    Ok(review)
 }
 
 /// Lets the owners of these hand-ins see that the caller has opened them. If that cannot be stored,

@@ -4,6 +4,7 @@ use axum::Json;
 use axum::extract::{Path, Query, State};
 use greenroom_domain::group::assignment::{Assignment, AssignmentState};
 use greenroom_domain::group::hand_in::{CoachComment, HandInCommand, HandInReader};
+use greenroom_domain::group::progress::WorkStatus;
 use greenroom_domain::group::{Group, GroupRole};
 use greenroom_domain::id::{AnswerId, InterviewId, PersonId};
 use greenroom_domain::interview::InterviewState;
@@ -29,7 +30,7 @@ use crate::colleague::Colleague;
 use crate::interview_context::{interview_id, room_of};
 use crate::interviews::room_commands;
 
-/// An assignment, as a member sees it.
+/// An assignment, as a member sees it. Its `due_at` includes their extension.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct OwnAssignment {
     #[serde(flatten)]
@@ -40,6 +41,7 @@ pub(crate) struct OwnAssignment {
     /// False once the group is archived.
     open: bool,
     state: AssignmentState,
+    status: WorkStatus,
     /// Your hand-ins, oldest first.
     rounds: Vec<HandInRound>,
     /// The latest of them with a review that you have not opened.
@@ -165,8 +167,13 @@ async fn coaching(
             let found = groups::assignment::permitted(db, &person, id, GroupPermission::Practise)?;
             assignment = found.ok().map(|(group, it)| own_assignment(db, person.id, &group, it));
             hand_in = groups::hand_in::of_practice(db, interview)?;
+        }
+
+        // The comments outlast the group, and with it the assignment.
+        if query::room::load(db, interview)?.is_some_and(|room| room.plan.owner == person.id) {
             comments = groups::comment::of_practice(db, interview, None)?;
         }
+
         Ok(PracticeCoaching {
             assignment: assignment.transpose()?,
             hand_in: hand_in.as_ref().filter(|it| !it.is_withdrawn).map(HandInRound::from),
@@ -179,25 +186,28 @@ async fn coaching(
     Ok(Json(app.replica.read(read).await?))
 }
 
-fn own_assignment(
+pub(super) fn own_assignment(
     db: &Connection,
     person: PersonId,
     group: &Group,
     assignment: Assignment,
 ) -> Result<OwnAssignment, Fault> {
     let progress = groups::hand_in::progress(db, assignment.id, person)?;
+    let rounds = groups::hand_in::current(db, assignment.id, person)?;
     let latest = groups::assignment::latest_practice(db, assignment.id, person)?;
     let latest = latest.filter(|(id, _, started)| {
-        progress.rounds.iter().all(|it| it.interview != *id && it.handed_in_at <= *started)
+        rounds.iter().all(|it| it.interview != *id && it.handed_in_at <= *started)
     });
+
     Ok(OwnAssignment {
-        assignment,
+        status: progress.status(&assignment),
+        assignment: Assignment { due_at: progress.due_at(&assignment), ..assignment },
         group_name: group.name.clone(),
         coaches: coaches(db, group.id)?,
         open: group.archived_at.is_none(),
         state: progress.state(),
-        rounds: progress.rounds.iter().map(HandInRound::from).collect(),
-        unread: progress.rounds.iter().rfind(|it| it.is_unread).map(|it| it.interview),
+        rounds: rounds.iter().map(HandInRound::from).collect(),
+        unread: rounds.iter().rfind(|it| it.is_unread).map(|it| it.interview),
         practice: latest.map(|(interview_id, state, _)| AssignedPractice {
             interview_id,
             finished: state.is_over(),

@@ -20,6 +20,7 @@ use utoipa::ToSchema;
 
 use super::{group_for, path_id};
 use crate::colleague::Colleague;
+use crate::interview_context::moment;
 
 /// A member, as their coaches see them.
 #[derive(Serialize, ToSchema)]
@@ -38,6 +39,15 @@ pub(crate) struct GroupMember {
 pub(crate) struct GroupCoaches {
     /// 1 to 10 ids from `GET /api/v1/coaches`.
     person_ids: Vec<PersonId>,
+}
+
+/// One member's own due date.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct AssignmentExtension {
+    /// Later than the assignment's.
+    #[schema(format = DateTime)]
+    due_at: String,
 }
 
 pub(crate) async fn members(
@@ -66,6 +76,44 @@ pub(crate) async fn remove_member(
     let leave =
         GroupCommand::Leave { group: path_id("group", &id)?, person: path_id("member", &person)? };
     Ok(write.run(&app, async || Ok(leave.into())).await?.no_content())
+}
+
+pub(crate) async fn restore_member(
+    State(app): State<SharedApp>,
+    Path((id, person)): Path<(String, String)>,
+    write: WriteRequest<EmptyBody>,
+) -> Result<NoContent, ApiError> {
+    let restore = GroupCommand::Restore {
+        group: path_id("group", &id)?,
+        person: path_id("member", &person)?,
+    };
+    Ok(write.run(&app, async || Ok(restore.into())).await?.no_content())
+}
+
+pub(crate) async fn extend(
+    State(app): State<SharedApp>,
+    Path((id, person)): Path<(String, String)>,
+    write: WriteRequest<AssignmentExtension>,
+) -> Result<NoContent, ApiError> {
+    let extend = GroupCommand::Extend {
+        assignment: path_id("assignment", &id)?,
+        person: path_id("member", &person)?,
+        due_at: moment("due_at", Some(&write.body.due_at))?,
+    };
+    Ok(write.run(&app, async || Ok(extend.into())).await?.no_content())
+}
+
+pub(crate) async fn remove_extension(
+    State(app): State<SharedApp>,
+    Path((id, person)): Path<(String, String)>,
+    write: WriteRequest<EmptyBody>,
+) -> Result<NoContent, ApiError> {
+    let remove = GroupCommand::Extend {
+        assignment: path_id("assignment", &id)?,
+        person: path_id("member", &person)?,
+        due_at: None,
+    };
+    Ok(write.run(&app, async || Ok(remove.into())).await?.no_content())
 }
 
 pub(crate) async fn set_coaches(

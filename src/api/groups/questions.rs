@@ -28,7 +28,6 @@ use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::assignments::NewAssignment;
 use super::{group_for, path_id};
 use crate::job_ads::nothing_to_ask;
 use crate::practice::key_points;
@@ -73,14 +72,16 @@ pub(crate) async fn suggest(
 pub(super) async fn pin(
     app: &SharedApp,
     coach: &Person,
-    NewAssignment { questions, question_ids, ad, .. }: &NewAssignment,
+    questions: &[String],
+    question_ids: &[String],
+    ad: Option<&str>,
 ) -> Result<Vec<(String, ChosenRubric)>, ApiError> {
     let library = refresh::library(app, coach).await?;
     let on_ad = match ad {
         Some(ad) => for_ad(app, coach.id, ad).await?,
         None => Vec::new(),
     };
-    let mut texts = questions.clone();
+    let mut texts = questions.to_vec();
     for id in question_ids.iter().take(QUESTIONS_MAX + 1) {
         let detail = "one of these questions is not in your list; reload the list";
         let entry = question_in(&library, id)

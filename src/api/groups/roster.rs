@@ -3,21 +3,18 @@
 use axum::Json;
 use axum::extract::{Path, Query, State};
 use axum::http::Extensions;
-use axum::response::Response;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use greenroom_domain::csv::CsvWriter;
 use greenroom_domain::error_key::ErrorKey;
-use greenroom_domain::group::GroupRole;
 use greenroom_domain::group::assignment::{Assignment, AssignmentState};
-use greenroom_domain::group::hand_in::Progress;
-use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::group::hand_in::Round;
+use greenroom_domain::group::progress::WorkStatus;
+use greenroom_domain::id::{AnswerId, InterviewId, PersonId};
 use greenroom_domain::permission::GroupPermission;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::text_validation::Email;
 use greenroom_domain::time::Time;
 use greenroom_http::auth::caller::Caller;
-use greenroom_http::download::attachment;
 use greenroom_http::error::ApiError;
 use greenroom_http::extract::pagination::Paging;
 use greenroom_services::app::SharedApp;
@@ -70,7 +67,8 @@ pub(crate) struct RosterRow {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     email_unconfirmed: bool,
     state: AssignmentState,
-    /// Their latest hand-in.
+    status: WorkStatus,
+    /// Their latest round that waits, or else their latest. Null if all were deleted.
     #[schema(required)]
     interview_id: Option<InterviewId>,
     #[schema(required)]
@@ -90,14 +88,17 @@ pub(crate) struct RosterRow {
 #[derive(Serialize, ToSchema)]
 pub(crate) struct RosterAnswer {
     interview_id: InterviewId,
+    answer_id: AnswerId,
     text: String,
 }
 
 impl RosterCounts {
     pub(super) fn of(db: &Connection, assignment: &Assignment) -> Result<RosterCounts, Fault> {
-        let (handed_in, reviewed) = roster::counts(db, assignment.id)?;
-        let members = groups::member_count(db, assignment.group_id)?;
-        Ok(RosterCounts { members, handed_in, to_review: handed_in - reviewed })
+        Ok(RosterCounts {
+            members: groups::member_count(db, assignment.group_id)?,
+            handed_in: roster::handed_in(db, assignment)?,
+            to_review: roster::to_review(db, assignment.id)?,
+        })
     }
 }
 
@@ -112,12 +113,11 @@ pub(crate) async fn show(
     let assignment = assignment_for(&app, coach, id, GroupPermission::Coach).await?;
     let (coach, paging) = (coach.id, Paging::of(asked.limit, asked.cursor));
     let (after, limit) = (paging.cursor::<Cursor>()?.map(|it| it.0), paging.limit()?);
-    let unknown = || {
-        Refusal::field("question", "no such question; they are counted from 0")
-            .with_key(ErrorKey::Stale)
-    };
-    let question = asked.question.map(|n| assignment.questions.get(n).cloned().ok_or_else(unknown));
-    let question = question.transpose()?;
+    if asked.question.is_some_and(|position| position >= assignment.questions.len()) {
+        let detail = "no such question; they are counted from 0";
+        return Err(Refusal::field("question", detail).with_key(ErrorKey::Stale).into());
+    }
+
     let read = move |db: &Connection| {
         let mut places = roster::page(db, &assignment, asked.view, after, limit + 1)?;
         let next = (places.len() > limit).then(|| Cursor::after(&places[limit - 1]));
@@ -127,18 +127,20 @@ pub(crate) async fn show(
         for (_, member) in places {
             let Some(member) = query::person::by_id(db, member)? else { continue };
             let progress = groups::hand_in::progress(db, id, member.id)?;
+            let rounds = groups::hand_in::rounds(db, id, member.id)?;
             items.push(RosterRow {
                 person_id: member.id,
                 email: member.shown_email().clone(),
                 email_unconfirmed: member.is_unconfirmed(),
                 display_name: member.own_name().to_owned(),
                 state: progress.state(),
-                interview_id: progress.rounds.last().map(|it| it.interview),
-                handed_in_at: progress.rounds.last().map(|it| it.handed_in_at),
+                status: progress.status(&assignment),
+                interview_id: progress.receipt.and_then(|it| it.practice),
+                handed_in_at: rounds.last().map(|it| it.hand_in.handed_in_at),
                 late: progress.is_late(&assignment),
-                rounds: progress.rounds.len(),
-                drafts: progress.rounds.iter().filter_map(|it| drafts.get(&it.interview)).sum(),
-                answer: question.as_ref().map_or(Ok(None), |it| answer(db, &progress, it))?,
+                rounds: rounds.len(),
+                drafts: rounds.iter().filter_map(|it| drafts.get(&it.hand_in.interview)).sum(),
+                answer: asked.question.map_or(Ok(None), |it| answer(db, &rounds, it))?,
             });
         }
         let counts = RosterCounts::of(db, &assignment)?;
@@ -152,63 +154,22 @@ pub(crate) async fn show(
     Ok(Json(roster))
 }
 
-pub(crate) async fn export(
-    State(app): State<SharedApp>,
-    caller: Caller,
-    Path(id): Path<String>,
-) -> Result<Response, ApiError> {
-    let id = path_id("assignment", &id)?;
-    let assignment = assignment_for(&app, caller.person()?, id, GroupPermission::Coach).await?;
-    let read = move |db: &Connection| {
-        let members = groups::people(db, assignment.group_id, GroupRole::Member)?;
-        let has_unconfirmed = members.iter().any(|member| member.is_unconfirmed());
-
-        let mut csv = CsvWriter::default();
-        let header =
-            ["Name", "Email", "Assignment", "Status", "First handed in (UTC)", "Late", "Rounds"];
-        csv.row(header.into_iter().chain(has_unconfirmed.then_some("Email not confirmed")));
-        for member in members {
-            let progress = groups::hand_in::progress(db, id, member.id)?;
-            let status = match progress.state() {
-                AssignmentState::NotStarted => "Not started",
-                AssignmentState::Started => "Started",
-                AssignmentState::HandedIn => "Handed in",
-                AssignmentState::Reviewed => "Reviewed",
-            };
-            let first = progress.rounds.first().map(|it| to_minute(it.handed_in_at));
-            let unconfirmed = if member.is_unconfirmed() { "Yes" } else { "" };
-            let cells = [
-                member.own_name(),
-                member.shown_email().as_str(),
-                &assignment.title,
-                status,
-                &first.unwrap_or_default(),
-                if progress.is_late(&assignment) { "Yes" } else { "" },
-                &progress.rounds.len().to_string(),
-            ];
-            csv.row(cells.into_iter().chain(has_unconfirmed.then_some(unconfirmed)));
-        }
-        Ok(csv.finish())
-    };
-    Ok(attachment("completion.csv", "text/csv; charset=utf-8", app.replica.read(read).await?))
-}
-
 fn answer(
     db: &Connection,
-    progress: &Progress,
-    question: &str,
+    rounds: &[Round],
+    position: usize,
 ) -> Result<Option<RosterAnswer>, Fault> {
-    for round in progress.rounds.iter().rev() {
-        if let Some(text) = groups::hand_in::answer(db, round.interview, question)? {
-            return Ok(Some(RosterAnswer { interview_id: round.interview, text }));
+    for round in rounds.iter().rev() {
+        if let Some(&answer_id) = round.answers.get(&position) {
+            let (text, _) = groups::hand_in::answer(db, answer_id)?;
+            return Ok(Some(RosterAnswer {
+                interview_id: round.hand_in.interview,
+                answer_id,
+                text,
+            }));
         }
     }
     Ok(None)
-}
-
-/// The form that spreadsheets read as a time.
-fn to_minute(at: Time) -> String {
-    at.to_string().replace('T', " ").chars().take("2027-01-08 17:00".len()).collect()
 }
 
 struct Cursor(Place);

@@ -1,4 +1,4 @@
-//! Creates, lists and changes groups, and replaces their join links.
+//! Creates, lists, changes and deletes groups, and replaces their join links.
 
 use axum::Json;
 use axum::extract::{Path, Query, State};
@@ -20,7 +20,7 @@ use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_http::extract::base_url::BaseUrl;
 use greenroom_http::extract::pagination::{Page, Paging, page};
-use greenroom_http::router::reply::{Created, Reply};
+use greenroom_http::router::reply::{Created, NoContent, Reply};
 use greenroom_http::write::{EmptyBody, WriteRequest};
 use greenroom_services::app::SharedApp;
 use greenroom_store::Fault;
@@ -81,6 +81,9 @@ pub(crate) struct GroupResponse {
     /// Null for a member.
     #[schema(required)]
     members: Option<u32>,
+    /// The hand-ins that wait for a coach. Null unless you are one of its coaches.
+    #[schema(required)]
+    to_review: Option<u32>,
     /// Only for its coaches, while it admits people. An API token's copy ends with the token.
     #[schema(required)]
     join_url: Option<String>,
@@ -158,6 +161,15 @@ pub(crate) async fn change(
     Ok(done.reply(view(&app, &write.caller, base_url, group).await?))
 }
 
+pub(crate) async fn remove(
+    State(app): State<SharedApp>,
+    Path(id): Path<String>,
+    write: WriteRequest<EmptyBody>,
+) -> Result<NoContent, ApiError> {
+    let delete = GroupCommand::Delete { group: path_id("group", &id)? };
+    Ok(write.run(&app, async || Ok(delete.into())).await?.no_content())
+}
+
 /// POST replaces the link, and DELETE leaves the group without one.
 pub(crate) async fn replace_link(
     State(app): State<SharedApp>,
@@ -218,6 +230,8 @@ impl Viewer {
             return Ok(None);
         }
         let members = can(GroupPermission::Manage).then(|| groups::member_count(db, group.id));
+        let to_review =
+            can(GroupPermission::Coach).then(|| groups::roster::to_review_in_group(db, group.id));
         let link = join_url(&self.app, &self.base_url.0, &group, self.api_token);
         Ok(Some(GroupResponse {
             id: group.id,
@@ -229,6 +243,7 @@ impl Viewer {
             seats: group.seats,
             domains: group.domains,
             members: members.transpose()?,
+            to_review: to_review.transpose()?,
             join_url: link.filter(|_| can(GroupPermission::Coach)),
         }))
     }

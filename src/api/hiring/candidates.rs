@@ -17,7 +17,7 @@ use greenroom_domain::schema_version::{RECRUITING, too_low};
 use greenroom_domain::text_validation::{Email, wrong};
 use greenroom_formats::documents::uploads;
 use greenroom_formats::documents::uploads::list::{CandidateList, EncodedDetails, ListedCandidate};
-use greenroom_formats::tables::people::{ColumnField, PeopleList};
+use greenroom_formats::tables::people::{ColumnField, ListPurpose, PeopleList};
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::{NoContent, Reply};
 use greenroom_http::write::{EmptyBody, JsonOrFile, WriteRequest};
@@ -186,7 +186,9 @@ async fn parse_list(
     }
     let slot = import_slot(&IMPORTS, QUEUE_TIMEOUT).await?;
     let text = PeopleListBody { csv, columns, header, sheet, encoding, skip_hidden };
-    let json = people_list::parse(text, body.file.as_ref(), Some(more.collect())).await?;
+    let json =
+        people_list::parse(text, body.file.as_ref(), ListPurpose::Import, Some(more.collect()))
+            .await??;
     Ok((uploads::decode(json).await?, Some(slot)))
 }
 

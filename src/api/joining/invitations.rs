@@ -8,6 +8,7 @@ use greenroom_auth::rate_limiter::applications::with_plain_domain;
 use greenroom_cluster::fresh;
 use greenroom_domain::error_key::{ErrorKey, Explanation, Reason};
 use greenroom_domain::group::{Group, GroupRole};
+use greenroom_domain::id::GroupId;
 use greenroom_domain::joining::{INVITATIONS_MAX, Invitee, JoiningCommand};
 use greenroom_domain::limit::NAME_BYTES_MAX;
 use greenroom_domain::mail::EmailState;
@@ -15,28 +16,51 @@ use greenroom_domain::permission::GroupPermission::Coach;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::text_validation::{self, Email};
 use greenroom_formats::documents::uploads;
-use greenroom_formats::documents::uploads::list::{CandidateList, ListFile, ListedCandidate};
-use greenroom_formats::tables::people::ListOptions;
+use greenroom_formats::tables::people::{ColumnField, ListPurpose, ListedPerson, PeopleList};
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_http::extract::pagination::{Page, Paging};
 use greenroom_http::router::reply::{NoContent, Reply};
-use greenroom_http::write::{EmptyBody, WriteRequest};
+use greenroom_http::write::{EmptyBody, JsonOrFile, WriteRequest};
 use greenroom_services::app::SharedApp;
-use greenroom_store::query::group as groups;
+use greenroom_store::Fault;
 use greenroom_store::query::group_invitation::{self, GroupInvitation};
+use greenroom_store::query::{Connection, group as groups};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use uuid::Uuid;
 
 use crate::groups::{group_for, path_id};
+use crate::people_list::{self, PeopleListBody};
 
-/// The people to invite.
-#[derive(Deserialize, ToSchema)]
+/// The people to invite, and corrections to how the list is read. Whatever is omitted is detected.
+#[derive(Clone, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct GroupInviteBody {
     /// A table, or names and addresses as a mail program lists them. At most 1,000 people a day.
-    text: String,
+    /// Omit it with a file.
+    text: Option<String>,
+    /// The field of each column, from left to right. Without it, rows are skipped if their
+    /// addresses may be other people's.
+    columns: Option<Vec<ColumnField>>,
+    /// The line of the header, or 0 if there is none.
+    header: Option<usize>,
+    /// The sheet of a workbook.
+    sheet: Option<String>,
+    /// The encoding of a text file, such as `windows-1250`.
+    encoding: Option<String>,
+    /// Whether to skip the hidden rows of a sheet. By default they are read.
+    skip_hidden: Option<bool>,
+}
+
+/// Who would be invited.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct GroupInvitePreview {
+    list: PeopleList,
+    /// The addresses in the list that are in the group or invited already. They get no email.
+    known: Vec<String>,
+    /// Whether the others get an email.
+    sends_mail: bool,
 }
 
 /// What became of a list.
@@ -109,29 +133,55 @@ pub(crate) async fn list(
     Ok(Json(GroupInvitees { items, next, sends_mail: app.post.sends_mail() }))
 }
 
+/// Shows who would be invited. Nothing is stored or sent.
+pub(crate) async fn preview(
+    State(app): State<SharedApp>,
+    Path(id): Path<String>,
+    write: WriteRequest<JsonOrFile<GroupInviteBody>>,
+) -> Result<Json<GroupInvitePreview>, ApiError> {
+    let group = group_for(&app, write.caller.person()?, path_id("group", &id)?, Coach).await?;
+    let sends_mail = app.post.sends_mail();
+    check_open(&group, sends_mail)?;
+
+    let mut list = parse(&write.body, ListPurpose::InvitationPreview).await?;
+    let id = group.id;
+    let addresses = app.replica.read(move |db| known_addresses(db, id, sends_mail)).await?;
+
+    let mut known = Vec::new();
+    for row in list.rows.iter_mut().filter(|row| row.problem.is_none()) {
+        match invitee(&group, row) {
+            Ok(person) if addresses.contains(person.email.as_str()) => {
+                known.push(row.email.clone())
+            }
+            Ok(_) => {}
+            Err(problem) => row.reject(problem),
+        }
+    }
+    Ok(Json(GroupInvitePreview { list, known, sends_mail }))
+}
+
 pub(crate) async fn add(
     State(app): State<SharedApp>,
     Path(id): Path<String>,
-    write: WriteRequest<GroupInviteBody>,
+    write: WriteRequest<JsonOrFile<GroupInviteBody>>,
 ) -> Result<Reply<GroupInviteResponse>, ApiError> {
     let coach = write.caller.person()?;
     let group = group_for(&app, coach, path_id("group", &id)?, Coach).await?;
-    group.check_active()?;
     let send = app.post.sends_mail();
-    if send && !group.link_open {
-        let detail = "the join link is off; turn it on first";
-        return Err(Refusal::field("text", detail).with_key(ErrorKey::JoinLinkOff).into());
+    check_open(&group, send)?;
+
+    let list = parse(&write.body, ListPurpose::Invitation).await?;
+    if !list.questions.is_empty() {
+        return Err(Refusal::fields(list.questions).into());
     }
-    let list = parse(&write.body.text).await?;
-    let unread = |(line, Explanation { detail: problem, reason })| SkippedInvitee {
-        line: Some(line),
-        email: None,
-        problem,
-        reason,
+
+    let unread = |row: &ListedPerson| {
+        let (problem, reason) = row.problem.clone().zip(row.reason.clone())?;
+        Some(SkippedInvitee { line: Some(row.line), email: None, problem, reason })
     };
-    let mut skipped: Vec<_> = list.skipped.into_iter().map(unread).collect();
+    let mut skipped: Vec<_> = list.rows.iter().filter_map(unread).collect();
     let mut people = Vec::new();
-    for row in list.people {
+    for row in list.rows.into_iter().filter(|row| row.problem.is_none()) {
         match invitee(&group, &row) {
             Ok(person) => people.push(person),
             Err(Explanation { detail: problem, reason }) => {
@@ -140,6 +190,7 @@ pub(crate) async fn add(
             }
         }
     }
+
     let response = GroupInviteResponse { accepted: people.len(), emailed: send, skipped };
     let command = JoiningCommand::Invite { group: group.id, by: coach.id, people, send };
     Ok(write.run(&app, async || Ok(command.into())).await?.reply(Json(response)))
@@ -156,29 +207,66 @@ pub(crate) async fn remove(
     Ok(write.run(&app, async || Ok(command.into())).await?.no_content())
 }
 
-async fn parse(text: &str) -> Result<CandidateList, ApiError> {
-    let options = ListOptions { columns: None, header: None, sheet: None, encoding: None };
-    let parser = ListFile { options, skip_hidden: None, is_file: false, import: Some(Vec::new()) };
-    let json = uploads::run(&parser, text.as_bytes()).await?.map_err(|mut refusal| {
-        refusal.fields.pop().map_or(refusal, |error| error.about("text").into())
+fn check_open(group: &Group, sends_mail: bool) -> Result<(), Refusal> {
+    group.check_active()?;
+    if sends_mail && !group.link_open {
+        let detail = "the join link is off; turn it on first";
+        return Err(Refusal::field("text", detail).with_key(ErrorKey::JoinLinkOff));
+    }
+    Ok(())
+}
+
+/// The addresses that inviting leaves as they are. With a mail server, one that was only typed or
+/// never reached is invited again.
+fn known_addresses(
+    db: &Connection,
+    group: GroupId,
+    sends_mail: bool,
+) -> Result<HashSet<String>, Fault> {
+    let mut people = groups::people(db, group, GroupRole::Member)?;
+    people.extend(groups::people(db, group, GroupRole::Coach)?);
+    let mut invited = group_invitation::of_group(db, group)?;
+    if sends_mail {
+        people.retain(|person| !person.is_unconfirmed());
+        invited.retain(|one| matches!(one.state, EmailState::Waiting | EmailState::Sent));
+    }
+
+    let joined = people.iter().map(|person| person.shown_email().as_str());
+    let waiting = invited.iter().map(|one| one.to.email.as_str());
+    Ok(joined.chain(waiting).map(str::to_owned).collect())
+}
+
+async fn parse(
+    body: &JsonOrFile<GroupInviteBody>,
+    purpose: ListPurpose,
+) -> Result<PeopleList, ApiError> {
+    let GroupInviteBody { text, columns, header, sheet, encoding, skip_hidden } =
+        body.fields.clone();
+    let field = if text.is_none() && body.file.is_some() { "file" } else { "text" };
+    let fields = PeopleListBody { csv: text, columns, header, sheet, encoding, skip_hidden };
+    let parsed = people_list::parse(fields, body.file.as_ref(), purpose, None).await?;
+    let json = parsed.map_err(|mut refusal| {
+        refusal.fields.pop().map_or(refusal, |error| error.about(field).into())
     })?;
-    let list: CandidateList = uploads::decode(json).await?;
-    if list.people.len() + list.skipped.len() > INVITATIONS_MAX {
+
+    let list: PeopleList = uploads::decode(json).await?;
+    if list.rows.len() > INVITATIONS_MAX {
         let detail = format!("list at most {INVITATIONS_MAX} people, or share the join link");
         let key = ErrorKey::TooManyInvitationsToday { max: INVITATIONS_MAX };
-        return Err(Refusal::field("text", detail).with_key(key).into());
+        return Err(Refusal::field(field, detail).with_key(key).into());
     }
     Ok(list)
 }
 
-fn invitee(group: &Group, row: &ListedCandidate) -> Result<Invitee, Explanation> {
+fn invitee(group: &Group, row: &ListedPerson) -> Result<Invitee, Explanation> {
     let email = with_plain_domain(Email::new("email", &row.email)?);
     if group.check_address(&email).is_err() {
         let detail = "this group does not allow addresses at that domain";
         return Err(ErrorKey::RowWrongDomain.explain(detail));
     }
     // A name that comes from the address can be longer than a typed one may be.
-    let name = &row.name[..row.name.floor_char_boundary(NAME_BYTES_MAX)];
+    let name = row.display_name();
+    let name = &name[..name.floor_char_boundary(NAME_BYTES_MAX)];
     let name = text_validation::name("name", name)?;
     Ok(Invitee { id: fresh(), name, email })
 }

@@ -74,6 +74,16 @@ pub(crate) struct ChosenKeyPoints {
     points: Vec<String>,
 }
 
+impl From<ChosenRubric> for ChosenKeyPoints {
+    fn from(ChosenRubric { source, question }: ChosenRubric) -> ChosenKeyPoints {
+        ChosenKeyPoints {
+            source,
+            question: (source == RubricSource::Similar).then_some(question.text),
+            points: question.looks_for,
+        }
+    }
+}
+
 /// The key points to check a question's answers against.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -93,6 +103,7 @@ struct TypedQuestion {
     question: Question,
     chosen: Option<ChosenRubric>,
     latest: Option<StoredAnswer>,
+    is_assigned: bool,
 }
 
 pub(crate) async fn offer(
@@ -103,19 +114,27 @@ pub(crate) async fn offer(
     let person = caller.person()?.id;
     let TypedQuestion { question, chosen, .. } =
         load(&app, person, interview_id(&id)?, &question).await?;
-    let asks = type_of(&app, person, &question.text, question.asks).await?;
-    let similar = local_model::similar_questions(&app, person, question.text).await?.into_iter();
+    let offer = choices(&app, person, question.text, question.asks).await?;
+    Ok(Json(KeyPointChoices { chosen: chosen.map(Into::into), ..offer }))
+}
+
+/// What is on offer for a question, before a choice is made.
+pub(crate) async fn choices(
+    app: &SharedApp,
+    person: PersonId,
+    text: String,
+    asks: Option<QuestionType>,
+) -> Result<KeyPointChoices, ApiError> {
+    let asks = type_of(app, person, &text, asks).await?;
+    let similar = local_model::similar_questions(app, person, text).await?.into_iter();
     let similar = similar
         .map(|one| SimilarQuestion { points: point_labels(&one.looks_for), question: one.text });
-    Ok(Json(KeyPointChoices {
+
+    Ok(KeyPointChoices {
         similar: similar.collect(),
         general: GeneralKeyPoints { asks, points: point_labels(&general_points(asks).looks_for) },
-        chosen: chosen.map(|ChosenRubric { source, question }| ChosenKeyPoints {
-            source,
-            question: (source == RubricSource::Similar).then_some(question.text),
-            points: question.looks_for,
-        }),
-    }))
+        chosen: None,
+    })
 }
 
 /// Stores the choice for the question and its retries. The latest answer is checked again.
@@ -125,14 +144,23 @@ pub(crate) async fn choose(
     write: WriteRequest<KeyPointChoice>,
 ) -> Result<Reply<PracticeReview>, ApiError> {
     let (interview, person) = (interview_id(&id)?, write.caller.person()?.id);
-    let TypedQuestion { question, latest, .. } = load(&app, person, interview, &question).await?;
+    let TypedQuestion { question, latest, is_assigned, .. } =
+        load(&app, person, interview, &question).await?;
     let command = async || {
-        let points = rubric_of(&app, person, &question, &write.body).await?;
+        if is_assigned {
+            let detail = "your coach sets the key points of an assignment; to use your own, \
+                practise the question by itself";
+            return Err(Refusal::conflict(detail).into());
+        }
+
+        let rubric = rubric_of(&app, person, &question.text, question.asks, &write.body).await?;
+        let points = &rubric.question;
         let answer = match latest.clone() {
-            Some(answer) => with_points(&app, person, answer, question.asks, &points).await?,
+            Some(answer) => with_points(&app, person, answer, question.asks, points).await?,
             None => None,
         };
-        let rubric = Box::new(ChosenRubric { source: write.body.source, question: points });
+
+        let rubric = Box::new(rubric);
         Ok(CoachingCommand::ChooseRubric { interview, question: question.id, rubric, answer }
             .into())
     };
@@ -192,34 +220,39 @@ async fn load(
             let detail = "this question has key points; type it in your own words to choose others";
             return Ok(Err(Refusal::conflict(detail)));
         }
-        Ok(Ok(TypedQuestion { question, chosen, latest }))
+
+        let is_assigned = query::group::assignment::is_assigned(db, &room, question.id)?;
+        Ok(Ok(TypedQuestion { question, chosen, latest, is_assigned }))
     };
     Ok(app.replica.read(read).await??)
 }
 
-async fn rubric_of(
+/// The key points that a choice stands for.
+pub(crate) async fn rubric_of(
     app: &SharedApp,
     person: PersonId,
-    asked: &Question,
+    asked: &str,
+    asks: Option<QuestionType>,
     choice: &KeyPointChoice,
-) -> Result<KitQuestion, ApiError> {
-    match (choice.source, &choice.question, &choice.points[..]) {
+) -> Result<ChosenRubric, ApiError> {
+    let question = match (choice.source, &choice.question, &choice.points[..]) {
         (RubricSource::Similar, Some(text), []) => {
             let detail = "not a built-in question; send one of those that GET offers";
             let found = app.analyst.rubrics.built_in(text).filter(has_points);
             let found = found
                 .ok_or_else(|| Refusal::field("question", detail).with_key(ErrorKey::Stale))?;
-            Ok(KitQuestion { text: text.trim().to_owned(), ..found })
+            KitQuestion { text: text.trim().to_owned(), ..found }
         }
         (RubricSource::General, None, []) => {
-            Ok(general_points(type_of(app, person, &asked.text, asked.asks).await?))
+            general_points(type_of(app, person, asked, asks).await?)
         }
-        (RubricSource::Own, None, points) => Ok(own_points(points)?),
+        (RubricSource::Own, None, points) => own_points(points)?,
         _ => {
             let detail = "send question with similar, points with own, and neither with general";
-            Err(Refusal::field("source", detail).into())
+            return Err(Refusal::field("source", detail).into());
         }
-    }
+    };
+    Ok(ChosenRubric { source: choice.source, question })
 }
 
 fn own_points(points: &[String]) -> Result<KitQuestion, Refusal> {

@@ -2,7 +2,7 @@
 
 use axum::Json;
 use axum::extract::{Path, State};
-use greenroom_domain::coaching::{ChosenRubric, conflict_id};
+use greenroom_domain::coaching::{ChosenRubric, RubricSource, conflict_id};
 use greenroom_domain::id::{InterviewId, QuestionId};
 use greenroom_domain::interview::{InterviewKind, InterviewState, Question, QuestionState};
 use greenroom_domain::kit::KitQuestion;
@@ -17,6 +17,7 @@ use greenroom_http::error::ApiError;
 use greenroom_insight::reports::report::QuestionText;
 use greenroom_room::rubrics::Rubrics;
 use greenroom_services::app::SharedApp;
+use greenroom_store::query::group::assignment;
 use greenroom_store::query::interview::StoredAnswer;
 use greenroom_store::{Fault, query};
 
@@ -168,6 +169,14 @@ impl Reviewer {
             let has_none = !is_from_kit && reviewed.points.is_empty();
             reviewed.can_choose_points = reviewed.points_source.is_some()
                 || has_none && query::schema_version::current(db)? >= COACHING;
+        }
+
+        if reviewed.points_source.is_some() && assignment::is_assigned(db, room, first)? {
+            reviewed.can_choose_points = false;
+            // `own` would tell the member that they wrote the coach's points.
+            if !assignment::has_replaced_points(db, room.plan.id, first)? {
+                reviewed.points_source.take_if(|source| *source == RubricSource::Own);
+            }
         }
         Ok(Some(reviewed))
     }

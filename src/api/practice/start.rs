@@ -50,6 +50,9 @@ pub(crate) struct NewPractice {
     #[serde(default)]
     #[schema(format = "uuid")]
     assignment_id: Option<String>,
+    /// With `assignment_id`: asks only its questions at these positions, counted from 0.
+    #[serde(default)]
+    assignment_questions: Option<Vec<usize>>,
     /// Up to five of its questions are asked, between the usual opening and closing questions.
     #[serde(default)]
     kit_id: Option<String>,
@@ -89,6 +92,9 @@ pub(crate) async fn create(
         let assignment = match &write.body.assignment_id {
             Some(id) => {
                 Some(assignment_for(&app, person, path_id("assignment", id)?, Practise).await?)
+            }
+            None if write.body.assignment_questions.is_some() => {
+                return Err(Refusal::field("assignment_questions", "give assignment_id too").into());
             }
             None => None,
         };
@@ -175,7 +181,12 @@ async fn to_retry(
                 .after([PracticeCommand::CopyJob { interview: plan.id, from, practice }.into()]);
         }
     }
-    write.staged.after(assigned::link_retry(app, write.caller.person()?, from, plan.id).await?);
+
+    let assigned = assigned::link_retry(app, write, from, plan.id, asked.text.clone()).await?;
+    let chosen = chosen.filter(|_| assigned.is_none());
+    let asked = assigned.unwrap_or(asked);
+    let plan = InterviewPlan { title: title_of(&asked.text), ..plan };
+
     if app.has_schema(COACHING).await? {
         let interview = plan.id;
         write.staged.after([CoachingCommand::LinkRetry { interview, answer: answer.id }.into()]);

@@ -1,26 +1,36 @@
-//! Routes for groups, assignments and hand-ins. The caller's role in the group decides the rest.
+//! Routes for groups, their record and hand-ins. The caller's role in the group decides the rest.
 
 use greenroom_domain::permission::Permission::{ManagePeople, Person};
 use greenroom_domain::revision::RecordKind;
 use greenroom_http::router::access::{Audit, Tokens};
-use greenroom_http::router::query::{CURSOR, LIMIT, PAGED, STALE, index, text};
+use greenroom_http::router::query::{CURSOR, LIMIT, PAGED, Parameter, STALE, custom, index, text};
 use greenroom_http::router::{Route, delete, get, patch, post, put};
 
+use super::positions::language_schema;
 use super::{BOUND, NO_BODY};
 use crate::groups::{
-    assignments, comments, hand_ins, own_work, people, questions, roster, settings,
+    comments, export, hand_ins, own_answers, own_work, people, reviews, roster, saved_comments,
+    settings, table,
 };
+use crate::spreadsheet;
 
 const GROUP: &str = "/api/v1/groups/{id}";
 const LINK: &str = "/api/v1/groups/{id}/link";
 const COACH: &str = "/api/v1/people/{id}/coach";
-const ASSIGNMENTS: &str = "/api/v1/groups/{id}/assignments";
-const ASSIGNMENT: &str = "/api/v1/assignments/{id}";
 const HAND_IN: &str = "/api/v1/interviews/{id}/hand-in";
+const OWN_HAND_IN: &str = "/api/v1/me/assignments/{id}/hand-in";
+const EXTENSION: &str = "/api/v1/assignments/{id}/extensions/{person}";
+const SAVED_COMMENTS: &str = "/api/v1/me/coach-comments";
 const DRAFT: &str = "/api/v1/interviews/{id}/hand-in/comments/{comment}";
+const EXPORT: &[Parameter] = &[
+    custom("language", "Defaults to yours", language_schema),
+    text("time_zone", "An IANA name; defaults to yours"),
+    text("separator", "Defaults to `comma` in English, and else to `semicolon`")
+        .one_of(&["comma", "semicolon"]),
+];
 
 pub(super) fn table() -> Vec<Route> {
-    [groups(), assignments(), hand_ins()].into_iter().flatten().collect()
+    [groups(), hand_ins(), record()].into_iter().flatten().collect()
 }
 
 fn groups() -> Vec<Route> {
@@ -44,6 +54,10 @@ fn groups() -> Vec<Route> {
             .record(RecordKind::Group)
             .summary("Change or archive a group")
             .access(Tokens::Limited(BOUND), Audit::Handler(&["group.change"])),
+        delete(GROUP, Person, settings::remove)
+            .record(RecordKind::Group)
+            .summary("Delete a group and its record")
+            .access(Tokens::Refused, Audit::Router("group.delete")),
         post(LINK, Person, settings::replace_link)
             .summary("Replace a group's join link")
             .access(Tokens::Limited(BOUND), Audit::Router("group.link_replace")),
@@ -56,6 +70,10 @@ fn groups() -> Vec<Route> {
         delete("/api/v1/groups/{id}/members/{person}", Person, people::remove_member)
             .summary("Leave a group, or remove a member")
             .access(Tokens::Allowed, Audit::Router("group.member_remove")),
+        put("/api/v1/groups/{id}/members/{person}", Person, people::restore_member)
+            .unversioned(NO_BODY)
+            .summary("Undo the removal of a member")
+            .access(Tokens::Allowed, Audit::Router("group.member_restore")),
         put("/api/v1/groups/{id}/coaches", Person, people::set_coaches)
             .record(RecordKind::Group)
             .summary("Choose a group's coaches")
@@ -70,56 +88,6 @@ fn groups() -> Vec<Route> {
         delete(COACH, ManagePeople, people::allow_coach)
             .summary("Stop a person from coaching")
             .access(Tokens::Allowed, Audit::Handler(&["coach.revoke"])),
-    ]
-}
-
-fn assignments() -> Vec<Route> {
-    vec![
-        get(ASSIGNMENTS, Person, assignments::list)
-            .summary("List a group's assignments")
-            .query(PAGED),
-        post(ASSIGNMENTS, Person, assignments::create)
-            .summary("Set an assignment")
-            .access(Tokens::Allowed, Audit::None),
-        post("/api/v1/groups/{id}/ad-questions", Person, questions::suggest)
-            .summary("Find questions for a job ad")
-            .unkeyed("it writes nothing")
-            .access(Tokens::Allowed, Audit::None),
-        get(ASSIGNMENT, Person, assignments::show)
-            .record(RecordKind::Assignment)
-            .summary("Get an assignment"),
-        put(ASSIGNMENT, Person, assignments::change)
-            .record(RecordKind::Assignment)
-            .summary("Change an assignment")
-            .access(Tokens::Allowed, Audit::None),
-        delete(ASSIGNMENT, Person, assignments::remove)
-            .record(RecordKind::Assignment)
-            .summary("Delete an assignment without hand-ins")
-            .access(Tokens::Refused, Audit::Router("assignment.delete")),
-        get("/api/v1/assignments/{id}/roster", Person, roster::show)
-            .summary("List who has done an assignment")
-            .query(&[
-                text("view", "Defaults to `all`").one_of(&[
-                    "all",
-                    "to_review",
-                    "handed_in",
-                    "not_handed_in",
-                ]),
-                index("question", "Adds the answers to this question, counted from 0"),
-                LIMIT,
-                CURSOR,
-                STALE,
-            ])
-            .access(Tokens::Allowed, Audit::Handler(&["hand_in.open"])),
-        get("/api/v1/assignments/{id}/export", Person, roster::export)
-            .summary("Export who has done an assignment")
-            .responds(200, &["text/csv"]),
-        post("/api/v1/assignments/{id}/reminder", Person, assignments::remind)
-            .summary("Remind the members who have not handed in")
-            .access(Tokens::Allowed, Audit::None),
-        get("/api/v1/me/assignments", Person, own_work::list)
-            .summary("List your assignments")
-            .query(PAGED),
     ]
 }
 
@@ -156,14 +124,85 @@ fn hand_ins() -> Vec<Route> {
             .record(RecordKind::CommentDraft)
             .summary("Delete a draft comment")
             .access(Tokens::Allowed, Audit::None),
-        post("/api/v1/interviews/{id}/hand-in/send", Person, hand_ins::send)
+        post("/api/v1/interviews/{id}/hand-in/send", Person, reviews::send)
             .summary("Send your drafts and mark a hand-in as reviewed")
             .access(Tokens::Allowed, Audit::None),
-        post("/api/v1/assignments/{id}/send", Person, hand_ins::send_all)
+        post("/api/v1/assignments/{id}/send", Person, reviews::send_all)
             .summary("Send all your drafts in an assignment")
             .access(Tokens::Allowed, Audit::None),
-        get("/api/v1/me/coach-comments", Person, comments::reusable)
-            .summary("List your earlier comments for reuse")
+        post(
+            "/api/v1/interviews/{id}/hand-in/comments/{comment}/withdraw",
+            Person,
+            comments::withdraw,
+        )
+        .summary("Withdraw a comment that you sent")
+        .access(Tokens::Allowed, Audit::None),
+        get(SAVED_COMMENTS, Person, saved_comments::list)
+            .summary("List the comments that you saved for reuse")
             .query(PAGED),
+        post(SAVED_COMMENTS, Person, saved_comments::save)
+            .summary("Save a comment for reuse")
+            .access(Tokens::Allowed, Audit::None),
+        delete("/api/v1/me/coach-comments/{id}", Person, saved_comments::remove)
+            .summary("Delete a saved comment")
+            .access(Tokens::Allowed, Audit::None),
+        get("/api/v1/me/reviews", Person, reviews::waiting)
+            .summary("Count the hand-ins that wait for you"),
+    ]
+}
+
+fn record() -> Vec<Route> {
+    vec![
+        get("/api/v1/groups/{id}/table", Person, table::show)
+            .summary("List a group's people with their work on each assignment")
+            .query(&[text("q", "Part of a name"), LIMIT, CURSOR, STALE]),
+        get("/api/v1/assignments/{id}/roster", Person, roster::show)
+            .summary("List who has done an assignment")
+            .query(&[
+                text("view", "Defaults to `all`").one_of(&[
+                    "all",
+                    "to_review",
+                    "handed_in",
+                    "not_handed_in",
+                ]),
+                index("question", "Adds the answers to this question, counted from 0"),
+                LIMIT,
+                CURSOR,
+                STALE,
+            ])
+            .access(Tokens::Allowed, Audit::Handler(&["hand_in.open"])),
+        get("/api/v1/assignments/{id}/export", Person, export::assignment)
+            .summary("Export who has done an assignment")
+            .query(&[text(
+                "format",
+                "Defaults to `csv`; without any parameter, in English and UTC",
+            )
+            .one_of(&["xlsx", "csv"])])
+            .query(EXPORT)
+            .responds(200, spreadsheet::MEDIA_TYPES),
+        get("/api/v1/groups/{id}/export", Person, export::group)
+            .summary("Export a group's record as a spreadsheet")
+            .query(&[text("format", "Defaults to `xlsx`").one_of(&["xlsx", "csv"])])
+            .query(EXPORT)
+            .responds(200, spreadsheet::MEDIA_TYPES),
+        get("/api/v1/me/assignments", Person, own_work::list)
+            .summary("List your assignments")
+            .query(PAGED),
+        put(EXTENSION, Person, people::extend)
+            .unversioned("it sets one date, and the latest decision counts")
+            .summary("Give one member a later due date")
+            .access(Tokens::Allowed, Audit::None),
+        delete(EXTENSION, Person, people::remove_extension)
+            .summary("Remove a member's later due date")
+            .access(Tokens::Allowed, Audit::None),
+        get("/api/v1/me/assignments/{id}", Person, own_answers::show)
+            .summary("Get your answers and comments for an assignment"),
+        put(OWN_HAND_IN, Person, own_answers::hand_in)
+            .unversioned("it changes only the questions whose answers it names")
+            .summary("Hand in some answers, and keep the rest")
+            .access(Tokens::Allowed, Audit::None),
+        delete(OWN_HAND_IN, Person, own_answers::take_back)
+            .summary("Take back all your answers to an assignment")
+            .access(Tokens::Allowed, Audit::None),
     ]
 }

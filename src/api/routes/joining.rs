@@ -2,6 +2,7 @@
 
 use greenroom_domain::permission::Permission::{ManagePeople, Person, Public};
 use greenroom_domain::rate_policy::RateClass;
+use greenroom_formats::tables;
 use greenroom_http::router::access::{Audit, Tokens};
 use greenroom_http::router::query::PAGED;
 use greenroom_http::router::{Route, delete, get, post};
@@ -40,8 +41,15 @@ pub(super) fn table() -> Vec<Route> {
             .query(PAGED),
         post("/api/v1/groups/{id}/invitations", Person, invitations::add)
             .summary("Invite a list of people to a group")
+            .file_bytes_max(tables::FILE_BYTES_MAX)
             .rate_class(RateClass::Upload)
             .access(Tokens::Refused, Audit::Handler(&["group.invite"])),
+        post("/api/v1/groups/{id}/invitations/preview", Person, invitations::preview)
+            .summary("Preview who a list would invite")
+            .file_bytes_max(tables::FILE_BYTES_MAX)
+            .rate_class(RateClass::Write)
+            .unkeyed("it writes nothing")
+            .access(Tokens::Refused, Audit::None),
         delete("/api/v1/groups/{id}/invitations/{invitation}", Person, invitations::remove)
             .summary("Remove a person from those invited")
             .access(Tokens::Allowed, Audit::Router("group.uninvite")),

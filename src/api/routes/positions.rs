@@ -4,7 +4,6 @@ use greenroom_domain::language::Language;
 use greenroom_domain::permission::Permission::{ManageHiring, Person};
 use greenroom_domain::pipeline::PipelineStage;
 use greenroom_domain::revision::RecordKind;
-use greenroom_export::spreadsheet::XLSX_MEDIA_TYPE;
 use greenroom_http::router::access::{Audit, Tokens};
 use greenroom_http::router::query::{CURSOR, LIMIT, Parameter, STALE, count, custom, flag, text};
 use greenroom_http::router::{Route, get, post, put};
@@ -14,6 +13,7 @@ use super::BY_LANGUAGE;
 use crate::hiring::positions::{closing, export, moves, pipeline, review, screening, status};
 use crate::hiring::{agreement, decision_emails, fairness, funnel, position_answers, positions};
 use crate::mail::templates;
+use crate::spreadsheet;
 use crate::staffing::owner;
 
 const LANGUAGE: Parameter = custom("language", "Defaults to `en`", language_schema);
@@ -111,7 +111,8 @@ fn stages() -> Vec<Route> {
             .query(FILTER)
             .query(&[text("format", "Defaults to `xlsx`").one_of(&["xlsx", "csv"])])
             .query(&[LANGUAGE])
-            .responds(200, &[XLSX_MEDIA_TYPE, "text/csv"]),
+            .query(&[text("separator", "Defaults to `comma`").one_of(&["comma", "semicolon"])])
+            .responds(200, spreadsheet::MEDIA_TYPES),
         post("/api/v1/positions/{id}/pipeline/move", ManageHiring, moves::move_to)
             .summary("Move candidates to a round")
             .access(Tokens::Refused, Audit::Handler(&["candidate.status"])),
@@ -211,6 +212,6 @@ fn stage_schema() -> Value {
     json!({"type": "string", "enum": PipelineStage::ALL})
 }
 
-fn language_schema() -> Value {
+pub(super) fn language_schema() -> Value {
     json!({"type": "string", "enum": Language::ALL})
 }

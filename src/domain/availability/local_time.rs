@@ -73,8 +73,13 @@ impl Zone {
 
     /// The local date of an instant.
     pub fn date_of(&self, at: Time) -> Day {
+        self.clock_time(at).day()
+    }
+
+    /// The time whose reading in UTC is what local clocks show at an instant.
+    pub fn clock_time(&self, at: Time) -> Time {
         let offset = Timestamp::from_millisecond(at.0).map(|at| self.0.to_offset(at).seconds());
-        at.plus_ms(i64::from(offset.unwrap_or(0)) * 1_000).day()
+        at.plus_ms(i64::from(offset.unwrap_or(0)) * 1_000)
     }
 
     /// From the start of one local date to the end of another.

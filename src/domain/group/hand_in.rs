@@ -1,17 +1,28 @@
 //! Hand-ins, and the comments of coaches on them.
+//!
+//! A member's hand-in is their latest handed-in answer to each question of an assignment. Answers
+//! stay in their practices, and each practice that gives some is a round.
+
+use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::assignment::{Assignment, AssignmentState};
+use super::question_set::QuestionSet;
 use crate::band::Band;
 use crate::command_policy::Policy;
 use crate::id::{AnswerId, AssignmentId, CoachCommentId, InterviewId, PersonId};
-use crate::schema_version::{GROUPS, IDENTITY};
+use crate::schema_version::{GROUPS, IDENTITY, TERMS};
 use crate::time::Time;
 
-/// One member's hand-ins for one assignment. Each asks for a coach's time.
-pub const ROUNDS_MAX: usize = 20;
+/// One member's rounds in one assignment: three for each question of the longest.
+pub const ROUNDS_MAX: usize = 60;
+
+/// The answers that one review reports as seen: twenty each for a hundred members.
+pub const SEEN_MAX: usize = 2_000;
+
+/// The comments that one coach has saved for reuse. All are loaded with a review.
+pub const SAVED_COMMENTS_MAX: usize = 200;
 
 /// One coach's comments on one hand-in: five on each answer of the longest assignment.
 pub const COMMENTS_MAX: u32 = 100;
@@ -31,12 +42,16 @@ pub struct HandIn {
     pub assignment: AssignmentId,
     /// Its owner.
     pub person: PersonId,
+    /// The questions whose answers its owner chose. `None` for the whole practice.
+    pub chosen: Option<QuestionSet>,
     /// When it was last handed in.
     pub handed_in_at: Time,
     /// Whether it was taken back.
     pub is_withdrawn: bool,
     /// When a coach last sent a review.
     pub reviewed_at: Option<Time>,
+    /// The questions that its reviews have left out.
+    pub unseen: QuestionSet,
     /// Whether its owner has yet to open that review.
     pub is_unread: bool,
 }
@@ -54,13 +69,15 @@ pub struct HandInReader {
     pub opened_at: Time,
 }
 
-/// What one member has done for one assignment.
+/// A handed-in practice, with its part in the member's hand-in.
 #[derive(Clone, Debug)]
-pub struct Progress {
-    /// Whether they have a practice for it.
-    pub has_started: bool,
-    /// Their hand-ins that are not taken back, oldest first.
-    pub rounds: Vec<HandIn>,
+pub struct Round {
+    /// The practice.
+    pub hand_in: HandIn,
+    /// What coaches can read of it, by the position of the question.
+    pub answers: BTreeMap<usize, AnswerId>,
+    /// The questions that later rounds answer.
+    pub replaced: QuestionSet,
 }
 
 /// What a coach says, and about what.
@@ -87,6 +104,8 @@ pub struct CommentContent {
 pub struct CoachComment {
     /// Its id.
     pub id: CoachCommentId,
+    /// The practice that it is on.
+    pub interview_id: InterviewId,
     /// What it says.
     #[serde(flatten)]
     pub content: CommentContent,
@@ -127,6 +146,19 @@ pub enum HandInCommand {
     Send { interview: InterviewId },
     /// Does that for each hand-in of an assignment on which the caller has a draft.
     SendAll { assignment: AssignmentId },
+    /// Lets the group's coaches read only these answers of a finished practice.
+    SubmitAnswers { interview: InterviewId, answers: Vec<AnswerId> },
+    /// Sends the caller's drafts in all rounds of this practice's owner. Only the answers that were
+    /// seen or commented on count as reviewed.
+    SendSeen { interview: InterviewId, seen: Vec<AnswerId> },
+    /// Does that for each member on whose work the caller has a draft.
+    SendAllSeen { assignment: AssignmentId, seen: Vec<AnswerId> },
+    /// Deletes a comment that the caller has sent.
+    WithdrawComment { interview: InterviewId, comment: CoachCommentId },
+    /// Saves a text for the caller to reuse.
+    SaveComment { comment: CoachCommentId, text: String },
+    /// Deletes such a text.
+    DeleteSavedComment { comment: CoachCommentId },
 }
 
 impl HandInCommand {
@@ -140,23 +172,37 @@ impl HandInCommand {
             | Self::EditDraft { .. }
             | Self::Send { .. }
             | Self::SendAll { .. } => Policy::since(GROUPS),
+            Self::SubmitAnswers { .. }
+            | Self::SendSeen { .. }
+            | Self::SendAllSeen { .. }
+            | Self::SaveComment { .. } => Policy::since(TERMS),
+            Self::WithdrawComment { .. } | Self::DeleteSavedComment { .. } => {
+                Policy::since(TERMS).vital()
+            }
         }
     }
 }
 
-impl Progress {
-    /// How far they are.
-    pub fn state(&self) -> AssignmentState {
-        match self.rounds.last() {
-            Some(HandIn { reviewed_at: Some(_), .. }) => AssignmentState::Reviewed,
-            Some(_) => AssignmentState::HandedIn,
-            None if self.has_started => AssignmentState::Started,
-            None => AssignmentState::NotStarted,
-        }
+impl Round {
+    /// The questions that it answers.
+    pub fn questions(&self) -> QuestionSet {
+        self.answers.keys().copied().collect()
     }
 
-    /// Only the first round can be late: the others follow a coach's comments.
-    pub fn is_late(&self, assignment: &Assignment) -> bool {
-        self.rounds.first().zip(assignment.due_at).is_some_and(|(it, due)| it.handed_in_at > due)
+    /// Those whose answer no coach has reviewed.
+    pub fn unreviewed(&self) -> QuestionSet {
+        let reviewed = self.hand_in.reviewed_at.map(|_| self.questions() - self.hand_in.unseen);
+        self.questions() - reviewed.unwrap_or_default()
+    }
+
+    /// Those of them that no later round replaces.
+    pub fn waiting(&self) -> QuestionSet {
+        self.unreviewed() - self.replaced
+    }
+
+    /// Their number. A round that answers only a harder question waits as one.
+    pub fn waiting_count(&self) -> u32 {
+        let is_extra = self.answers.is_empty() && self.hand_in.chosen.is_none();
+        self.waiting().len() + u32::from(is_extra && self.hand_in.reviewed_at.is_none())
     }
 }

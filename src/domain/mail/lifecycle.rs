@@ -6,8 +6,8 @@
 use serde::{Deserialize, Serialize};
 
 use super::{
-    ACCOUNT_INVITATION, ASSIGNMENT_REMINDER, EmailState, HAND_IN_REVIEWED, PASSWORD_FORGOT,
-    PASSWORD_RESET,
+    ACCOUNT_INVITATION, ASSIGNMENT_REMINDER, ASSIGNMENT_SET, EmailState, HAND_IN_REVIEWED,
+    PASSWORD_FORGOT, PASSWORD_RESET,
 };
 use crate::appointment::invitation::EmailKind;
 use crate::joining::ADDRESS_CONFIRMATION;
@@ -60,7 +60,7 @@ impl Topic {
             (
                 _,
                 ALERT_EVENT | PASSWORD_FORGOT | ADDRESS_CONFIRMATION | ASSIGNMENT_REMINDER
-                | HAND_IN_REVIEWED,
+                | ASSIGNMENT_SET | HAND_IN_REVIEWED,
             ) => Topic::Automatic,
             (_, crate::sign_in_method::LINK_EMAIL) => Topic::Automatic,
             _ => Topic::Other,

@@ -20,7 +20,7 @@ pub use addresses::deliverable;
 pub use external_ids::with_ids;
 use greenroom_domain::limit::PEOPLE_MAX;
 pub use headings::ColumnField;
-pub use list::{ListColumn, ListLine, ListOptions, PeopleList};
+pub use list::{ListColumn, ListLine, ListOptions, ListPurpose, PeopleList};
 pub use person::ListedPerson;
 pub use preview::{ColumnChoice, ColumnOption, HiddenRows};
 pub(crate) use reader::ListReader;
@@ -33,7 +33,7 @@ use super::Sheet;
 ///
 /// A message for the user, if the file is no list or exceeds a limit.
 pub fn from_bytes(bytes: &[u8], options: &ListOptions) -> Result<PeopleList, String> {
-    ListReader { options, people_max: PEOPLE_MAX }.bytes(bytes).map_err(|why| why.detail)
+    reader(options).bytes(bytes).map_err(|why| why.detail)
 }
 
 /// Reads pasted or decoded text.
@@ -42,7 +42,7 @@ pub fn from_bytes(bytes: &[u8], options: &ListOptions) -> Result<PeopleList, Str
 ///
 /// A message for the user, if the text is no list or exceeds a limit.
 pub fn from_text(text: &str, options: &ListOptions) -> Result<PeopleList, String> {
-    ListReader { options, people_max: PEOPLE_MAX }.text(text).map_err(|why| why.detail)
+    reader(options).text(text).map_err(|why| why.detail)
 }
 
 /// Reads the sheet that has addresses.
@@ -51,5 +51,9 @@ pub fn from_text(text: &str, options: &ListOptions) -> Result<PeopleList, String
 ///
 /// A message for the user, if the sheet does not exist or exceeds a limit.
 pub fn from_sheets(sheets: &[Sheet], options: &ListOptions) -> Result<PeopleList, String> {
-    ListReader { options, people_max: PEOPLE_MAX }.sheets(sheets).map_err(|why| why.detail)
+    reader(options).sheets(sheets).map_err(|why| why.detail)
+}
+
+fn reader(options: &ListOptions) -> ListReader<'_> {
+    ListReader { options, purpose: ListPurpose::Import, people_max: PEOPLE_MAX }
 }

@@ -101,7 +101,8 @@ pub(crate) fn interview_rows(
     interview: &str,
     counts: &mut DeletionCounts,
 ) -> Result<(), Fault> {
-    delete_owned(db, Owner::Interview, "interview", interview, counts)?;
+    let delete_rows = || delete_owned(db, Owner::Interview, "interview", interview, counts);
+    super::groups::receipts::deleting(db, interview, delete_rows)?;
     hiring::of_interview(db, interview)?;
     delete(db, "member", "interview", interview, &mut DeletionCounts::new())?;
     // The idempotency records of all frames in this room.

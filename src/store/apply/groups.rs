@@ -2,7 +2,11 @@
 
 pub(super) mod assignments;
 mod comments;
+mod deletion;
 pub(super) mod hand_ins;
+pub(super) mod members;
+pub(super) mod receipts;
+mod saved_comments;
 
 use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::error_key::ErrorKey;
@@ -14,7 +18,7 @@ use greenroom_domain::permission::{AccessRequest, GroupPermission, may};
 use greenroom_domain::person::Person;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::IDENTITY;
-use greenroom_domain::schema_version::{DELETION_DATES, GROUPS};
+use greenroom_domain::schema_version::{DELETION_DATES, GROUPS, TERMS};
 use greenroom_domain::search::fold;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
@@ -57,7 +61,12 @@ pub(super) fn apply(
         GroupCommand::SetCoaches { group, coaches } => {
             set_coaches(db, envelope, managed(group)?.id, coaches)?;
         }
-        GroupCommand::Leave { group, person } => leave(db, envelope, *group, *person)?,
+        GroupCommand::Leave { group, person } => members::leave(db, envelope, *group, *person)?,
+        GroupCommand::Restore { group, person } => members::restore(db, envelope, *group, *person)?,
+        GroupCommand::Extend { assignment, person, due_at } => {
+            members::extend(db, &caller(db, envelope)?, *assignment, *person, *due_at)?;
+        }
+        GroupCommand::Delete { group } => deletion::delete(db, managed(group)?.id)?,
     }
     Ok(CommandOutcome::Done)
 }
@@ -68,9 +77,7 @@ pub(super) fn admit(db: &Connection, at: Time, group: &Group, person: &Person) -
         return Ok(());
     }
     group.check_address(person.shown_email())?;
-    group.check_seat(groups::member_count(db, group.id)?)?;
-    super::joining::invitations::joined(db, group.id, person)?;
-    insert(db, at, group.id, person, GroupRole::Member)
+    members::seat(db, at, group, person)
 }
 
 /// Keeps rosters in order after a change of name.
@@ -81,6 +88,13 @@ pub(super) fn renamed(db: &Connection, person: &Person) -> ApplyResult<()> {
         db.prepare_cached(&format!(
             "UPDATE group_member SET sort_name = ?2{mark} WHERE person = ?1 AND sort_name <> ?2"
         ))?
+        .execute(params![person.id, fold(person.own_name())])?;
+    }
+    if version >= TERMS {
+        db.prepare_cached(
+            "UPDATE former_member SET sort_name = ?2, is_renamed = 1
+             WHERE person = ?1 AND sort_name <> ?2",
+        )?
         .execute(params![person.id, fold(person.own_name())])?;
     }
     Ok(())
@@ -212,25 +226,4 @@ fn set_coaches(
         }
     }
     Ok(audit::record(db, envelope, "group.coaches", group)?)
-}
-
-fn leave(
-    db: &Connection,
-    envelope: &Envelope,
-    group: GroupId,
-    person: PersonId,
-) -> ApplyResult<()> {
-    let by = caller(db, envelope)?;
-    let action = if by.id == person { GroupPermission::Practise } else { GroupPermission::Coach };
-    groups::permitted(db, &by, group, action)??;
-    let remove = "DELETE FROM group_member WHERE person = ?1 AND group_id = ?2 AND NOT is_coach";
-    if db.execute(remove, params![person, group])? == 0 {
-        return Err(Refusal::not_found("member").into());
-    }
-    db.execute(
-        "UPDATE hand_in SET withdrawn_at = ?3 WHERE person = ?1 AND withdrawn_at IS NULL
-         AND assignment IN (SELECT id FROM assignment WHERE group_id = ?2)",
-        params![person, group, envelope.at.0],
-    )?;
-    Ok(())
 }

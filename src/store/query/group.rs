@@ -3,15 +3,18 @@
 pub mod assignment;
 pub mod comment;
 pub mod hand_in;
+pub mod receipt;
 pub mod roster;
+pub mod table;
+pub mod wording;
 
 use greenroom_domain::group::{Group, GroupRole};
 use greenroom_domain::id::{GroupId, PersonId};
 use greenroom_domain::permission::{AccessRequest, GroupAccess, GroupPermission, may};
 use greenroom_domain::person::Person;
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::schema_version::GROUPS;
-use rusqlite::types::Type;
+use greenroom_domain::schema_version::{GROUPS, TERMS};
+use rusqlite::types::{FromSql, Type};
 use rusqlite::{Connection, Params, Row, params};
 use serde::de::DeserializeOwned;
 
@@ -67,6 +70,11 @@ pub fn may_coach(db: &Connection, person: &Person) -> Result<bool, Fault> {
 
 /// Whether a person is in a group, or has handed something in to one that they have left.
 pub fn takes_part(db: &Connection, person: PersonId) -> Result<bool, Fault> {
+    let receipts = "SELECT 1 FROM hand_in_receipt WHERE person = ?1";
+    if has_terms(db)? && db.prepare_cached(receipts)?.exists([person])? {
+        return Ok(true);
+    }
+
     let sql = "SELECT 1 FROM group_member WHERE person = ?1
                UNION ALL SELECT 1 FROM hand_in WHERE person = ?1 LIMIT 1";
     Ok(!rows(db, sql, [person], |_| Ok(()))?.is_empty())
@@ -125,13 +133,22 @@ fn read(row: &Row<'_>) -> rusqlite::Result<Group> {
         domains: json(row, "domains")?,
         link_generation: row.get("link_generation")?,
         link_open: row.get("link_open")?,
-        link_accounts: match row.get("link_accounts") {
-            // Earlier schema versions have no such column.
-            Err(rusqlite::Error::InvalidColumnName(_)) => 0,
-            count => count?,
-        },
+        link_accounts: added_column(row, "link_accounts")?,
         archived_at: optional_time(row, "archived_at")?,
     })
+}
+
+/// A column that earlier schema versions lack.
+fn added_column<T: FromSql + Default>(row: &Row<'_>, column: &str) -> rusqlite::Result<T> {
+    match row.get(column) {
+        Err(rusqlite::Error::InvalidColumnName(_)) => Ok(T::default()),
+        value => value,
+    }
+}
+
+/// Whether the schema has receipts, extensions, former members and saved comments.
+pub(crate) fn has_terms(db: &Connection) -> Result<bool, Fault> {
+    Ok(schema_version::current(db)? >= TERMS)
 }
 
 fn json<T: DeserializeOwned>(row: &Row<'_>, column: &str) -> rusqlite::Result<T> {

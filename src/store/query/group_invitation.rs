@@ -1,9 +1,11 @@
 //! Queries for the people whom a coach has invited to a group.
 
 use greenroom_domain::id::{GroupId, PersonId};
-use greenroom_domain::joining::{EMAILS_PER_MAILBOX_MAX, INVITATION_MS, INVITATIONS_MAX, Invitee};
+use greenroom_domain::joining::{
+    DAY_MS, EMAILS_PER_MAILBOX_MAX, INVITATION_MS, INVITATIONS_MAX, Invitee,
+};
 use greenroom_domain::mail::EmailState;
-use greenroom_domain::schema_version::GROUPS;
+use greenroom_domain::schema_version::{GROUPS, TERMS};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, Params, params};
 use uuid::Uuid;
@@ -75,7 +77,10 @@ pub fn expired(db: &Connection, now: Time) -> Result<Vec<Uuid>, Fault> {
         "SELECT id FROM group_invitation WHERE (is_listed = 0 OR is_listed = 1 AND invited_at < ?1)
          AND (is_listed OR NOT {IS_HELD}) ORDER BY +id LIMIT ?2"
     );
-    ids(db, &sql, [now.plus_ms(-INVITATION_MS).0, INVITATIONS_MAX as i64])
+
+    // Older nodes keep them for 90 days, and all nodes must have the same rows.
+    let kept_ms = if schema_version::current(db)? < TERMS { 90 * DAY_MS } else { INVITATION_MS };
+    ids(db, &sql, [now.plus_ms(-kept_ms).0, INVITATIONS_MAX as i64])
 }
 
 fn ids(db: &Connection, sql: &str, values: impl Params) -> Result<Vec<Uuid>, Fault> {

@@ -70,5 +70,5 @@ pub(crate) const STATE: &[Migration] = migrations! {
     "0030_screening": "screening, phone and on-site rounds, days off, notes in emails",
     "0031_languages": "languages of people, positions, email templates and consent texts",
     "0032_deletion_and_identity":
-        "deletion dates, privacy details, guarded saves, proven addresses, session limits",
+        "deletion dates, privacy details, guarded saves, proven addresses, session limits, receipts",
 };

@@ -1,4 +1,5 @@
 //! The tables of groups. What is handed in, and each comment on it, goes with its practice.
+//! A receipt stays until its member is erased, or its group deleted.
 
 use super::{About, PERSON, Table, record, table};
 use super::{Clock::*, Erasure::*, Export::*, Owner::*, Text::*};
@@ -17,10 +18,35 @@ pub(super) const GROUPS: &[Table] = &[
          FROM group_member AS m JOIN coaching_group AS g ON g.id = m.group_id WHERE m.person = ?1",
         ),
     ),
+    table("former_member", &[PERSON])
+        .times(&[Past("joined_at left_at")])
+        .texts(&[Own("sort_name"), Structured("was_removed")])
+        .export(Query(
+            "former-groups",
+            "SELECT g.id, g.name, m.joined_at, m.left_at, m.was_removed
+         FROM former_member AS m JOIN coaching_group AS g ON g.id = m.group_id WHERE m.person = ?1",
+        )),
     table("assignment", &[]).times(&[Fixed("due_at"), Past("created_at reminded_at")]).texts(&[
         Redacted("title note", About::Group("group_id"), None),
-        Verbatim("questions rubrics"),
+        Verbatim("questions rubrics earlier_wordings ad"),
     ]),
+    table("announcement_usage", &[PERSON])
+        .times(&[Day("day")])
+        .texts(&[Structured("announced")])
+        .export(Internal),
+    table("assignment_extension", &[PERSON])
+        .times(&[Fixed("due_at")])
+        .export(Rows("extensions", "assignment")),
+    record("hand_in_receipt", &[PERSON])
+        .times(&[Past("first_handed_in_at answered_at reviewed_at")])
+        .texts(&[Structured("answered reviewed readable taken_back waiting practice gone")])
+        .export(Query(
+            "hand-in-receipts",
+            "SELECT r.assignment, a.title, r.first_handed_in_at, r.answered_at, r.reviewed_at,
+             (SELECT sum(r.answered >> key & 1) FROM json_each(a.questions)) AS questions_answered,
+             r.gone FROM hand_in_receipt AS r JOIN assignment AS a ON a.id = r.assignment
+         WHERE r.person = ?1 ORDER BY r.assignment",
+        )),
     table("assigned_practice", &[Interview, PERSON]).export(Query(
         "assignments",
         "SELECT p.interview, a.id, a.title, a.note, a.due_at FROM assigned_practice AS p
@@ -28,12 +54,13 @@ pub(super) const GROUPS: &[Table] = &[
     )),
     record("hand_in", &[Interview, PERSON])
         .times(&[Past("handed_in_at withdrawn_at reviewed_at")])
+        .texts(&[Structured("chosen unseen is_suspended")])
         .export(Rows("hand-ins", "handed_in_at")),
     table("hand_in_reader", &[Interview]).times(&[Past("at")]).erasure(&[Clear("by")]).export(
         Query(
             "hand-in-readers",
             "SELECT interview, by, at FROM hand_in_reader
-         WHERE by = ?1 OR interview IN (SELECT interview FROM hand_in WHERE person = ?1)
+         WHERE by = ?1 OR interview IN (SELECT id FROM interview WHERE owner = ?1)
          ORDER BY at",
         ),
     ),
@@ -44,7 +71,7 @@ pub(super) const GROUPS: &[Table] = &[
         .export(Query(
             "coach-comments",
             "SELECT * FROM coach_comment
-         WHERE by = ?1 OR interview IN (SELECT interview FROM hand_in WHERE person = ?1)
+         WHERE by = ?1 OR interview IN (SELECT id FROM interview WHERE owner = ?1)
          ORDER BY id",
         )),
     // A hold keeps the text of a draft that is changed or deleted (`held_versions`).
@@ -52,4 +79,5 @@ pub(super) const GROUPS: &[Table] = &[
         .times(&[Past("at")])
         .texts(&[Redacted("text", About::Interview("interview"), Some("by"))])
         .export(Rows("comment-drafts", "id")),
+    table("saved_comment", &[PERSON]).texts(&[Own("text")]).export(Rows("saved-comments", "id")),
 ];

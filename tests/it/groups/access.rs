@@ -72,16 +72,21 @@ async fn only_the_groups_coach_reads_an_answer_and_only_while_it_is_handed_in() 
     };
     assert_eq!(found_by(&class.coach).await, [""; 0]);
     hand_in(&member, &practice).await.ok(200);
-    let open = [by_question, class.assignment_path("/roster"), path(&practice, "/hand-in")];
+    let open = [
+        by_question,
+        class.assignment_path("/roster"),
+        class.group_path("/table"),
+        path(&practice, "/hand-in"),
+    ];
     assert_eq!(found_by(&class.coach).await, open);
     for other in [&org.admin, &classmate, &Class::new(org).await.coach] {
         assert_eq!(found_by(other).await, [""; 0]);
-        other.api.get(&open[2]).await.refused(404, "not_found");
-        other.api.delete(&open[2]).await.refused(404, "not_found");
+        other.api.get(&open[3]).await.refused(404, "not_found");
+        other.api.delete(&open[3]).await.refused(404, "not_found");
         let comments = path(&practice, "/hand-in/comments");
         other.api.post(&comments, json!({"text": "Hi"})).await.refused(404, "not_found");
     }
-    member.api.delete(&open[2]).await.ok(204);
+    member.api.delete(&open[3]).await.ok(204);
     assert_eq!(found_by(&class.coach).await, [""; 0]);
 }
 

@@ -1,9 +1,15 @@
 //! An assignment's questions and key points, changing it, and its reminder.
 
+use greenroom_domain::schema_version::TERMS;
+use greenroom_store::schema::NEWEST;
 use serde_json::{Value, json};
 
-use super::{Class, OWN_ASSIGNMENTS, PRACTICES, answer_first, coach, list, pick, with_hand_in};
-use crate::fixtures::{ANSWER, path};
+use super::{
+    Class, OWN_ASSIGNMENTS, PRACTICES, answer_first, answer_id, coach, hand_in, list, pick,
+    with_hand_in,
+};
+use crate::api::{Reply, text};
+use crate::fixtures::{ANSWER, QUESTIONS, path};
 use crate::hiring::{kit, publish};
 use crate::job_ads::{AD, column};
 use crate::org::{Org, Person, shared};
@@ -12,6 +18,20 @@ use crate::org::{Org, Person, shared};
 async fn points(person: &Person, practice: &Value) -> Vec<String> {
     let review = person.api.get(&path(practice, "/review")).await.ok(200);
     column(&review["answers"][0]["points"], "text")
+}
+
+async fn revise(class: &Class, mut body: Value) -> Reply {
+    body["title"] = json!("Revised");
+    class.coach.api.put(&class.assignment_path(""), body).await
+}
+
+fn own(point: &str) -> Value {
+    json!({"source": "own", "points": [point]})
+}
+
+fn key_points_path(practice: &Value) -> String {
+    let question = text(&practice["questions"][0]["question_id"]);
+    path(practice, &format!("/questions/{question}/key-points"))
 }
 
 #[tokio::test]
@@ -88,4 +108,159 @@ async fn a_reminder_shows_without_a_mail_server_and_is_not_repeated_that_day() {
     assert!(sent["next_reminder_at"].is_string() && sent["sends_email"] == false, "{sent}");
     assert!(list(&member, OWN_ASSIGNMENTS).await[0]["reminded_at"].is_string());
     class.coach.api.post(&reminder, json!({})).await.refused(409, "conflict.state");
+}
+
+#[tokio::test]
+async fn answers_and_running_practices_count_after_a_rewording() {
+    let (class, member, _) = with_hand_in(shared().await).await;
+    let running = class.answer(&member, &[(1, "I waited.")]).await;
+    for texts in [["Why rye?", "Why oats?"], ["Why spelt?", "Why oats?"]] {
+        let saved = revise(&class, json!({"questions": texts})).await.ok(200);
+        assert_eq!(saved["key_points"], class.assignment["key_points"]);
+    }
+
+    hand_in(&member, &running).await.ok(200);
+    assert_eq!(class.cell(&["answered", "complete"]).await, json!([2, true]));
+    assert_eq!(class.practise(&member, ANSWER).await["questions"][0]["text"], "Why spelt?");
+
+    for (texts, field) in [
+        (json!(["Why spelt?"]), "questions"),
+        (json!(["Why oats?", "Why spelt?"]), "questions[0]"),
+        (json!(["Why spelt?", "Why rye?"]), "questions[1]"),
+        (json!(["Why corn?", "why corn"]), "questions[1]"),
+        (json!([" ", "Why oats?"]), "questions[0]"),
+    ] {
+        let refused = revise(&class, json!({"questions": texts, "note": "Refused"})).await;
+        assert_eq!(refused.wrong_fields("input.invalid"), [field], "{texts}");
+    }
+    assert_eq!(list(&member, OWN_ASSIGNMENTS).await[0]["note"], "");
+}
+
+#[tokio::test]
+async fn rewording_is_bounded_and_going_back_is_always_possible() {
+    let mut class = Class::new(shared().await).await;
+    let texts = |turn| (0..20).map(|n| format!("Why {n} of {turn}?")).collect::<Vec<_>>();
+    class.assignment = class.assign(json!({"title": "Long", "questions": texts(0)})).await.ok(201);
+    for turn in 1..=5 {
+        revise(&class, json!({"questions": texts(turn)})).await.ok(200);
+    }
+
+    let refused = revise(&class, json!({"questions": texts(6)})).await;
+    assert_eq!(refused.wrong_fields("input.invalid"), ["questions"]);
+    revise(&class, json!({"questions": texts(0)})).await.ok(200);
+}
+
+#[tokio::test]
+async fn only_a_shared_ad_is_stored_and_it_stays_until_it_is_removed() {
+    let org = shared().await;
+    let mut class = Class::new(org).await;
+    let member = class.member(org).await;
+    class.assignment = class.assign(json!({"title": "Private", "ad": AD})).await.ok(201);
+
+    for (change, ad) in [
+        (json!({}), None),
+        (json!({"shared_ad": "Bäcker gesucht"}), Some("Bäcker gesucht")),
+        (json!({}), Some("Bäcker gesucht")),
+        (json!({"shared_ad": " "}), None),
+    ] {
+        revise(&class, change).await.ok(200);
+        let work = member.api.get(&class.own_path("")).await.ok(200);
+        assert_eq!(work["assignment"]["ad"].as_str(), ad);
+    }
+}
+
+#[tokio::test]
+async fn the_coach_decides_on_key_points_also_in_a_retry() {
+    let org = shared().await;
+    let mut class = Class::new(org).await;
+    let member = class.member(org).await;
+    let start = async |body| {
+        answer_first(&member.api, &member.api.post(PRACTICES, body).await.ok(201), ANSWER).await
+    };
+    let alone = json!({"style": "coached", "questions": ["Why rye?"]});
+    member.api.put(&key_points_path(&start(alone.clone()).await), own("I spoke.")).await.ok(200);
+
+    let body = json!({"title": "Rye", "questions": ["Why rye?"], "key_points": [own("I baked.")]});
+    class.assignment = class.assign(body).await.ok(201);
+    let practice = class.practise(&member, ANSWER).await;
+    let route = key_points_path(&practice);
+    member.api.get(&route).await.ok(200);
+    member.api.put(&route, own("I spoke.")).await.refused(409, "conflict.state");
+    let review = member.api.get(&path(&practice, "/review")).await.ok(200);
+    let shown = pick(&review["answers"][0], &["can_choose_points", "points_source"]);
+    assert_eq!(shown, json!([false, null]));
+
+    revise(&class, json!({"key_points": [own("I milled.")]})).await.ok(200);
+    let answer = json!({"interview_id": practice["id"], "answer_id": answer_id(&practice)});
+    let retry = start(json!({"style": "coached", "retry": answer})).await;
+    member.api.put(&key_points_path(&retry), own("I spoke.")).await.refused(409, "conflict.state");
+
+    assert_eq!(points(&member, &practice).await, ["I baked."]);
+    assert_eq!(points(&member, &retry).await, ["I milled."]);
+    assert_eq!(points(&member, &start(alone).await).await, ["I spoke."]);
+}
+
+#[tokio::test]
+async fn a_copy_takes_the_content_to_a_group_of_the_same_coach() {
+    let org = shared().await;
+    let class = Class::new(org).await;
+    let change = json!({"note": "Be brief", "shared_ad": AD, "key_points": [null, own("I baked.")],
+        "due_at": "2098-01-01T00:00:00Z"});
+    let original = revise(&class, change).await.ok(200);
+    class.change(json!({"archived": true})).await.ok(200);
+
+    let api = &class.coach.api;
+    let copies = class.assignment_path("/copies");
+    let next = api.post(super::GROUPS, json!({"name": "Autumn"})).await.ok(201);
+    let copy = api.post(&copies, json!({"group_id": next["id"]})).await.ok(201);
+    let content = ["title", "note", "ad", "style", "questions", "key_points"];
+    assert_eq!(pick(&copy, &content), pick(&original, &content));
+    assert_eq!(pick(&copy, &["group_id", "due_at"]), json!([next["id"], null]));
+
+    let other = Class::new(org).await;
+    for caller in [api, &other.coach.api] {
+        let body = json!({"group_id": other.group["id"]});
+        caller.post(&copies, body).await.refused(404, "not_found");
+    }
+}
+
+#[tokio::test]
+async fn a_coach_can_email_twenty_assignments_a_day_even_if_they_are_deleted() {
+    let org = shared().await;
+    let mut class = Class::new(org).await;
+    let member = class.member(org).await;
+    let body = json!({"title": "More", "questions": ["Why rye?"], "email_to": [member.id]});
+
+    // The count may start again at midnight.
+    for sent in 0..=40 {
+        let reply = class.assign(body.clone()).await;
+        if sent >= 20 && reply.status != 201 {
+            assert_eq!(reply.wrong_fields("input.invalid"), ["email_to"]);
+            assert_eq!(list(&member, OWN_ASSIGNMENTS).await.len(), 1);
+            return;
+        }
+        class.assignment = reply.ok(201);
+        class.coach.api.delete(&class.assignment_path("")).await.ok(204);
+    }
+    panic!("no assignment was refused");
+}
+
+#[tokio::test]
+async fn a_plain_assignment_works_before_the_upgrade_is_finalized() {
+    let org = Org::start().await;
+    for _ in TERMS..=NEWEST {
+        let undo = "/api/v1/admin/upgrade/undo";
+        org.admin.api.post(undo, json!({"accept_loss": true})).await.ok(200);
+    }
+    let class = Class::new(&org).await;
+    let api = &class.coach.api;
+
+    let with_ad = |ad| json!({"title": "Next", "questions": QUESTIONS[..1], "shared_ad": ad});
+    class.assign(with_ad("")).await.ok(201);
+    class.assign(with_ad(AD)).await.refused(409, "conflict.state");
+    revise(&class, json!({"shared_ad": AD})).await.refused(409, "conflict.state");
+
+    revise(&class, json!({"note": "Be brief"})).await.ok(200);
+    api.post(&class.assignment_path("/reminder"), json!({"email_to": []})).await.ok(200);
+    api.delete(&class.assignment_path("")).await.ok(204);
 }

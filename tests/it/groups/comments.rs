@@ -39,7 +39,7 @@ async fn a_draft_is_its_authors_until_it_is_sent_and_then_never_changes() {
 }
 
 #[tokio::test]
-async fn drafts_are_sent_together_and_offered_for_reuse() {
+async fn drafts_are_sent_together_and_only_saved_ones_are_offered_for_reuse() {
     let org = shared().await;
     let (class, _, _) = with_hand_in(org).await;
     for (words, is_taken_back) in [("Slower", false), ("Slower", false), ("Louder", true)] {
@@ -54,11 +54,44 @@ async fn drafts_are_sent_together_and_offered_for_reuse() {
     class.coach.api.post(&class.assignment_path("/send"), json!({})).await.ok(204);
     let counts = json!({"members": 4, "handed_in": 3, "to_review": 1});
     assert_eq!(pick(&class.roster("").await, &["drafts", "counts"]), json!([0, counts]));
-    let reusable = list(&class.coach, "/api/v1/me/coach-comments").await;
-    assert_eq!(
-        reusable,
-        [json!({"text": "Slower", "uses": 2}), json!({"text": "Louder", "uses": 1})]
-    );
+
+    let route = "/api/v1/me/coach-comments";
+    assert!(list(&class.coach, route).await.is_empty());
+    let saved = class.coach.api.post(route, json!({"text": "Slower"})).await.ok(201);
+    class.coach.api.post(route, json!({"text": "Slower"})).await.ok(201);
+    let expected = json!({"id": saved["id"], "text": "Slower", "uses": 2});
+    assert_eq!(list(&class.coach, route).await, [expected]);
+
+    let one = format!("{route}/{}", text(&saved["id"]));
+    let member = class.member(org).await;
+    assert_eq!(member.api.post(route, json!({"text": "Mine"})).await.status, 403);
+    org.admin.api.delete(&one).await.refused(404, "not_found");
+    class.coach.api.delete(&one).await.ok(204);
+    assert!(list(&class.coach, route).await.is_empty());
+}
+
+#[tokio::test]
+async fn only_its_author_withdraws_a_sent_comment_and_its_grade_goes_too() {
+    let org = shared().await;
+    let (class, member, practice) = with_hand_in(org).await;
+    let colleague = coach(org, "candidate").await;
+    class.set_coaches(&[&class.coach, &colleague]).await.ok(204);
+    let band =
+        async || list(&member, "/api/v1/me/questions?view=answered").await[0]["best_band"].clone();
+    let before = band().await;
+
+    let grade = json!({"text": "See me", "answer_id": answer_id(&practice), "band": "rethink"});
+    let comment = class.draft(&practice, grade).await.ok(201);
+    class.send(&practice).await.ok(204);
+    assert_ne!(band().await, before);
+
+    let withdraw = draft_path(&practice, &comment) + "/withdraw";
+    for other in [&colleague, &member] {
+        other.api.post(&withdraw, json!({})).await.refused(404, "not_found");
+    }
+    class.coach.api.post(&withdraw, json!({})).await.ok(204);
+    assert_eq!(coaching(&member, &practice).await["comments"], json!([]));
+    assert_eq!(band().await, before);
 }
 
 #[tokio::test]

@@ -60,8 +60,9 @@ async fn only_confirmed_members_get_reminders_and_reviews() {
     let remind = format!("/api/v1/assignments/{}/reminder", text(&set["id"]));
     admin.post(&remind, json!({})).await.ok(200);
     forgot(&org, &ann.email).await;
+    let work = format!("/assignments/{}/work", text(&set["id"]));
     let reminder = email(&smtp, &ann.email, "Week one").await;
-    assert!(reminder.contains("19:00") && reminder.contains("/practise"), "{reminder}");
+    assert!(reminder.contains("19:00") && reminder.contains(&work), "{reminder}");
     email(&smtp, &ann.email, "/reset-password#").await;
     assert_eq!(smtp.emails_to(&bo.email).len(), 1);
 
@@ -72,8 +73,8 @@ async fn only_confirmed_members_get_reminders_and_reviews() {
     ann.api.put(&hand_in, json!({})).await.ok(200);
     admin.post(&format!("{hand_in}/comments"), json!({"text": "Too vague"})).await.ok(201);
     admin.post(&format!("{hand_in}/send"), json!({})).await.ok(204);
-    let review = email(&smtp, &ann.email, &format!("/reports/{}", fixtures::id(&practice))).await;
-    assert!(!review.contains("Too vague"), "{review}");
+    let review = email(&smtp, &ann.email, "has reviewed").await;
+    assert!(review.contains(&work) && !review.contains("Too vague"), "{review}");
 
     for status in [204, 204, 409] {
         assert_eq!(bo.api.post("/api/v1/me/email/confirmation", json!({})).await.status, status);
@@ -108,4 +109,39 @@ async fn listed_people_get_their_own_link_once_and_the_coach_sees_a_bounce() {
     })
     .await;
     assert_eq!(smtp.emails_to("ann@example.org").len(), 1);
+}
+
+#[tokio::test]
+async fn assignment_emails_go_to_the_people_shown_with_their_own_due_date() {
+    let (org, smtp) = with_mail().await;
+    let class = Class::of(&org).await;
+    let admin = &org.admin.api;
+    let ann = class.join("ann@example.org").await;
+    let bo = class.join("bo@example.org").await;
+    confirm(&smtp, &ann).await;
+    class.invite("Cy Park\tcy@example.org").await.ok(200);
+
+    let recipients = format!("{}/recipients", class.path);
+    let shown = admin.get(&recipients).await.ok(200);
+    let reasons = [0, 1, 2].map(|n| &shown["people"][n]["left_out"]);
+    assert_eq!(json!(reasons), json!([null, "unconfirmed", "not_joined"]));
+    assert_eq!(ann.api.get(&recipients).await.status, 403);
+    confirm(&smtp, &bo).await;
+
+    let assignments = format!("{}/assignments", class.path);
+    admin.post(&assignments, json!({"title": "Quiet", "questions": ["Why?"]})).await.ok(201);
+    let body = json!({"title": "Week one", "questions": ["Why this job?"],
+        "due_at": "2035-06-15T10:00:00Z", "email_to": [ann.id, org.admin.id]});
+    let set = admin.post(&assignments, body).await.ok(201);
+    let page = format!("/assignments/{}", text(&set["id"]));
+    let new = email(&smtp, &ann.email, "New assignment: Week one").await;
+    assert!(new.contains("10:00") && new.contains(&format!("{page}/work")), "{new}");
+
+    let later = json!({"due_at": "2035-06-20T11:45:00Z"});
+    admin.put(&format!("/api/v1{page}/extensions/{}", bo.id), later).await.ok(204);
+    admin.post(&format!("/api/v1{page}/reminder"), json!({"email_to": [bo.id]})).await.ok(200);
+    assert!(email(&smtp, &bo.email, "reminds you").await.contains("11:45"));
+
+    let counts = [&ann, &bo, &org.admin].map(|person| smtp.emails_to(&person.email).len());
+    assert_eq!(counts, [2, 2, 0]);
 }

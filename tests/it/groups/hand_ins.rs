@@ -55,7 +55,7 @@ async fn work_can_be_taken_back_handed_in_late_and_deleted() {
     class.comment(&practice, "Sent").await;
     class.draft(&practice, json!({"text": "Unsent"})).await.ok(201);
     member.api.delete(&path(&practice, "")).await.ok(204);
-    assert_eq!(row().await, json!(["not_started", false, 0]));
+    assert_eq!(row().await, json!(["reviewed", true, 0]));
 }
 
 #[tokio::test]

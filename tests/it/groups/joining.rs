@@ -253,9 +253,7 @@ async fn typed_address_is_marked_in_every_list_and_gets_no_role() {
     admin.put(&coach, json!({})).await.refused(409, "conflict.state");
 
     let roster = format!("/api/v1/assignments/{}/roster", text(&work["id"]));
-    assert!(
-        admin.get(&roster.replace("roster", "export")).await.text().trim_end().ends_with(",0,Yes")
-    );
+    assert!(admin.get(&roster.replace("roster", "export")).await.text().contains(",0,Yes,"));
     let search = format!("/api/v1/search?q={}", member.email);
     for list in [person, roster, search, format!("{}/members", class.path)] {
         assert!(admin.get(&list).await.text().contains(r#""email_unconfirmed":true"#), "{list}");

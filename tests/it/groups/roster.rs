@@ -56,7 +56,12 @@ async fn the_csv_has_completion_and_neither_grades_nor_formulas() {
     member.api.patch("/api/v1/me", json!({"display_name": "=1+1"})).await.ok(200);
     let csv = class.coach.api.get(&class.assignment_path("/export")).await.text().replace('"', "");
     let at = text(&class.row(&["handed_in_at"]).await[0])[..16].replace('T', " ");
-    let row = format!("'=1+1,{},Week 1,Handed in,{at},,1", member.email);
+    let row = format!("'=1+1,{},Week 1,Handed in,{at},,1,", member.email);
     let lines: Vec<&str> = csv.trim_start_matches('\u{feff}').lines().collect();
-    assert_eq!(lines, ["Name,Email,Assignment,Status,First handed in (UTC),Late,Rounds", &row]);
+    let header = "Name,Email,Assignment,Status,First handed in (UTC),Late,Rounds,\
+        Email not confirmed,Questions answered,Questions in total,Completed (UTC),Due (UTC),\
+        Extended to (UTC),Last reviewed (UTC),Notes,Membership,Invited (UTC),Joined (UTC),\
+        Left or removed (UTC)";
+    assert_eq!((lines[0], lines.len()), (header, 2));
+    assert!(lines[1].starts_with(&format!("{row},1,2,,2099-01-08 17:00,,,,Member,,")), "{csv}");
 }

@@ -37,3 +37,27 @@ async fn a_downgrade_warns_of_the_loss_and_keeps_the_practices() {
     admin.post("/api/v1/admin/upgrade/finalize", json!({})).await.ok(200);
     admin.post(GROUPS, json!({"name": "Autumn"})).await.ok(201);
 }
+
+#[tokio::test]
+async fn stored_rounds_get_the_receipts_that_they_would_have_had() {
+    let org = Org::start().await;
+    let (class, member, first) = with_hand_in(&org).await;
+    class.comment(&first, "Sent").await;
+    let hidden = class.round(&member, &[(0, "I asked."), (1, "I waited.")]).await;
+    class.send(&class.round(&member, &[(1, "I waited a day.")]).await).await.ok(204);
+    class.send(&class.handed_in(&class.member(&org).await, ANSWER).await).await.ok(204);
+    let before = class.table("").await;
+
+    for _ in schema_version::TERMS..=NEWEST {
+        org.admin
+            .api
+            .post("/api/v1/admin/upgrade/undo", json!({"accept_loss": true}))
+            .await
+            .ok(200);
+    }
+    assert_eq!(class.table("").await, before);
+
+    org.admin.api.post("/api/v1/admin/upgrade/finalize", json!({})).await.ok(200);
+    assert_eq!(class.table("").await, before);
+    assert_eq!(class.roster("view=to_review").await["items"][0]["interview_id"], hidden["id"]);
+}

@@ -15,7 +15,8 @@ const TOKENS: &str = "/api/v1/me/tokens";
 const DELETABLE: &str = "/nodes/{id} /ended-links /link /members/{person} /coach /hand-in
     /invitations/{invitation} /start /shares/{share} /imports/{import} /recording /quotes/{quote}
     /claims/{point} /denials/{point} /dismissals/{conflict} /questions/{question_id} /calendar
-    /kits/{id} /kits/{id}/draft /logo /holds/{id} /hand-in/comments/{comment}";
+    /kits/{id} /kits/{id}/draft /logo /holds/{id} /hand-in/comments/{comment}
+    /extensions/{person} /coach-comments/{id}";
 
 #[tokio::test]
 async fn every_route_treats_a_token_as_it_declares() {

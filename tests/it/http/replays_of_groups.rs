@@ -5,13 +5,17 @@ use serde_json::json;
 use super::replays::Case;
 use crate::deadline::until_idle;
 use crate::fixtures;
-use crate::groups::{Class, with_hand_in};
+use crate::groups::{Class, coach, draft_path, with_hand_in};
 use crate::org::{Org, token_of};
 
 /// The case for such a route, or `None` for any other route.
 pub(super) async fn case(org: &Org, path: &str) -> Option<Case> {
     if path.contains("/hand-in/") || path.starts_with("/api/v1/assignments/") {
         return review_case(org, path).await;
+    }
+    if path == "/api/v1/me/coach-comments" {
+        let case = Case::new(&coach(org, "candidate").await.api, path, json!({"text": "One"}));
+        return Some(case.other(json!({"text": "Two"})).watch(path));
     }
     let rest = path.strip_prefix("/api/v1/groups")?;
     let class = Class::new(org).await;
@@ -39,11 +43,20 @@ async fn review_case(org: &Org, path: &str) -> Option<Case> {
     let report = fixtures::path(&practice, "/report");
     until_idle("the report", async || (member.api.get(&report).await.status == 200).then_some(()))
         .await;
-    class.draft(&practice, json!({"text": "Clear"})).await.ok(201);
+    let draft = class.draft(&practice, json!({"text": "Clear"})).await.ok(201);
     let (coach, hand_in) = (&class.coach.api, fixtures::path(&practice, "/hand-in"));
     let case = match path.split_once("{id}")?.1 {
         rest @ ("/reminder" | "/send") => Case::new(coach, &class.assignment_path(rest), json!({})),
+        "/copies" => {
+            let body = |title| json!({"group_id": class.group["id"], "title": title});
+            let case = Case::new(coach, &class.assignment_path("/copies"), body("One"));
+            return Some(case.other(body("Two")).watch(&class.group_path("/assignments")));
+        }
         "/hand-in/send" => Case::new(coach, &format!("{hand_in}/send"), json!({})),
+        "/hand-in/comments/{comment}/withdraw" => {
+            class.comment(&practice, "Sent").await;
+            Case::new(coach, &(draft_path(&practice, &draft) + "/withdraw"), json!({}))
+        }
         "/hand-in/comments" => {
             Case::new(coach, &format!("{hand_in}/comments"), json!({"text": "One"}))
                 .other(json!({"text": "Two"}))

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use super::erasure::gone_from_files;
 use super::files_with;
 use super::holds::{hold, kept};
-use crate::api::text;
+use crate::api::{items, text};
 use crate::deadline::until_idle;
 use crate::fixtures::path;
 use crate::groups::{Class, coaching, draft_path, with_hand_in};
@@ -58,8 +58,8 @@ async fn comments_are_erased_with_their_member_and_outlast_their_coach_without_a
         class.roster("").await["counts"],
         json!({"members": 1, "handed_in": 1, "to_review": 0})
     );
-    let reusable = class.coach.api.get("/api/v1/me/coach-comments").await.ok(200);
-    assert!(!reusable.to_string().contains("Gone"), "{reusable}");
+    let written = unpacked(&class.coach.api.get("/api/v1/me/export").await);
+    assert!(written.values().all(|file| !file.contains("QuxolatlGone")));
 
     class.coach.api.delete("/api/v1/me").await.ok(200);
     let (seen, [_, comment, draft]) = (coaching(&stays, &practice).await, marks("Stays"));
@@ -124,10 +124,46 @@ async fn hand_ins_and_comments_expire_with_their_practice_unless_someone_is_held
     let hand_in = path(&expires, "/hand-in");
     until_idle("retention", async || (coach.get(&hand_in).await.status == 404).then_some(())).await;
     for api in [&coach, &held_coach] {
-        let left = api.get("/api/v1/me/coach-comments").await.ok(200);
-        let [_, comment, draft] = marks("Held");
-        assert_eq!(column(&left["items"], "text"), [draft, comment]);
+        let left: String = unpacked(&api.get("/api/v1/me/export").await).into_values().collect();
+        assert_eq!(marks("Held").map(|mark| left.contains(&mark)), [false, true, true]);
+        assert!(!left.contains("QuxolatlExpires"));
     }
+
+    let table = coach.get(&class.group_path("/table")).await.ok(200);
+    let expired = items(&table).into_iter().find(|row| row["person_id"] != held.id).unwrap();
+    assert_eq!(column(&expired["cells"], "state"), ["reviewed"]);
+    assert_eq!(column(&expired["cells"], "gone"), ["deleted"]);
+}
+
+#[tokio::test]
+async fn a_former_members_record_is_exported_held_and_erased() {
+    let org = Org::start().await;
+    let (class, member, practice) = with_hand_in(&org).await;
+    let api = &class.coach.api;
+    let comment = class.draft(&practice, json!({"text": "See me"})).await.ok(201);
+    class.comment(&practice, "Clear").await;
+    let extension = class.assignment_path(&format!("/extensions/{}", member.id));
+    api.put(&extension, json!({"due_at": "2099-02-01T00:00:00Z"})).await.ok(204);
+    api.post("/api/v1/me/coach-comments", json!({"text": "Quxolatlsaved"})).await.ok(201);
+    member.api.delete(&class.group_path(&format!("/members/{}", member.id))).await.ok(204);
+
+    let files = unpacked(&member.api.get("/api/v1/me/export").await);
+    assert!(files["hand-in-receipts.json"].contains("Week 1"));
+    assert!(files["former-groups.json"].contains("Spring"));
+    assert!(files["extensions.json"].contains("2099-02-01"));
+    let files = unpacked(&api.get("/api/v1/me/export").await);
+    assert!(files["saved-comments.json"].contains("Quxolatlsaved"));
+
+    let held = hold(&org, "person_id", json!(member.id)).await;
+    api.delete(&class.group_path("")).await.refused(409, "conflict.state");
+    api.post(&(draft_path(&practice, &comment) + "/withdraw"), json!({})).await.ok(204);
+    assert_eq!(kept(&class.coach).await, ["See me"]);
+    org.admin.api.delete(&held).await.ok(204);
+
+    member.api.delete("/api/v1/me").await.ok(200);
+    assert_eq!(class.table("").await["items"], json!([]));
+    api.delete("/api/v1/me").await.ok(200);
+    gone_from_files(&org.node, &["Quxolatlsaved".to_owned()]).await;
 }
 
 #[tokio::test]

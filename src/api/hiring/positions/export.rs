@@ -10,42 +10,30 @@ use axum::extract::{Path, Query, State};
 use axum::response::Response;
 use greenroom_domain::application::ProfileScope;
 use greenroom_domain::candidate_profile::CandidateDetails;
-use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::intake::ApplicationQuestionKind::Number;
 use greenroom_domain::interview::{InterviewState, MemberRole};
 use greenroom_domain::language::Language;
 use greenroom_domain::permission::{AccessRequest, CardPermission, may};
 use greenroom_domain::person::Person;
 use greenroom_domain::position::Position;
-use greenroom_domain::refusal::Refusal;
 use greenroom_domain::scorecard::Recommendation;
-use greenroom_domain::search::fold;
 use greenroom_export::message;
-use greenroom_export::spreadsheet::{Sheet, SheetCell, XLSX_MEDIA_TYPE};
+use greenroom_export::spreadsheet::{Sheet, SheetCell};
 use greenroom_http::auth::caller::Caller;
-use greenroom_http::download::attachment;
 use greenroom_http::error::ApiError;
 use greenroom_services::app::SharedApp;
 use greenroom_store::Fault;
 use greenroom_store::query::pipeline::{Application, ApplicationInterview};
 use greenroom_store::query::scorecard::StoredCard;
 use greenroom_store::query::{self, ALL, Connection};
-use serde::Deserialize;
 
 use super::filter::PipelineQuery;
 use super::{existing, position_id};
 use crate::interview_context::scorecards::names;
+use crate::spreadsheet::{FormatQuery, Separator};
 
 /// The number of columns of each round.
 const ROUND_COLUMNS: usize = 6;
-
-/// The file format, and the language of its labels.
-#[derive(Deserialize)]
-pub(crate) struct FormatQuery {
-    format: Option<String>,
-    #[serde(default)]
-    language: Language,
-}
 
 pub(crate) async fn download(
     State(app): State<SharedApp>,
@@ -56,18 +44,12 @@ pub(crate) async fn download(
 ) -> Result<Response, ApiError> {
     let viewer = caller.person()?.clone();
     let position = existing(&app, &viewer, position_id(&id)?).await?.position;
-    let (media_type, extension) = match file.format.as_deref().unwrap_or("xlsx") {
-        "xlsx" => (XLSX_MEDIA_TYPE, "xlsx"),
-        "csv" => ("text/csv; charset=utf-8; header=present", "csv"),
-        _ => {
-            return Err(Refusal::field("format", "must be xlsx or csv")
-                .with_key(ErrorKey::NotAChoice)
-                .into());
-        }
-    };
+    // Released programs expect commas in every language.
+    let format = file.sheet_format(Separator::Comma)?;
     let criteria = params.criteria(&app).await?;
-    let language = file.language;
-    let name = format!("{}.{extension}", file_stem(language, &position.title));
+    let language = file.language.unwrap_or_default();
+    let title = format!("{} {}", position.title, message!(language, "export-file-name"));
+
     let read = move |db: &Connection| {
         let mut sheet = Sheet { header: labels::headings(language, &position), rows: Vec::new() };
         let scope = Some(ProfileScope::Position(position.id));
@@ -92,23 +74,9 @@ pub(crate) async fn download(
         imported_columns::append(&mut sheet, language, titles, screening, &suffix);
         let kinds = (first..).zip(questions).filter(|(_, question)| question.kind == Number);
         let numbers: Vec<usize> = kinds.map(|(column, _)| column).collect();
-        match extension {
-            "csv" => Ok(sheet.csv().into_bytes()),
-            _ => sheet
-                .xlsx_with_numbers(&numbers)
-                .map_err(|error| Fault::new("cannot write a spreadsheet", error)),
-        }
+        format.download(&title, &sheet, &numbers)
     };
-    let body = app.replica.read(read).await?;
-    Ok(attachment(&name, media_type, body))
-}
-
-/// Only ASCII letters and digits of the title, which need no escaping in a header.
-fn file_stem(language: Language, title: &str) -> String {
-    let title = fold(title);
-    let words = title.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
-    let last = message!(language, "export-file-name");
-    words.chain([last.as_str()]).collect::<Vec<_>>().join("-")
+    Ok(app.replica.read(read).await?)
 }
 
 fn row(

@@ -14,6 +14,7 @@ use greenroom_insight::reports::report::{Report, hidden_point};
 use greenroom_room::attempts::QuestionAttempts;
 use greenroom_services::app::SharedApp;
 use greenroom_services::question_index::wording::key_of;
+use greenroom_store::query::group::wording::Wordings;
 use greenroom_store::{Fault, query};
 
 use crate::practice::review::{self, Reader};
@@ -59,10 +60,8 @@ impl SharedView {
         let mut from_cv = BTreeSet::new();
         // A coach's question is not from the member's CV, however it is worded.
         let assignment = query::group::assignment::of_practice(db, owner, interview)?;
-        let assignment =
-            assignment.map_or(Ok(None), |id| query::group::assignment::by_id(db, id))?;
-        let assigned = assignment.map(|it| it.questions).unwrap_or_default();
-        for question in room.questions.iter().filter(|it| !assigned.contains(&it.text)) {
+        let assigned = assignment.map(|id| Wordings::load(db, id)).transpose()?.unwrap_or_default();
+        for question in room.questions.iter().filter(|it| assigned.position(&it.text).is_none()) {
             let key = key_of(&question.text);
             if made.contains(&key)
                 || CV_OPENINGS.iter().any(|start| question.text.starts_with(start))

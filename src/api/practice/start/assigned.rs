@@ -1,13 +1,12 @@
 //! Plans a practice for an assignment.
 
-use greenroom_domain::coaching::CoachingCommand;
-use greenroom_domain::command::Command;
+use greenroom_domain::coaching::{ChosenRubric, CoachingCommand};
 use greenroom_domain::group::assignment::{Assignment, AssignmentCommand};
 use greenroom_domain::id::InterviewId;
 use greenroom_domain::interview::{InterviewPlan, Question};
 use greenroom_domain::permission::GroupPermission::Practise;
-use greenroom_domain::person::Person;
 use greenroom_domain::questions::QuestionChange;
+use greenroom_domain::refusal::Refusal;
 use greenroom_http::error::ApiError;
 use greenroom_http::write::WriteRequest;
 use greenroom_services::app::SharedApp;
@@ -22,6 +21,18 @@ pub(super) async fn planned(
     write: &WriteRequest<NewPractice>,
     Assignment { id, title, questions: texts, .. }: Assignment,
 ) -> Result<(InterviewPlan, Vec<Question>), ApiError> {
+    let wanted = write.body.assignment_questions.as_ref();
+    if wanted.is_some_and(|it| it.is_empty() || it.iter().any(|position| *position >= texts.len()))
+    {
+        let detail = "give at least one of the assignment's questions, counted from 0";
+        return Err(Refusal::field("assignment_questions", detail).into());
+    }
+
+    let rubrics = app.replica.read(move |db| groups::assignment::rubrics(db, id)).await?;
+    let all = texts.into_iter().zip(rubrics).enumerate();
+    let chosen = all.filter(|(position, _)| wanted.is_none_or(|it| it.contains(position)));
+    let (texts, rubrics): (Vec<_>, Vec<_>) = chosen.map(|(_, question)| question).unzip();
+
     let person = write.caller.person()?;
     let plan = plan(app, person.id, title, None);
     let (interview, library) = (plan.id, refresh::library(app, person).await?);
@@ -31,38 +42,56 @@ pub(super) async fn planned(
         AssignmentCommand::Start { assignment: id, interview }.into(),
         QuestionChange::LinkAttempts { interview, answers }.by(person.id),
     ]);
-    let rubrics = app.replica.read(move |db| groups::assignment::rubrics(db, id)).await?;
-    let mut questions = Vec::new();
-    for (text, rubric) in texts.into_iter().zip(rubrics) {
-        let built_in = app.analyst.rubrics.built_in(&text);
-        let asked = Question { text, ..question(&rubric.question) };
-        if built_in.is_none_or(|it| it.rubric() != rubric.question.rubric()) {
-            let (question, rubric) = (asked.id, Box::new(rubric));
-            let choose =
-                CoachingCommand::ChooseRubric { interview, question, rubric, answer: None };
-            write.staged.after([choose.into()]);
-        }
-        questions.push(asked);
-    }
-    Ok((plan, questions))
+
+    let all = texts.into_iter().zip(rubrics);
+    Ok((plan, all.map(|(text, rubric)| ask(app, write, interview, text, rubric)).collect()))
 }
 
-/// Once something is handed in, the retry of one answer can be handed in as the next round.
+/// Ties a retry to the assignment of the practice `from`, so it can replace the answer in the
+/// hand-in. An assigned question is returned with the coach's current wording and key points.
 pub(super) async fn link_retry(
     app: &SharedApp,
-    person: &Person,
+    write: &WriteRequest<NewPractice>,
     from: InterviewId,
     interview: InterviewId,
-) -> Result<Option<Command>, ApiError> {
-    let person = person.clone();
+    text: String,
+) -> Result<Option<Question>, ApiError> {
+    let person = write.caller.person()?.clone();
     let read = move |db: &Connection| {
-        let Some(assignment) = groups::assignment::of_practice(db, person.id, from)? else {
+        let Some(id) = groups::assignment::of_practice(db, person.id, from)? else {
             return Ok(None);
         };
-        let found = groups::assignment::permitted(db, &person, assignment, Practise)?;
-        let is_next_round = found.is_ok_and(|(group, _)| group.archived_at.is_none())
-            && !groups::hand_in::progress(db, assignment, person.id)?.rounds.is_empty();
-        Ok(is_next_round.then(|| AssignmentCommand::Start { assignment, interview }.into()))
+        let found = groups::assignment::permitted(db, &person, id, Practise)?.ok();
+        let Some((_, assignment)) = found.filter(|(group, _)| group.archived_at.is_none()) else {
+            return Ok(None);
+        };
+
+        let mut all = assignment.questions.into_iter().zip(groups::assignment::rubrics(db, id)?);
+        let position = groups::wording::Wordings::load(db, id)?.position(&text);
+        Ok(Some((id, position.and_then(|position| all.nth(position)))))
     };
-    Ok(app.replica.read(read).await?)
+    let Some((assignment, current)) = app.replica.read(read).await? else { return Ok(None) };
+
+    write.staged.after([AssignmentCommand::Start { assignment, interview }.into()]);
+    Ok(current.map(|(text, rubric)| ask(app, write, interview, text, rubric)))
+}
+
+/// A question that is checked against the coach's key points.
+fn ask(
+    app: &SharedApp,
+    write: &WriteRequest<NewPractice>,
+    interview: InterviewId,
+    text: String,
+    rubric: ChosenRubric,
+) -> Question {
+    let built_in = app.analyst.rubrics.built_in(&text);
+    let asked = Question { text, ..question(&rubric.question) };
+
+    if built_in.is_none_or(|it| it.rubric() != rubric.question.rubric()) {
+        let rubric = Box::new(rubric);
+        let choose =
+            CoachingCommand::ChooseRubric { interview, question: asked.id, rubric, answer: None };
+        write.staged.after([choose.into()]);
+    }
+    asked
 }

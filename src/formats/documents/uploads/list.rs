@@ -11,7 +11,7 @@ use serde_json::value::{RawValue, to_raw_value};
 
 use super::{UploadParser, json, unreadable, utf8};
 use crate::documents::{self, spreadsheet};
-use crate::tables::people::{ListOptions, ListReader, ListedPerson, PeopleList};
+use crate::tables::people::{ListOptions, ListPurpose, ListReader, ListedPerson, PeopleList};
 use crate::tables::quoted_list;
 
 /// A list of people as a file or as pasted text.
@@ -19,6 +19,8 @@ use crate::tables::quoted_list;
 pub struct ListFile {
     /// The sheet and the columns to read.
     pub options: ListOptions,
+    /// What the list is read for.
+    pub purpose: ListPurpose,
     /// Whether to skip a sheet's hidden rows. `None` reads them with a warning.
     pub skip_hidden: Option<bool>,
     /// False for pasted text.
@@ -59,7 +61,11 @@ impl UploadParser for ListFile {
     const ADVICE: &'static str = "copy the rows and columns that you need into a new file";
 
     fn parse(self, file: &[u8]) -> Result<Vec<u8>, Refusal> {
-        let reader = ListReader { options: &self.options, people_max: CANDIDATES_PER_UPLOAD_MAX };
+        let reader = ListReader {
+            options: &self.options,
+            purpose: self.purpose,
+            people_max: CANDIDATES_PER_UPLOAD_MAX,
+        };
         let mut list = if !self.is_file {
             reader.text(utf8(file)?).map_err(|why| why.about("csv"))?
         } else if documents::is_spreadsheet(file) {
@@ -67,6 +73,11 @@ impl UploadParser for ListFile {
         } else {
             reader.bytes(file).map_err(unreadable)?
         };
+        if self.purpose != ListPurpose::Import {
+            // An invitation stores no other columns, so the node need not decode them.
+            list.rows.iter_mut().for_each(|row| row.other.clear());
+        }
+
         let field = if self.is_file { "file" } else { "csv" };
         let Some(more) = self.import else {
             check_count(field, list.rows.len())?;

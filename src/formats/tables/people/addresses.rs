@@ -10,6 +10,9 @@ const WRAPPERS: [char; 17] =
 /// East Asian keyboards type the second one.
 pub(super) const AT_SIGNS: [char; 2] = ['@', '＠'];
 
+/// The commas in one name, as in "Okafor, Jr., Sam, PhD".
+const NAME_COMMAS_MAX: usize = 3;
+
 /// A name and an address, either of which may be empty.
 #[derive(Debug, Default)]
 pub(super) struct Mailbox {
@@ -105,7 +108,17 @@ pub(super) fn mailboxes(text: &str) -> Vec<Mailbox> {
     };
     let text = without_links(text);
     let entries = text.split(ends_entry);
-    let parse = |entry: &str| if has_brackets(entry) { bracketed(entry) } else { loose(entry) };
+    // Where lines or semicolons separate the people, a comma is a part of a name.
+    let is_separated =
+        text.contains(">;") || text.contains("> ;") || text.matches('@').count() == 1;
+    let is_single = |entry: &str| {
+        is_separated
+            && entry.matches('@').count() == 1
+            && entry.matches(',').count() <= NAME_COMMAS_MAX
+    };
+    let parse = |entry: &str| {
+        if has_brackets(entry) { bracketed(entry, is_single(entry)) } else { loose(entry) }
+    };
     entries.flat_map(parse).collect()
 }
 
@@ -122,8 +135,8 @@ fn without_links(text: &str) -> String {
     kept
 }
 
-/// Parses an RFC 5322 address list.
-fn bracketed(text: &str) -> Vec<Mailbox> {
+/// Parses an RFC 5322 address list. `is_single` says that it names one person.
+fn bracketed(text: &str, is_single: bool) -> Vec<Mailbox> {
     let header = format!("{text}\n");
     let parsed = MessageStream::new(header.as_bytes()).parse_address();
     let mut found: Vec<Mailbox> = Vec::new();
@@ -131,13 +144,15 @@ fn bracketed(text: &str) -> Vec<Mailbox> {
         let mut name = display_name(entry.name().unwrap_or_default());
         let address = entry.address().unwrap_or_default().trim().to_owned();
         // Outlook does not quote "Last, First".
-        let is_last_name = |last: &mut Mailbox| {
-            let both_are_full = last.name.contains(' ') && name.contains(' ');
+        let is_last_name = |last: &Mailbox, rest: &str| {
+            let first_names = rest.split(['(', '[']).next().unwrap_or_default().trim();
+            let both_are_full = last.name.contains(' ') && first_names.contains(' ');
             let is_word = last.name.starts_with(char::is_alphabetic);
-            last.address.is_empty() && is_word && !name.is_empty() && !both_are_full
+            let is_part = is_single || !both_are_full && !rest.contains(',');
+            last.address.is_empty() && is_word && !rest.is_empty() && is_part
         };
-        if !address.is_empty()
-            && let Some(last) = found.pop_if(is_last_name)
+        while !address.is_empty()
+            && let Some(last) = found.pop_if(|last| is_last_name(last, &name))
         {
             name = format!("{}, {name}", last.name);
         }

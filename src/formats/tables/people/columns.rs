@@ -15,9 +15,10 @@ use greenroom_domain::text_validation::in_one_line;
 use table::Table;
 
 use super::addresses::{AT_SIGNS, has_address, is_bare_address};
-use super::headings::{ColumnField, Rank};
+use super::headings::{ColumnField, Rank, is_household, is_relative, is_role};
+use super::list::ListPurpose;
 use super::preview::{ColumnChoice, ColumnOption};
-use super::values::resembles;
+use super::values::{is_blank, resembles};
 use crate::tables::Row;
 
 /// The values shown with each answer to a choice: enough to see whose they are.
@@ -35,6 +36,27 @@ pub(super) struct Mapping {
     pub(super) choice: Option<ColumnChoice>,
     /// The readings of a name that was guessed.
     pub(super) name_choice: Option<ColumnChoice>,
+    /// Why the addresses may be other people's. Such a guess is never emailed.
+    pub(super) owner_doubt: Option<Explanation>,
+}
+
+impl Mapping {
+    /// Keeps `owner_doubt` only if it rejects the rows. The user then has to name the email column.
+    pub(super) fn settle_doubt(&mut self, purpose: ListPurpose) {
+        match purpose {
+            ListPurpose::Import => self.owner_doubt = None,
+            ListPurpose::InvitationPreview if self.choice.is_some() => self.owner_doubt = None,
+            _ => self.question = None,
+        }
+        let Some(doubt) = &self.owner_doubt else { return };
+
+        let options = self.name_choice.iter_mut().flat_map(|choice| &mut choice.options);
+        let fields = options.flat_map(|option| &mut option.columns).chain(&mut self.fields);
+        fields.filter(|field| **field == Email).for_each(|field| *field = Other);
+        if !self.warnings.contains(doubt) {
+            self.warnings.push(doubt.clone());
+        }
+    }
 }
 
 pub(super) fn row_has_address(row: &Row) -> bool {
@@ -49,6 +71,20 @@ pub(super) fn is_regular(rows: &[Row]) -> bool {
     };
     let mut columns = rows.iter().filter(|row| row_has_address(row)).map(column);
     columns.next().flatten().is_some_and(|first| columns.all(|other| other == Some(first)))
+}
+
+/// Whether rows without a header form a table with a name and several addresses for each person.
+pub(super) fn has_address_columns(rows: &[Row]) -> bool {
+    let rows: Vec<&Row> = rows.iter().filter(|row| row_has_address(row)).collect();
+    let addresses = |row: &Row| row.filled().filter(|cell| is_bare_address(cell)).count();
+    let Some(fullest) = rows.iter().max_by_key(|row| addresses(row)) else { return false };
+
+    let fits = |(column, cell): (usize, &String)| {
+        is_blank(cell) || has_address(cell) == is_bare_address(fullest.cell(column))
+    };
+    rows.len() > 1
+        && (2..fullest.filled().count()).contains(&addresses(fullest))
+        && rows.iter().all(|row| row.cells.iter().enumerate().all(fits))
 }
 
 /// The heading of a column, or its number if it has none.
@@ -71,7 +107,16 @@ pub(super) fn map(header: Option<&Row>, rows: &[Row]) -> Mapping {
         let option = |&n: &usize| table.option(n, table.map_with_name(Some(n), &names).fields);
         let (columns, used) = (table.references(&rivals), table.reference(rivals[0]));
         mapping.warnings.push(ErrorKey::SeveralNameColumns { columns, used }.explain(&detail));
-        let options = rivals.iter().map(option).collect();
+        let options: Vec<ColumnOption> = rivals.iter().map(option).collect();
+
+        let email = |fields: &[ColumnField]| fields.iter().position(|field| *field == Email);
+        let chosen = email(&mapping.fields);
+        let is_open = options.iter().any(|option| email(&option.columns) != chosen)
+            || rivals[1..].iter().any(|column| is_role(table.heading(*column)));
+        if let Some(column) = chosen.filter(|_| is_open) {
+            mapping.owner_doubt = Some(table.third_party_doubt(column));
+        }
+
         mapping.name_choice = None;
         mapping.choice = Some(ColumnChoice { field: Name, options, detail });
     }
@@ -105,6 +150,8 @@ impl Table<'_> {
             result
         };
         let mut best = with_email(rivals.first());
+        best.owner_doubt =
+            mapping.owner_doubt.clone().or_else(|| self.owner_doubt(&contacts, &rivals));
         if rivals.len() > 1 {
             let columns: Vec<usize> = rivals.iter().map(|one| one.index).collect();
             let mut detail = self.first_is_used(&columns, "addresses");
@@ -115,9 +162,9 @@ impl Table<'_> {
                 best.warnings
                     .push(ErrorKey::SeveralEmailColumns { columns, used }.explain(&detail));
             } else {
-                detail = self.labels(&columns) + " have addresses; choose the email column";
-                let key = ErrorKey::ChooseEmailColumn { columns: self.references(&columns) };
-                best.question = Some(key.explain(&detail));
+                let question = self.email_question(&columns);
+                detail.clone_from(&question.detail);
+                best.question = Some(question);
             }
             let option = |one: &EmailColumn| self.option(one.index, with_email(Some(one)).fields);
             let options = rivals.iter().map(option).collect();
@@ -127,6 +174,36 @@ impl Table<'_> {
         let guessed = name.filter(|column| self.known[*column].is_none());
         best.warnings.extend(guessed.map(|column| self.guessed_name(&[column])));
         best
+    }
+
+    /// Why the first of `rivals` may not have the listed people's addresses. A choice between two
+    /// of their own, such as "Work email" and "Personal email", is no such doubt.
+    fn owner_doubt(&self, contacts: &Contacts<'_>, rivals: &[EmailColumn]) -> Option<Explanation> {
+        let (best, others) = rivals.split_first()?;
+        let heading = self.heading(best.index);
+        let is_twin = |other: &EmailColumn| {
+            other.rank == best.rank && self.have_same_heading(other.index, best.index)
+        };
+        let is_named =
+            best.rank > Some(Rank::Loose) && !is_household(heading) && !others.iter().any(is_twin);
+        let is_own = is_named || contacts.is_personal(best);
+
+        if !is_own && others.iter().any(|other| contacts.conflict(best.index, other.index)) {
+            let columns: Vec<usize> = rivals.iter().map(|one| one.index).collect();
+            return Some(self.email_question(&columns));
+        }
+        contacts.is_doubtful(best).then(|| self.third_party_doubt(best.index))
+    }
+
+    fn email_question(&self, columns: &[usize]) -> Explanation {
+        let key = ErrorKey::ChooseEmailColumn { columns: self.references(columns) };
+        key.explain(self.labels(columns) + " have addresses; choose the email column")
+    }
+
+    fn third_party_doubt(&self, column: usize) -> Explanation {
+        let doubt = format!("the addresses in {} may be other people’s", self.labels(&[column]));
+        let key = ErrorKey::ThirdPartyColumn { column: self.reference(column) };
+        key.explain(format!("{doubt}; to use them, make it the email column"))
     }
 
     fn has_email_heading(&self) -> bool {
@@ -145,7 +222,6 @@ impl Table<'_> {
         mapping: &mut Mapping,
     ) -> Vec<EmailColumn> {
         let Some(best) = emails.first() else { return Vec::new() };
-        let label = || self.labels(&[best.index]);
         let unfilled = self.email_headings_without_addresses();
         // An unquoted separator has moved the addresses, which each row reports.
         if best.rank.is_none() && unfilled.iter().any(|column| !self.is_empty(*column)) {
@@ -156,18 +232,21 @@ impl Table<'_> {
             // The only email column is used, and each row is checked by itself.
             Owner::ThirdParty if unfilled.is_empty() && best.rank > Some(Rank::Loose) => false,
             // "Interviewer email" may also head a list of interviewers.
-            Owner::ThirdParty if unfilled.is_empty() => contacts.has_names() && !best.matches_names,
+            Owner::ThirdParty if unfilled.is_empty() => {
+                contacts.has_names() && !contacts.is_confirmed(best)
+            }
             Owner::ThirdParty => true,
             Owner::Shared => !unfilled.is_empty(),
             Owner::Listed => {
-                !best.matches_names && (is_outranked || best.rank.is_none() && !unfilled.is_empty())
+                is_outranked && is_household(self.heading(best.index))
+                    || !best.matches_names
+                        && (is_outranked || best.rank.is_none() && !unfilled.is_empty())
             }
         };
         if is_unfit {
-            let doubt = format!("the addresses in {} may be other people’s", label());
-            let detail = format!("{doubt}; to use them, make it the email column");
-            let key = ErrorKey::ThirdPartyColumn { column: self.reference(best.index) };
-            mapping.warnings.push(key.explain(detail));
+            let doubt = self.third_party_doubt(best.index);
+            mapping.warnings.push(doubt.clone());
+            mapping.owner_doubt = Some(doubt);
             return Vec::new();
         }
         let is_rival = |other: &&EmailColumn| {
@@ -179,7 +258,8 @@ impl Table<'_> {
             // Only evidence from the names overrules a heading without a question.
             let is_overruled = other.rank > best.rank && !best.matches_names;
             let fits = other.owner == Owner::Listed && (is_close || is_better) || is_overruled;
-            best.rank.is_none() && !self.has_email_heading()
+            let is_excluded = best.owner == Owner::Listed && is_relative(self.heading(other.index));
+            best.rank.is_none() && !self.has_email_heading() && !is_excluded
                 || fits && contacts.conflict(best.index, other.index)
         };
         [best].into_iter().chain(emails[1..].iter().filter(is_rival)).copied().collect()

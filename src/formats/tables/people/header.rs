@@ -7,7 +7,7 @@ use std::ops::Range;
 use super::addresses::{AT_SIGNS, is_bare_address};
 use super::columns::row_has_address;
 use super::headings::ColumnField::{self, Email, LastName, Name, Other, Phone};
-use super::headings::{Rank, field_of, is_qualifier, is_role, is_third_party};
+use super::headings::{Rank, field_of, is_qualifier, is_role, is_third_party, mentions_email};
 use super::values::{is_blank, is_full_name};
 use crate::tables::{COLUMNS_MAX, HEADER_ROWS_MAX, Row};
 
@@ -19,8 +19,15 @@ pub(super) fn find(rows: &[Row]) -> Option<(usize, usize)> {
         let fields = fields(row, Rank::Loose);
         let is_exact = || !self::fields(row, Rank::Variant).is_empty();
         let is_header = if index < first_data {
+            // "Student" may be the role of a person who has no address.
+            let is_value = |n: usize| {
+                is_role(row.cell(n))
+                    && rows.get(first_data).is_some_and(|data| data.cell(n) == row.cell(n))
+            };
+            let has_value = || (0..row.width().min(COLUMNS_MAX)).any(is_value);
             // One word above wider rows is a title.
-            (fields.len() > 1 || is_exact()) && (row.filled().count() > 1 || data_cells == 1)
+            (fields.len() > 1 || is_exact() && !has_value())
+                && (row.filled().count() > 1 || data_cells == 1)
         } else {
             // The lines above a report's header may have its author's address.
             fields.len() > 1 && fields.contains(&Email) && is_exact() && !row_has_address(row)
@@ -50,8 +57,10 @@ pub(super) fn by_shape(rows: &[Row]) -> Option<usize> {
     let has_name = pairs().any(|(label, value)| {
         label.starts_with(char::is_uppercase) && is_full_name(label) && is_full_name(value)
     });
-    let is_person = is_no_label || has_value || has_name && !heads_numbers;
-    (labels.filled().count() > 1 && !is_person).then_some(index)
+    let emails = pairs().filter(|(label, value)| is_bare_address(value) && mentions_email(label));
+    let heads_emails = emails.count() > usize::from(!is_third_party(email));
+    let is_person = is_no_label || has_value || has_name && !heads_numbers && !heads_emails;
+    ((labels.filled().count() > 1 || heads_emails) && !is_person).then_some(index)
 }
 
 /// The headings of the header at `index`, and the rows that they take up.

@@ -4,7 +4,8 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::vocabulary::{
-    EMAIL_STEMS, FILLERS, GENDER_ENDINGS, HEADINGS, PHONE_STEMS, SUBJECTS, THIRD_PARTIES, VARIANTS,
+    EMAIL_STEMS, EMAIL_VARIANTS, FAMILIES, FILLERS, GENDER_ENDINGS, HEADINGS, HOUSEHOLDS,
+    PHONE_STEMS, RELATIVES, SUBJECTS, THIRD_PARTIES, VARIANTS,
 };
 use crate::tables::words::fold;
 
@@ -78,16 +79,51 @@ pub(super) fn field_of(heading: &str) -> Option<(ColumnField, Rank)> {
 
 /// Whether a heading is about somebody other than the listed person.
 pub(super) fn is_third_party(heading: &str) -> bool {
-    let heading = &heading[..heading.floor_char_boundary(HEADING_BYTES_MAX)];
-    // A remark, as in "Email (for our recruiter to reach you)", says nothing about the owner.
-    let remark = heading.split_once('(').filter(|(_, remark)| words(remark).len() > 3);
-    let words = words(remark.map_or(heading, |(start, _)| start));
+    let words = owner_words(heading);
     let names_actor = |pair: &[String]| {
         pair[0].ends_with("ed") && pair[0] != "contacted" && pair[1] == "by"
             || pair == ["reports", "to"]
             || pair == ["referred", "you"]
     };
-    words.iter().any(|word| THIRD_PARTIES.has(word)) || words.windows(2).any(names_actor)
+    words.iter().any(|word| THIRD_PARTIES.has(word))
+        || words.windows(2).any(names_actor)
+        || is_relative(heading)
+}
+
+/// Whether a heading is about a relative of the listed person.
+pub(super) fn is_relative(heading: &str) -> bool {
+    let words = owner_words(heading);
+    let is_family = words.iter().any(|word| FAMILIES.has(word)) && mentions_email(heading);
+    // Schools number a pupil's guardians: "Contact 1 Email".
+    let is_numbered = |three: &[String]| three[0] == "contact" && three[1].parse::<u8>().is_ok();
+
+    is_family || words.iter().any(|word| RELATIVES.has(word)) || words.windows(3).any(is_numbered)
+}
+
+/// Whether a heading names an address that may be the family's, as "Home email" does.
+pub(super) fn is_household(heading: &str) -> bool {
+    owner_words(heading).iter().any(|word| HOUSEHOLDS.has(word))
+}
+
+/// Whether a heading has a word for an email address, whoever has that address.
+pub(super) fn mentions_email(heading: &str) -> bool {
+    heading.len() <= HEADING_BYTES_MAX && loose_field(heading) == Some(ColumnField::Email)
+}
+
+/// Whether a heading is a form's question to the listed person, or names that person.
+pub(super) fn is_about_subject(heading: &str) -> bool {
+    let pronouns = ["you", "your", "ihre", "deine", "votre", "ton", "tu", "su"];
+    let is_subject = |word: &String| SUBJECTS.has(word) || pronouns.contains(&word.as_str());
+    heading.contains('?') || owner_words(heading).iter().any(is_subject)
+}
+
+/// The words of a heading that can say whose column it is.
+fn owner_words(heading: &str) -> Vec<String> {
+    let heading = &heading[..heading.floor_char_boundary(HEADING_BYTES_MAX)];
+    // A remark, as in "Email (for our recruiter to reach you)", says nothing about the owner.
+    let is_remark = |words: Vec<String>| words.len() > 3 && !RELATIVES.has(&words[0]);
+    let remark = heading.split_once('(').filter(|(_, remark)| is_remark(words(remark)));
+    words(remark.map_or(heading, |(start, _)| start))
 }
 
 /// Whether a heading says who edited a record, which may be the listed person.
@@ -146,7 +182,12 @@ fn exact_field(heading: &str) -> Option<(ColumnField, Rank)> {
         return Some((field, rank));
     }
     words.retain(|word| !VARIANTS.has(word) && !word.starts_with(|c: char| c.is_ascii_digit()));
-    lookup(&words).map(|field| (field, Rank::Variant))
+    if let Some(field) = lookup(&words) {
+        return Some((field, Rank::Variant));
+    }
+
+    words.retain(|word| !EMAIL_VARIANTS.has(word));
+    (lookup(&words) == Some(ColumnField::Email)).then_some((ColumnField::Email, Rank::Variant))
 }
 
 fn lookup(words: &[String]) -> Option<ColumnField> {
@@ -158,7 +199,7 @@ fn field_named(word: &str) -> Option<ColumnField> {
 }
 
 fn is_person(word: &str) -> bool {
-    SUBJECTS.has(word) || THIRD_PARTIES.has(word)
+    SUBJECTS.has(word) || THIRD_PARTIES.has(word) || RELATIVES.has(word)
 }
 
 /// The two parts of a compound such as “Bewerbername” or “担当者メール”.

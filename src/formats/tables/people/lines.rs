@@ -5,16 +5,21 @@ use greenroom_domain::error_key::{ErrorKey, Explanation};
 
 use super::addresses::{Mailbox, has_address, has_brackets, is_bare_address, mailboxes};
 use super::columns;
+use super::list::ListPurpose;
 use super::person::{self, ListedPerson};
 use super::values::is_phone;
 use crate::tables::delimited::{self, SEPARATORS};
 use crate::tables::{COLUMNS_MAX, Row};
 
 /// The people of one line, and a warning if its layout was guessed.
-pub(super) fn read(line: usize, text: &str) -> (Vec<ListedPerson>, Option<Explanation>) {
+pub(super) fn read(
+    line: usize,
+    text: &str,
+    purpose: ListPurpose,
+) -> (Vec<ListedPerson>, Option<Explanation>) {
     let entry = without_bullet(text.trim());
     if has_brackets(entry) {
-        return (listed(line, mailboxes(entry), text), None);
+        return (listed(line, mailboxes(entry), text, purpose), None);
     }
     let row = Row { number: line, line, cells: cells(entry) };
     let addresses = row.filled().filter(|cell| has_address(cell)).count();
@@ -24,7 +29,7 @@ pub(super) fn read(line: usize, text: &str) -> (Vec<ListedPerson>, Option<Explan
     }
     let rows = std::slice::from_ref(&row);
     if !columns::is_regular(rows) || row.width() > COLUMNS_MAX {
-        return (listed(line, row.filled().flat_map(mailboxes).collect(), text), None);
+        return (listed(line, row.filled().flat_map(mailboxes).collect(), text, purpose), None);
     }
     let mapping = columns::map(None, rows);
     let labels: Vec<String> = (0..row.width()).map(|n| columns::label(None, n)).collect();
@@ -82,7 +87,12 @@ fn cells(text: &str) -> Vec<String> {
 
 /// Turns mailboxes into people. A lone name belongs to an unnamed address after it, and a phone
 /// number to the person before it.
-fn listed(line: usize, mailboxes: Vec<Mailbox>, whole: &str) -> Vec<ListedPerson> {
+fn listed(
+    line: usize,
+    mailboxes: Vec<Mailbox>,
+    whole: &str,
+    purpose: ListPurpose,
+) -> Vec<ListedPerson> {
     let mut people: Vec<ListedPerson> = Vec::new();
     let mut has_lone_name = false;
     for Mailbox { mut name, address } in mailboxes {
@@ -99,12 +109,21 @@ fn listed(line: usize, mailboxes: Vec<Mailbox>, whole: &str) -> Vec<ListedPerson
             _ => format!("\"{}\" <{address}>", name.replace('"', "\\\"")),
         };
         let person = ListedPerson::from_mailbox(line, &text, &name, &address);
-        people.push(if has_lone_name && name.is_empty() {
-            let detail = "the row has a second address; put each person on a new line";
-            person.rejected(ErrorKey::RowSecondAddress.explain(detail))
+        if !has_lone_name || !name.is_empty() {
+            people.push(person);
+            continue;
+        }
+
+        let detail = "the row has a second address; put each person on a new line";
+        let problem = ErrorKey::RowSecondAddress.explain(detail);
+        // Nothing says that the first address is their own.
+        if let Some(first) = people.last_mut().filter(|_| purpose != ListPurpose::Import) {
+            first.text += ", ";
+            first.text += &address;
+            first.reject(problem);
         } else {
-            person
-        });
+            people.push(person.rejected(problem));
+        }
     }
     match people.as_mut_slice() {
         [] => people.push(ListedPerson::new(line, whole, "", whole)),

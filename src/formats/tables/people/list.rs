@@ -24,8 +24,19 @@ pub struct ListOptions {
     pub encoding: Option<String>,
 }
 
+/// What a list is read for. An email cannot be taken back, so invitations allow fewer guesses.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ListPurpose {
+    /// To store the people, or to preview that.
+    Import,
+    /// To show who would be invited. A choice of columns has its most likely answer.
+    InvitationPreview,
+    /// To invite the people. A row whose address may be another person's is rejected.
+    Invitation,
+}
+
 /// A list of people, and how it was read.
-#[derive(Clone, Debug, Default, Serialize, ToSchema)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
 pub struct PeopleList {
     /// Every row that is not blank, a title or the header.
     pub rows: Vec<ListedPerson>,
@@ -60,7 +71,7 @@ pub struct PeopleList {
 }
 
 /// A column of a table.
-#[derive(Clone, Debug, Serialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct ListColumn {
     /// Its heading, or "Column 3".
     pub heading: String,
@@ -72,7 +83,7 @@ pub struct ListColumn {
 }
 
 /// A row that is no person.
-#[derive(Clone, Debug, Serialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct ListLine {
     /// Its line.
     pub line: usize,

@@ -3,7 +3,7 @@
 use greenroom_domain::csv::unescape;
 use greenroom_domain::error_key::{ErrorKey, Explanation, Reason};
 use greenroom_domain::text_validation::{self, in_one_line};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::addresses::{AT_SIGNS, deliverable, has_address, is_bare_address, mailboxes};
@@ -15,7 +15,7 @@ use crate::tables::{Row, delimited};
 const ERRORS: [&str; 6] = ["#N/A", "#REF!", "#VALUE!", "#NAME?", "#DIV/0!", "#NULL!"];
 
 /// A row of a list of people.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, ToSchema)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct ListedPerson {
     /// The line of a text, or the row of a spreadsheet. One line may list several people.
     pub line: usize,
@@ -101,7 +101,8 @@ impl ListedPerson {
         self
     }
 
-    pub(super) fn reject(&mut self, Explanation { detail, reason }: Explanation) {
+    /// Marks the row as one that cannot be imported.
+    pub fn reject(&mut self, Explanation { detail, reason }: Explanation) {
         (self.problem, self.reason) = (Some(detail), Some(reason));
     }
 }

@@ -1,13 +1,13 @@
 //! What a page needs to ask about a list.
 
 use greenroom_domain::error_key::ErrorKey;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::{ColumnField, PeopleList};
 
 /// Columns that fit the same field.
-#[derive(Clone, Debug, Serialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct ColumnChoice {
     /// `name` or `email`.
     pub field: ColumnField,
@@ -18,7 +18,7 @@ pub struct ColumnChoice {
 }
 
 /// One answer to a choice of columns.
-#[derive(Clone, Debug, Serialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct ColumnOption {
     /// The column's heading.
     pub heading: String,
@@ -29,7 +29,7 @@ pub struct ColumnOption {
 }
 
 /// Rows that are hidden or filtered out in a sheet.
-#[derive(Clone, Debug, Serialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct HiddenRows {
     /// The numbers of those that could be imported.
     pub lines: Vec<usize>,

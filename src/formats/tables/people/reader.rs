@@ -3,9 +3,9 @@
 use greenroom_domain::error_key::{ErrorKey, Explanation};
 use greenroom_domain::text_validation::wrong;
 
-use super::columns::{self, row_has_address};
+use super::columns::{self, Mapping, row_has_address};
 use super::headings::{ColumnField, is_editor, is_third_party};
-use super::list::{ListColumn, ListLine, ListOptions, PeopleList};
+use super::list::{ListColumn, ListLine, ListOptions, ListPurpose, PeopleList};
 use super::person::{self, ListedPerson};
 use super::preview::ColumnChoice;
 use super::values::{resembles, spells};
@@ -35,6 +35,7 @@ const OTHER_FORMATS: [(&str, &str); 10] = [
 #[derive(Clone, Copy)]
 pub(crate) struct ListReader<'a> {
     pub(crate) options: &'a ListOptions,
+    pub(crate) purpose: ListPurpose,
     pub(crate) people_max: usize,
 }
 
@@ -149,7 +150,9 @@ impl ListReader<'_> {
             return Err(key.explain(format!("line {line} is empty, so it cannot be the header")));
         }
         let is_bulleted = |row: &Row| lines::without_bullet(row.cell(0)) != row.cell(0);
-        let is_table = columns::is_regular(&rows) && !rows.iter().any(is_bulleted);
+        let is_regular = columns::is_regular(&rows)
+            || self.purpose != ListPurpose::Import && columns::has_address_columns(&rows);
+        let is_table = is_regular && !rows.iter().any(is_bulleted);
         let mut list = PeopleList::default();
         if header.is_some() || is_table || options.columns.is_some() {
             list.column_choice = list.read_table(&rows, header, self)?;
@@ -208,7 +211,7 @@ impl PeopleList {
         // Outlook repeats each address, so this is only a bound.
         reader
             .check_count(text.matches(addresses::AT_SIGNS).count() / delimited::ROWS_PER_RECORD)?;
-        let (people, warning) = lines::read(line, text);
+        let (people, warning) = lines::read(line, text, reader.purpose);
         self.rows.extend(people);
         match (warning, self.warnings.len()) {
             (Some(warning), 0..LINE_WARNINGS_MAX) => self.warn(warning),
@@ -238,7 +241,7 @@ impl PeopleList {
         let body = &rows[span.end..];
         let is_guessed = options.header.is_none() && header::find(rows).is_none();
         self.read_header(header, above, is_guessed);
-        let (fields, choice) = self.map_columns(header, body, options);
+        let Mapping { fields, choice, owner_doubt, .. } = self.map_columns(header, body, reader);
         let labels: Vec<String> = self.columns.iter().map(|one| one.heading.clone()).collect();
         // Below a plain "Name, Email", people also type lines in other layouts.
         let is_plain = header.is_some_and(|header| header.width() <= 2)
@@ -262,7 +265,9 @@ impl PeopleList {
                 return Err(ErrorKey::TableTooLarge.explain(detail));
             }
             let is_list = row.filled().count() == 1 && !addresses::is_bare_address(row.cell(0));
-            if is_plain && row_has_address(row) && (is_list || !person.email.contains('@')) {
+            if let Some(doubt) = owner_doubt.as_ref().filter(|_| row_has_address(row)) {
+                self.rows.push(person.rejected(doubt.clone()));
+            } else if is_plain && row_has_address(row) && (is_list || !person.email.contains('@')) {
                 self.read_line(row.line, &tabbed(row).1, reader)?;
             } else if header.is_some_and(|header| is_shifted(row, header, &fields)) {
                 self.rows.push(person.rejected(ErrorKey::TooManyCells.explain(
@@ -310,25 +315,27 @@ impl PeopleList {
         &mut self,
         header: Option<&Row>,
         body: &[Row],
-        options: &ListOptions,
-    ) -> (Vec<ColumnField>, Option<ColumnChoice>) {
+        reader: ListReader<'_>,
+    ) -> Mapping {
         let mut mapping = columns::map(header, body);
-        self.name_choice = mapping.name_choice.take();
-        if let Some(given) = &options.columns {
+        if let Some(given) = &reader.options.columns {
             let fields = given.iter().copied().chain(std::iter::repeat(ColumnField::Other));
             let fields = fields.take(mapping.fields.len()).collect();
-            mapping =
-                columns::Mapping { fields, choice: mapping.choice, ..columns::Mapping::default() };
+            let Mapping { choice, name_choice, .. } = mapping;
+            mapping = Mapping { fields, choice, name_choice, ..Mapping::default() };
         }
-        mapping.warnings.into_iter().for_each(|warning| self.warn(warning));
-        self.questions.extend(mapping.question.map(|question| question.about("columns")));
+        mapping.settle_doubt(reader.purpose);
+
+        self.name_choice = mapping.name_choice.take();
+        mapping.warnings.drain(..).for_each(|warning| self.warn(warning));
+        self.questions.extend(mapping.question.take().map(|question| question.about("columns")));
         let column = |(n, field): (usize, &ColumnField)| {
             let example = body.iter().map(|row| row.cell(n)).find(|cell| !cell.is_empty());
             let heading = columns::label(header, n);
             ListColumn { heading, field: *field, example: example.map(str::to_owned) }
         };
         self.columns = mapping.fields.iter().enumerate().map(column).collect();
-        (mapping.fields, mapping.choice)
+        mapping
     }
 }
 

@@ -72,6 +72,21 @@ pub(super) fn spells(address: &str, name: &str) -> bool {
     is_full_name(name) && (words.first() == Some(&local) || words.concat() == local)
 }
 
+/// Whether an address starts with two initials of a name, as `aq12@` does for Ada Quill.
+pub(super) fn has_initials(address: &str, name: &str) -> bool {
+    let initials: Vec<char> = words(name).iter().filter_map(|word| word.chars().next()).collect();
+    let letters = address.chars().take(2).map(|letter| letter.to_ascii_lowercase());
+    letters.filter(|letter| initials.contains(letter)).count() == 2
+}
+
+/// The words of a name that another name lacks, such as a first name within a family.
+pub(super) fn distinct_part(name: &str, other: &str) -> String {
+    let shared = words(other);
+    let mut own = words(name);
+    own.retain(|word| !shared.contains(word));
+    own.join(" ")
+}
+
 /// Whether two names have no word in common.
 pub(super) fn are_unrelated(one: &str, other: &str) -> bool {
     let others = words(other);

@@ -57,7 +57,8 @@ pub(super) static HEADINGS: [(ColumnField, WordList); 9] = [
              direccióndecorreoelectrónico indirizzoemail postaelettronica endereçodeemail \
              emailadres mailadres epost epostadress epostadresse sähköposti adresemail emailcím \
              eposta почта элпочта электроннаяпочта 邮箱 电子邮件 メール メールアドレス 이메일 \
-             mél epostaadresi пошта البريدالإلكتروني ایمیل אימייל דוא״ל ईमेल 电子邮箱 電子郵件",
+             mél epostaadresi пошта البريدالإلكتروني ایمیل אימייל דוא״ל ईमेल 电子邮箱 電子郵件 \
+             adressecourriel direccióncorreo direccióncorreoelectrónico direcciónemail",
         ),
     ),
     (
@@ -97,13 +98,19 @@ pub(super) static SUBJECTS: WordList = WordList::new(
     "candidate applicant bewerber bewerberin kandidat kandidatin kandidaat candidat candidato \
      kandydat candidates applicants candidata bewerbers kandidaten kandydata sollicitant \
      interviewee bewerbende bewerbenden postulante solicitante aspirante aday кандидат \
-     кандидата المرشح المتقدم 応募者 候補者 候选人 应聘者 지원자",
+     кандидата المرشح المتقدم 応募者 候補者 候选人 应聘者 지원자 \
+     student students pupil pupils learner learners participant participants attendee trainee \
+     apprentice mentee advisee tutee coachee jobseeker schüler schülers schülerin \
+     studentin studenten studierende studierender studierenden teilnehmer teilnehmers \
+     teilnehmerin teilnehmende teilnehmenden lernende azubi auszubildende auszubildender élève \
+     élèves étudiant étudiante étudiants apprenant apprenante apprenti stagiaire participante \
+     bénéficiaire alumno alumna alumnos alumnado estudiante estudiantes aprendiz",
 );
 
 /// Words that add nothing to a heading.
 pub(super) static FILLERS: WordList = WordList::new(
     "s your what is the of du del des required optional legal value please enter provide ihr \
-     ihre dein deine votre tu su uw je seu de der la do da お ご 您的",
+     ihre dein deine votre tu su uw je seu de der l la do da お ご 您的",
 );
 
 /// Words that give a column to another person.
@@ -111,15 +118,45 @@ pub(super) static THIRD_PARTIES: WordList = WordList::new(
     "recruiter recruiters sourcer coordinator owner manager managers supervisor interviewer \
      interviewers reviewer approver assignee assigned referrer referer referring referee \
      reference references recommender nominator submitter sender creator credited agency agent \
-     vendor consultant headhunter hr hiring assistant emergency kin parent parents guardian \
-     father mother spouse partner mentor advisor adviser tutor teacher sponsor buddy cc \
+     vendor consultant headhunter hr hiring assistant \
+     partner mentor advisor adviser teacher sponsor buddy cc \
      recruiterin ansprechpartner ansprechpartnerin vorgesetzter vorgesetzten referenz \
-     vermittler agentur betreuer empfohlen notfallkontakt personalberater führungskraft \
-     recruteur responsable référent parrain agence urgence reclutador referente agencia \
-     emergencia recrutador gestor responsável selezionatore responsabile leidinggevende \
+     vermittler agentur betreuer empfohlen personalberater führungskraft \
+     recruteur référent parrain agence reclutador referente agencia \
+     recrutador gestor responsável selezionatore responsabile leidinggevende \
      rekruter rekrutera employer sachbearbeiter sachbearbeiterin bearbeiter ansprechperson \
-     gestionnaire conseiller tuteur entrevistador рекрутер рекрутера менеджер менеджера 担当者 \
-     紹介者 推荐人 面试官 负责人 담당자",
+     gestionnaire conseiller entrevistador рекрутер рекрутера менеджер менеджера 担当者 \
+     紹介者 推荐人 面试官 负责人 담당자 \
+     coach coaches jobcoach counselor counsellor caseworker keyworker instructor lecturer \
+     professor trainer assessor observer advisors advisers teachers mentors lehrer lehrers \
+     lehrerin lehrkraft klassenlehrer klassenlehrerin klassenleitung dozent dozentin ausbilder \
+     ausbilderin berater beraterin betreuerin betreuers mentorin tutorin fallmanager enseignant \
+     enseignante professeur formateur formatrice conseillère référente encadrant maître profesor \
+     profesora docente orientador orientadora asesor asesora consejero consejera mentora",
+);
+
+/// Third parties who may have the listed person's last name. In Spanish and French, “tutor” and
+/// “responsable” are guardians too.
+pub(super) static RELATIVES: WordList = WordList::new(
+    "parent parents parental guardian guardians carer carers caregiver father fathers mother \
+     mothers mom mum dad spouse kin emergency household eltern elternteil elternteils mutter vater \
+     vaters vormund erziehungsberechtigte erziehungsberechtigter erziehungsberechtigten \
+     sorgeberechtigte sorgeberechtigter sorgeberechtigten vertreter notfall notfallkontakt père \
+     mère tuteur tutrice responsable responsables représentant urgence padre padres madre tutor \
+     tutors tutora tutores apoderado acudiente representante progenitor emergencia",
+);
+
+/// Words that mean relatives only in the heading of an address: a "Family name" is one's own.
+pub(super) static FAMILIES: WordList = WordList::new("family familie famille familia familiar");
+
+/// Words for an address that may be a person's own, or their family's.
+pub(super) static HOUSEHOLDS: WordList = WordList::new("home contact kontakt contacto");
+
+/// Words that name one of a person's addresses, but not one of their names: "School email".
+pub(super) static EMAIL_VARIANTS: WordList = WordList::new(
+    "school university uni college campus institutional institution official academic login \
+     account user member schule schul schulische hochschule kontakt scolaire universitaire \
+     institutionnel institutionnelle académique institucional escolar universitario contacto",
 );
 
 /// Words that name one of several addresses or numbers.

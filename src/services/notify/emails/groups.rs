@@ -1,9 +1,10 @@
 //! Renders the emails to a group's members. None contains an answer or a comment.
 
 use greenroom_auth::cluster_secrets::address_link;
+use greenroom_domain::id::AssignmentId;
 use greenroom_domain::joining::{ADDRESS_CONFIRMATION, DAY_MS, EMAIL_DAYS};
 use greenroom_domain::language::Language;
-use greenroom_domain::mail::{ASSIGNMENT_REMINDER, HAND_IN_REVIEWED, QueuedEmail};
+use greenroom_domain::mail::{ASSIGNMENT_REMINDER, ASSIGNMENT_SET, HAND_IN_REVIEWED, QueuedEmail};
 use greenroom_domain::permission::GroupPermission::Practise;
 use greenroom_domain::person::Person;
 use greenroom_export::{message, messages};
@@ -17,7 +18,8 @@ use crate::email_content::{EmailContent, Rendered, base_url, greet, organisation
 use crate::notify::unsent::Unsent::Obsolete;
 
 /// The events that this module renders.
-pub(super) const EVENTS: [&str; 3] = [ADDRESS_CONFIRMATION, ASSIGNMENT_REMINDER, HAND_IN_REVIEWED];
+pub(super) const EVENTS: [&str; 4] =
+    [ADDRESS_CONFIRMATION, ASSIGNMENT_SET, ASSIGNMENT_REMINDER, HAND_IN_REVIEWED];
 
 const GONE: &str = "the work was deleted, or this person left the group";
 
@@ -33,7 +35,7 @@ pub(super) fn render(
     let unnamed = message!(language, "email-your-coach");
     let sender = coach.as_ref().map_or(unnamed.as_str(), |coach| coach.display_name.as_str());
     let content = match queued.event.as_str() {
-        ASSIGNMENT_REMINDER => reminder(db, app, language, (sender, &to), &queued.reference)?,
+        ASSIGNMENT_SET | ASSIGNMENT_REMINDER => to_do(db, app, language, (sender, &to), queued)?,
         HAND_IN_REVIEWED => review(db, app, language, (sender, &to), &queued.reference)?,
         _ => confirmation(db, app, language, &to)?,
     };
@@ -71,36 +73,47 @@ fn confirmation(
         .note(message!(language, "email-address-note", days = EMAIL_DAYS))))
 }
 
-fn reminder(
+/// A new assignment or its reminder, with the member's own due date.
+fn to_do(
     db: &Connection,
     app: &App,
     language: Language,
     (sender, to): (&str, &Person),
-    reference: &str,
+    queued: &QueuedEmail,
 ) -> Result<Rendered, Fault> {
-    let Ok(id) = reference.parse() else { return Ok(Err(GONE)) };
+    let Ok(id) = queued.reference.parse() else { return Ok(Err(GONE)) };
     let Ok((group, work)) = assignment::permitted(db, to, id, Practise)? else {
         return Ok(Err(GONE));
     };
-    if group.archived_at.is_some() || !hand_in::progress(db, id, to.id)?.rounds.is_empty() {
+    let progress = hand_in::progress(db, id, to.id)?;
+    if group.archived_at.is_some() || progress.is_handed_in() {
         return Ok(Err("the assignment was handed in, or the group was archived"));
     }
+
     let zone = query::mail::zones::reported(db, to.id)?.unwrap_or_else(|| "UTC".to_owned());
-    let due = work.due_at.map(|at| messages::time_in_zone(language, at, &zone)).unwrap_or_default();
-    let is_late = work.due_at.is_some_and(|at| at < app.replica.now());
+    let due_at = progress.due_at(&work);
+    let due = due_at.map(|at| messages::time_in_zone(language, at, &zone)).unwrap_or_default();
+
     let title = &work.title;
-    let mut text = message!(language, "email-assignment-text", sender, title);
-    if is_late {
+    let (subject, mut text) = if queued.event == ASSIGNMENT_SET {
+        (
+            message!(language, "email-assignment-new-subject", title),
+            message!(language, "email-assignment-new-text", sender, title),
+        )
+    } else {
+        (
+            message!(language, "email-reminder-subject", title),
+            message!(language, "email-assignment-text", sender, title),
+        )
+    };
+    if due_at.is_some_and(|at| at < app.replica.now()) {
         text = format!("{text} {}", message!(language, "email-assignment-late"));
     }
-    let body = greet(language, to.own_name(), &text);
-    Ok(Ok(EmailContent::new(language, message!(language, "email-reminder-subject", title), body)
+
+    Ok(Ok(EmailContent::new(language, subject, greet(language, to.own_name(), &text))
         .detail(message!(language, "email-group"), group.name)
         .detail(message!(language, "email-due"), due)
-        .button(
-            message!(language, "email-assignment-button"),
-            format!("{}/practise", base_url(app)),
-        )))
+        .button(message!(language, "email-assignment-button"), work_url(app, id))))
 }
 
 fn review(
@@ -119,8 +132,9 @@ fn review(
     let body = greet(language, name, &message!(language, "email-review-text", sender, title));
     Ok(Ok(EmailContent::new(language, message!(language, "email-review-subject", title), body)
         .detail(message!(language, "email-group"), group.name)
-        .button(
-            message!(language, "email-review-button"),
-            format!("{}/reports/{id}", base_url(app)),
-        )))
+        .button(message!(language, "email-review-button"), work_url(app, work.id))))
+}
+
+fn work_url(app: &App, assignment: AssignmentId) -> String {
+    format!("{}/assignments/{assignment}/work", base_url(app))
 }

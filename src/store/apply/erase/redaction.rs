@@ -6,7 +6,7 @@
 //! until the hold is released.
 
 use greenroom_domain::id::PersonId;
-use greenroom_domain::schema_version::{DELETION_DATES, GROUPS, PLAN_CHANGES};
+use greenroom_domain::schema_version::{DELETION_DATES, GROUPS, PLAN_CHANGES, TERMS};
 use greenroom_domain::search::fold;
 use rusqlite::types::Value;
 use rusqlite::{Connection, params, params_from_iter};
@@ -17,8 +17,10 @@ use crate::Fault;
 use crate::query::{legal_hold, schema_version};
 use crate::tables::{self, About, Text, has_column};
 
-/// The groups of person `?1`.
-const OWN_GROUPS: &str = "SELECT group_id FROM group_member WHERE person = ?1";
+/// The people in groups, and those who have left one.
+const EVER_MEMBERS: &str = "(
+    SELECT group_id, person, sort_name, is_renamed, joined_at FROM group_member UNION ALL
+    SELECT group_id, person, sort_name, is_renamed, joined_at FROM former_member)";
 
 /// One declared column, or one JSON field in it.
 struct Place {
@@ -207,17 +209,23 @@ impl<'a> Redaction<'a> {
         })
     }
 
+    /// The table of those whom a group's texts may name.
+    fn group_members(&self) -> &'static str {
+        if self.version < TERMS { "group_member" } else { EVER_MEMBERS }
+    }
+
     /// The condition that row `t` is searched for person `?1`, if any row is.
     fn scope(&self, place: &Place) -> Option<String> {
+        let own_groups = format!("SELECT group_id FROM {} WHERE person = ?1", self.group_members());
         let hand_ins = format!(
             "SELECT interview FROM hand_in WHERE assignment IN (
-                 SELECT id FROM assignment WHERE group_id IN ({OWN_GROUPS}))"
+                 SELECT id FROM assignment WHERE group_id IN ({own_groups}))"
         );
         Some(match place.about {
             About::Chat => format!("t.kind = 'chat.message' AND t.interview IN ({JOINED})"),
             _ if self.identity.is_staff => "?1 = ?1".to_owned(),
             About::Candidate => return None,
-            About::Group(column) => format!("t.{column} IN ({OWN_GROUPS})"),
+            About::Group(column) => format!("t.{column} IN ({own_groups})"),
             About::Interview(column) if self.version < GROUPS => {
                 format!("t.{column} IN ({JOINED})")
             }
@@ -307,10 +315,11 @@ impl<'a> Redaction<'a> {
     }
 
     fn context(&self, about: About, found: &Found, similar: &[String]) -> Result<Context, Fault> {
+        let in_group = format!("SELECT person FROM {} WHERE group_id = ?1", self.group_members());
         let members = match about {
             About::Candidate => "SELECT ?1",
             About::Interview(_) | About::Chat => "SELECT person FROM member WHERE interview = ?1",
-            About::Group(_) => "SELECT person FROM group_member WHERE group_id = ?1",
+            About::Group(_) => &in_group,
         };
         let nickname = if self.version >= DELETION_DATES { "nickname" } else { "NULL" };
         let sql = format!(
@@ -360,10 +369,11 @@ impl<'a> Redaction<'a> {
             return Ok(0);
         }
 
+        let members = self.group_members();
         let is_renamed = if self.version >= DELETION_DATES { "is_renamed" } else { "0" };
         let sql = format!(
             "SELECT ifnull(min(iif({is_renamed} OR sort_name <> ?4, ?3, joined_at)), 0)
-             FROM group_member
+             FROM {members}
              WHERE person = ?1 AND group_id IN (SELECT ?2 UNION SELECT group_id FROM assignment
                  WHERE id IN (SELECT assignment FROM hand_in WHERE interview = ?2))"
         );

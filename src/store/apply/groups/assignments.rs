@@ -1,10 +1,13 @@
 //! Applies the commands on assignments.
 
+mod emails;
+
 use greenroom_domain::coaching::ChosenRubric;
 use greenroom_domain::command::{CommandOutcome, Envelope};
-use greenroom_domain::group::assignment::{ASSIGNMENTS_MAX, Assignment, AssignmentCommand};
+use greenroom_domain::group::assignment::{
+    ASSIGNMENTS_MAX, Assignment, AssignmentCommand, AssignmentRevision,
+};
 use greenroom_domain::id::AssignmentId;
-use greenroom_domain::mail::{ASSIGNMENT_REMINDER, QueuedEmail};
 use greenroom_domain::permission::GroupPermission::{self, Coach, Practise};
 use greenroom_domain::person::Person;
 use greenroom_domain::refusal::Refusal;
@@ -13,9 +16,7 @@ use rusqlite::{Connection, params};
 
 use super::caller;
 use crate::apply::ApplyResult;
-use crate::apply::outbox::emails::queue;
-use crate::query::group::roster::{self, RosterView};
-use crate::query::{self, group as groups};
+use crate::query::group as groups;
 
 pub(in crate::apply) fn apply(
     db: &Connection,
@@ -36,11 +37,20 @@ pub(in crate::apply) fn apply(
                 params![assignment, title, note, due_at.map(|at| at.0)],
             )?;
         }
+        AssignmentCommand::Revise { assignment, revision } => {
+            revise(db, &active(db, &by, *assignment, Coach)?, revision)?;
+        }
+        AssignmentCommand::Announce { assignment, to } => {
+            emails::announce(db, envelope, &active(db, &by, *assignment, Coach)?, to)?;
+        }
         AssignmentCommand::Delete { assignment } => {
             delete(db, active(db, &by, *assignment, Coach)?.id)?;
         }
         AssignmentCommand::Remind { assignment } => {
-            remind(db, envelope, &active(db, &by, *assignment, Coach)?)?;
+            emails::remind(db, envelope, &active(db, &by, *assignment, Coach)?, None)?;
+        }
+        AssignmentCommand::RemindOnly { assignment, to } => {
+            emails::remind(db, envelope, &active(db, &by, *assignment, Coach)?, Some(to))?;
         }
         AssignmentCommand::Start { assignment, interview } => {
             active(db, &by, *assignment, Practise)?;
@@ -69,47 +79,77 @@ pub(super) fn active(
 fn create(
     db: &Connection,
     at: Time,
-    Assignment { id, group_id, title, note, style, questions, due_at, .. }: &Assignment,
+    Assignment { id, group_id, title, note, ad, style, questions, due_at, .. }: &Assignment,
     rubrics: &[ChosenRubric],
 ) -> ApplyResult<()> {
     if groups::assignment::of_group(db, *group_id)?.len() >= ASSIGNMENTS_MAX {
         let detail = format!("a group can have {ASSIGNMENTS_MAX} assignments; start a new group");
         return Err(Refusal::conflict(detail).into());
     }
-    let (questions, rubrics) = (serde_json::to_string(questions)?, serde_json::to_string(rubrics)?);
+
+    let questions = serde_json::to_string(questions)?;
+    let rubrics = serde_json::to_string(rubrics)?;
     let due_at = due_at.map(|at| at.0);
     db.execute(
-        "INSERT INTO assignment VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, NULL, ?8, ?9)",
+        "INSERT INTO assignment
+         (id, group_id, title, note, style, due_at, created_at, questions, rubrics)
+         VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9)",
         params![id, group_id, title, note, style.as_str(), due_at, at.0, questions, rubrics],
     )?;
+    set_ad(db, *id, ad.as_deref())
+}
+
+fn revise(
+    db: &Connection,
+    assignment: &Assignment,
+    AssignmentRevision { questions, rubrics, ad }: &AssignmentRevision,
+) -> ApplyResult<()> {
+    let id = assignment.id;
+    if let Some(texts) = questions {
+        let sql = "SELECT earlier_wordings FROM assignment WHERE id = ?1";
+        let stored: String = db.query_row(sql, [id], |row| row.get(0))?;
+        let earlier = assignment.reworded(serde_json::from_str(&stored)?, texts)?;
+        db.execute(
+            "UPDATE assignment SET questions = ?2, earlier_wordings = ?3 WHERE id = ?1",
+            params![id, serde_json::to_string(texts)?, serde_json::to_string(&earlier)?],
+        )?;
+    }
+
+    let mut all = groups::assignment::rubrics(db, id)?;
+    for (stored, new) in all.iter_mut().zip(rubrics) {
+        if let Some(new) = new {
+            stored.clone_from(new);
+        }
+    }
+    let sql = "UPDATE assignment SET rubrics = ?2 WHERE id = ?1";
+    db.execute(sql, params![id, serde_json::to_string(&all)?])?;
+
+    set_ad(db, id, ad.as_deref())
+}
+
+fn set_ad(db: &Connection, id: AssignmentId, ad: Option<&str>) -> ApplyResult<()> {
+    if let Some(ad) = ad {
+        db.execute("UPDATE assignment SET ad = nullif(?2, '') WHERE id = ?1", params![id, ad])?;
+    }
     Ok(())
 }
 
 fn delete(db: &Connection, assignment: AssignmentId) -> ApplyResult<()> {
-    if db.prepare_cached("SELECT 1 FROM hand_in WHERE assignment = ?1")?.exists([assignment])? {
+    let has_terms = groups::has_terms(db)?;
+    let has_row = |table: &str| {
+        let sql = format!("SELECT 1 FROM {table} WHERE assignment = ?1");
+        db.prepare_cached(&sql)?.exists([assignment])
+    };
+    if has_row("hand_in")? || has_terms && has_row("hand_in_receipt")? {
         let detail = "work was handed in for this assignment, so it cannot be deleted; you can \
             still change its title, note and due date";
         return Err(Refusal::conflict(detail).into());
     }
+
+    if has_terms {
+        db.execute("DELETE FROM assignment_extension WHERE assignment = ?1", [assignment])?;
+    }
     db.execute("DELETE FROM assigned_practice WHERE assignment = ?1", [assignment])?;
     db.execute("DELETE FROM assignment WHERE id = ?1", [assignment])?;
-    Ok(())
-}
-
-fn remind(db: &Connection, envelope: &Envelope, assignment: &Assignment) -> ApplyResult<()> {
-    if assignment.next_reminder(envelope.at).is_some() {
-        let detail = "an assignment has one reminder a day; try again tomorrow";
-        return Err(Refusal::conflict(detail).into());
-    }
-    let sql = "UPDATE assignment SET reminded_at = ?2 WHERE id = ?1";
-    db.execute(sql, params![assignment.id, envelope.at.0])?;
-    for (_, member) in roster::page(db, assignment, RosterView::NotHandedIn, None, query::ALL)? {
-        let email = QueuedEmail {
-            reference: assignment.id.to_string(),
-            by: envelope.by,
-            ..QueuedEmail::new(ASSIGNMENT_REMINDER, member)
-        };
-        queue(db, envelope.at, &email)?;
-    }
     Ok(())
 }

@@ -1,14 +1,18 @@
-//! Saves a coach's drafts, and sends them. A sent comment never changes.
+//! Saves a coach's drafts, and sends them. A sent comment can be withdrawn, but not changed.
+
+use std::collections::BTreeSet;
 
 use greenroom_domain::band::Band;
 use greenroom_domain::group::hand_in::{COMMENTS_MAX, CommentContent, DRAFTS_MAX, HandIn};
-use greenroom_domain::id::{CoachCommentId, InterviewId, PersonId};
+use greenroom_domain::group::question_set::QuestionSet;
+use greenroom_domain::id::{AnswerId, CoachCommentId, InterviewId, PersonId};
 use greenroom_domain::mail::{HAND_IN_REVIEWED, QueuedEmail};
 use greenroom_domain::person::Person;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
+use super::receipts;
 use crate::apply::ApplyResult;
 use crate::apply::outbox::emails::queue;
 use crate::query::group as groups;
@@ -53,33 +57,102 @@ impl<'a> Review<'a> {
         if deleted == 0 { Err(Refusal::not_found("draft").into()) } else { Ok(()) }
     }
 
+    /// Sends the drafts on this round, and marks all of it as reviewed.
     pub(super) fn send(&self) -> ApplyResult<()> {
-        let Review { db, at, coach, hand_in: HandIn { interview, person, .. } } = *self;
-        let sent = db.execute(
-            "INSERT INTO coach_comment
-             SELECT id, interview, by, answer, span_from, span_to, text, band, ?3
-             FROM comment_draft WHERE interview = ?1 AND by = ?2 ORDER BY id",
-            params![interview, coach, at.0],
-        )?;
-        if sent == 0 && self.hand_in.reviewed_at.is_some() {
+        let HandIn { interview, assignment, person, reviewed_at, unseen, .. } = self.hand_in;
+        if self.send_drafts(interview)? == 0 && reviewed_at.is_some() && unseen.is_empty() {
             return Ok(());
         }
-        let drafts = "DELETE FROM comment_draft WHERE interview = ?1 AND by = ?2";
-        db.execute(drafts, params![interview, coach])?;
+
+        self.mark_reviewed(interview, QuestionSet::default())?;
+        receipts::update(self.db, assignment, person, None)?;
+        self.notify(self.hand_in.is_unread)
+    }
+
+    /// Sends the drafts in all of the member's rounds. An answer that was neither seen nor
+    /// commented on keeps waiting.
+    pub(super) fn send_seen(&self, seen: &BTreeSet<AnswerId>) -> ApplyResult<()> {
+        let HandIn { assignment, person, .. } = self.hand_in;
+        let rounds = groups::hand_in::rounds(self.db, assignment, person)?;
+
+        let mut has_news = false;
+        for round in &rounds {
+            let interview = round.hand_in.interview;
+            let covered = self.covered(interview, seen)?;
+            let shown = round.answers.iter().filter(|(_, answer)| covered.contains(answer));
+            let unseen = round.unreviewed() - shown.map(|(position, _)| *position).collect();
+
+            let is_first = round.hand_in.reviewed_at.is_none() && !covered.is_empty();
+            if self.send_drafts(interview)? > 0 || is_first || unseen != round.unreviewed() {
+                self.mark_reviewed(interview, unseen)?;
+                has_news = true;
+            }
+        }
+        if !has_news {
+            return Ok(());
+        }
+
+        receipts::update(self.db, assignment, person, None)?;
+        self.notify(rounds.iter().any(|round| round.hand_in.is_unread))
+    }
+
+    pub(super) fn member(&self) -> PersonId {
+        self.hand_in.person
+    }
+
+    /// The answers of a practice that the coach has seen, or has a draft on.
+    fn covered(
+        &self,
+        interview: InterviewId,
+        seen: &BTreeSet<AnswerId>,
+    ) -> ApplyResult<Vec<AnswerId>> {
+        let sql = "SELECT id, EXISTS (SELECT 1 FROM comment_draft AS d
+                                      WHERE d.interview = ?1 AND d.by = ?2 AND d.answer = a.id)
+                   FROM answer AS a WHERE interview = ?1";
+        let answers: Vec<(AnswerId, bool)> = self
+            .db
+            .prepare_cached(sql)?
+            .query_map(params![interview, self.coach], |row| row.try_into())?
+            .collect::<Result<_, _>>()?;
+
+        let covered = answers.into_iter().filter(|(id, has_draft)| *has_draft || seen.contains(id));
+        Ok(covered.map(|(id, _)| id).collect())
+    }
+
+    /// Returns their number.
+    fn send_drafts(&self, interview: InterviewId) -> ApplyResult<usize> {
+        let copy = "INSERT INTO coach_comment
+            SELECT id, interview, by, answer, span_from, span_to, text, band, ?3
+            FROM comment_draft WHERE interview = ?1 AND by = ?2 ORDER BY id";
+        self.db.prepare_cached(copy)?.execute(params![interview, self.coach, self.at.0])?;
+
+        let delete = "DELETE FROM comment_draft WHERE interview = ?1 AND by = ?2";
+        Ok(self.db.prepare_cached(delete)?.execute(params![interview, self.coach])?)
+    }
+
+    fn mark_reviewed(&self, interview: InterviewId, unseen: QuestionSet) -> ApplyResult<()> {
         let reviewed = "UPDATE hand_in SET reviewed_at = ?2, unread = 1 WHERE interview = ?1";
-        db.execute(reviewed, params![interview, at.0])?;
-        // A coach's grade also counts in the member's question index.
-        db.execute(
-            "UPDATE practice_change SET revision = 1 +
-                 (SELECT practices FROM practice_revision WHERE person = ?2) WHERE interview = ?1",
-            params![interview, person],
-        )?;
-        // One email is enough until they have looked.
-        if self.hand_in.is_unread {
+        self.db.execute(reviewed, params![interview, self.at.0])?;
+
+        if groups::has_terms(self.db)? {
+            let sql = "UPDATE hand_in SET unseen = ?2 WHERE interview = ?1";
+            self.db.execute(sql, params![interview, unseen.0])?;
+        }
+        reindex(self.db, interview)
+    }
+
+    /// One email is enough until the member has looked.
+    fn notify(&self, has_unread: bool) -> ApplyResult<()> {
+        if has_unread {
             return Ok(());
         }
-        let email = QueuedEmail::new(HAND_IN_REVIEWED, person);
-        queue(db, at, &QueuedEmail { reference: interview.to_string(), by: Some(coach), ..email })
+
+        let email = QueuedEmail {
+            reference: self.hand_in.interview.to_string(),
+            by: Some(self.coach),
+            ..QueuedEmail::new(HAND_IN_REVIEWED, self.hand_in.person)
+        };
+        queue(self.db, self.at, &email)
     }
 
     fn check_room(&self, id: CoachCommentId) -> ApplyResult<()> {
@@ -102,4 +175,29 @@ impl<'a> Review<'a> {
         };
         Err(Refusal::conflict(detail).into())
     }
+}
+
+/// The member keeps a comment after leaving or taking their work back, so its author can withdraw it
+/// then too.
+pub(super) fn withdraw(
+    db: &Connection,
+    author: PersonId,
+    interview: InterviewId,
+    comment: CoachCommentId,
+) -> ApplyResult<()> {
+    let sql = "DELETE FROM coach_comment WHERE id = ?1 AND interview = ?2 AND by = ?3";
+    if db.execute(sql, params![comment, interview, author])? == 0 {
+        return Err(Refusal::not_found("comment").into());
+    }
+    reindex(db, interview)
+}
+
+/// A coach's grade also counts in the member's question index.
+fn reindex(db: &Connection, interview: InterviewId) -> ApplyResult<()> {
+    db.execute(
+        "UPDATE practice_change AS c SET revision = 1 +
+             (SELECT practices FROM practice_revision WHERE person = c.person) WHERE interview = ?1",
+        [interview],
+    )?;
+    Ok(())
 }

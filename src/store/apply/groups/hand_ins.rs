@@ -1,21 +1,27 @@
 //! Hands a practice in, and takes it back. Neither deletes anything, so both work under a hold.
 
+use std::collections::BTreeSet;
+
 use greenroom_domain::command::{CommandOutcome, Envelope};
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::group::hand_in::{HandInCommand, ROUNDS_MAX};
-use greenroom_domain::id::InterviewId;
+use greenroom_domain::group::question_set::QuestionSet;
+use greenroom_domain::group::receipt::Gone;
+use greenroom_domain::id::{AnswerId, AssignmentId, InterviewId};
 use greenroom_domain::interview::InterviewState;
 use greenroom_domain::permission::GroupPermission;
 use greenroom_domain::person::Person;
+use greenroom_domain::practice::STRETCH;
 use greenroom_domain::practice_privacy::may_delete;
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::schema_version::GROUPS;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use super::comments::Review;
-use super::{assignments, caller};
+use super::{assignments, caller, comments, receipts, saved_comments};
 use crate::apply::ApplyResult;
 use crate::audit;
+use crate::query::group::wording::Wordings;
 use crate::query::{self, group as groups};
 
 pub(in crate::apply) fn apply(
@@ -30,7 +36,10 @@ pub(in crate::apply) fn apply(
         Ok(found.map(|_| *interview).ok_or_else(|| Refusal::not_found("interview"))?)
     };
     match step {
-        HandInCommand::Submit { interview } => submit(db, at, &by, *interview)?,
+        HandInCommand::Submit { interview } => submit(db, at, &by, *interview, None)?,
+        HandInCommand::SubmitAnswers { interview, answers } => {
+            submit(db, at, &by, *interview, Some(answers))?;
+        }
         HandInCommand::Withdraw { interview } => withdraw(db, at, own(interview)?)?,
         HandInCommand::MarkRead { interview } => {
             db.execute("UPDATE hand_in SET unread = 0 WHERE interview = ?1", [own(interview)?])?;
@@ -62,8 +71,43 @@ pub(in crate::apply) fn apply(
                 review(interview)?.send()?;
             }
         }
+        HandInCommand::SendSeen { interview, seen } => {
+            review(interview)?.send_seen(&seen.iter().copied().collect())?;
+        }
+        HandInCommand::SendAllSeen { assignment, seen } => {
+            send_all_seen(db, at, &by, *assignment, &seen.iter().copied().collect())?;
+        }
+        HandInCommand::WithdrawComment { interview, comment } => {
+            comments::withdraw(db, by.id, *interview, *comment)?;
+        }
+        HandInCommand::SaveComment { comment, text } => {
+            let id = saved_comments::save(db, &by, *comment, text)?.0;
+            return Ok(CommandOutcome::Created { id });
+        }
+        HandInCommand::DeleteSavedComment { comment } => {
+            saved_comments::delete(db, by.id, *comment)?
+        }
     }
     Ok(CommandOutcome::Done)
+}
+
+fn send_all_seen(
+    db: &Connection,
+    at: Time,
+    coach: &Person,
+    assignment: AssignmentId,
+    seen: &BTreeSet<AnswerId>,
+) -> ApplyResult<()> {
+    assignments::active(db, coach, assignment, GroupPermission::Coach)?;
+
+    let mut members = BTreeSet::new();
+    for interview in groups::comment::draft_counts(db, coach.id, assignment)?.into_keys() {
+        let review = Review::open(db, at, coach, interview)?;
+        if members.insert(review.member()) {
+            review.send_seen(seen)?;
+        }
+    }
+    Ok(())
 }
 
 /// Takes a practice back, if it is handed in.
@@ -72,16 +116,26 @@ pub(in crate::apply) fn withdraw(
     at: Time,
     interview: InterviewId,
 ) -> ApplyResult<()> {
-    if query::schema_version::current(db)? >= GROUPS {
-        db.execute(
-            "UPDATE hand_in SET withdrawn_at = ?2 WHERE interview = ?1 AND withdrawn_at IS NULL",
-            params![interview, at.0],
-        )?;
+    let Some(hand_in) = groups::hand_in::of_practice(db, interview)? else { return Ok(()) };
+
+    db.execute(
+        "UPDATE hand_in SET withdrawn_at = ?2 WHERE interview = ?1 AND withdrawn_at IS NULL",
+        params![interview, at.0],
+    )?;
+    if groups::has_terms(db)? {
+        db.execute("UPDATE hand_in SET is_suspended = 0 WHERE interview = ?1", [interview])?;
     }
-    Ok(())
+    Ok(receipts::update(db, hand_in.assignment, hand_in.person, Some(Gone::TakenBack))?)
 }
 
-fn submit(db: &Connection, at: Time, by: &Person, interview: InterviewId) -> ApplyResult<()> {
+/// Hands in some answers of a practice, or else all.
+fn submit(
+    db: &Connection,
+    at: Time,
+    by: &Person,
+    interview: InterviewId,
+    answers: Option<&[AnswerId]>,
+) -> ApplyResult<()> {
     let room = query::room::load(db, interview)?.filter(|it| may_delete(Some(by.id), &it.plan));
     let room = room.ok_or_else(|| Refusal::not_found("interview"))?;
     let refuse = |detail: &str| Err(Refusal::conflict(detail).into());
@@ -95,13 +149,19 @@ fn submit(db: &Connection, at: Time, by: &Person, interview: InterviewId) -> App
     if room.state != InterviewState::Finished {
         return refuse("this practice was not finished; start the assignment again");
     }
-    let rounds = groups::hand_in::progress(db, assignment, by.id)?.rounds;
-    if rounds.iter().any(|round| round.interview == interview) {
+
+    let chosen = answers.map_or(Ok(None), |it| chosen_questions(db, assignment, interview, it))?;
+    let rounds = groups::hand_in::current(db, assignment, by.id)?;
+    if rounds.iter().any(|round| round.interview == interview && round.chosen == chosen) {
         return Ok(());
     }
-    if rounds.len() >= ROUNDS_MAX {
-        return refuse(&format!("you have handed this in {ROUNDS_MAX} times; take one back first"));
+
+    // Older nodes allow fewer rounds, and all nodes must agree.
+    let most = if groups::has_terms(db)? { ROUNDS_MAX } else { 20 };
+    if rounds.len() >= most {
+        return refuse(&format!("you have handed this in {most} times; take one back first"));
     }
+
     db.execute(
         "INSERT INTO hand_in (interview, assignment, person, seq, handed_in_at, unread)
          SELECT ?1, ?2, ?3, coalesce(max(seq), 0) + 1, ?4, 0 FROM hand_in
@@ -110,5 +170,28 @@ fn submit(db: &Connection, at: Time, by: &Person, interview: InterviewId) -> App
              reviewed_at = NULL",
         params![interview, assignment, by.id, at.0],
     )?;
-    Ok(())
+    if groups::has_terms(db)? {
+        let sql = "UPDATE hand_in SET chosen = ?2, unseen = 0 WHERE interview = ?1";
+        db.execute(sql, params![interview, chosen.map(|it| it.0)])?;
+    }
+    Ok(receipts::update(db, assignment, by.id, None)?)
+}
+
+/// The questions of these answers. `None` if they are all that the practice would show anyway.
+fn chosen_questions(
+    db: &Connection,
+    assignment: AssignmentId,
+    interview: InterviewId,
+    answers: &[AnswerId],
+) -> ApplyResult<Option<QuestionSet>> {
+    let latest = Wordings::load(db, assignment)?.answers(db, interview)?;
+    let named = latest.iter().filter(|(_, answer)| answers.contains(answer));
+    let chosen: QuestionSet = named.map(|(position, _)| *position).collect();
+    if chosen.len() as usize != answers.len() {
+        let detail = "one of these answers was replaced or deleted; reload the assignment";
+        return Err(Refusal::field("answer_ids", detail).with_key(ErrorKey::Stale).into());
+    }
+
+    let has_harder = query::event::chosen(db, interview)?.values().any(|why| why.rule == STRETCH);
+    Ok((has_harder || answers.len() < latest.len()).then_some(chosen))
 }

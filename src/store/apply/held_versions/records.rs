@@ -39,6 +39,10 @@ const PAD_DRAFTS: &str = "SELECT 'code-drafts/' || base_version || '/' || late, 
 const COMMENT_DRAFTS: &str =
     "SELECT 'comment-drafts/' || id, text FROM comment_draft WHERE by = ?1 AND interview = ?2";
 
+/// A withdrawn comment is kept as a later version of its draft.
+const SENT_COMMENTS: &str =
+    "SELECT 'comment-drafts/' || id, text FROM coach_comment WHERE by = ?1 AND interview = ?2";
+
 const FEEDBACK: &str = "SELECT 'feedback', json_object('accurate', accurate, 'note', note)
     FROM feedback WHERE person = ?1 AND interview = ?2";
 
@@ -129,6 +133,9 @@ impl Record {
                 HandInCommand::EditDraft { interview, .. }
                 | HandInCommand::DeleteDraft { interview, .. },
             ) => own(*interview, COMMENT_DRAFTS),
+            Command::HandIn(HandInCommand::WithdrawComment { interview, .. }) => {
+                own(*interview, SENT_COMMENTS)
+            }
             Command::Quote(QuoteCommand::Remove { interview, .. }) => own(*interview, QUOTES),
             Command::Booking(
                 BookingCommand::Adjust { link, .. } | BookingCommand::RequestTimes { link, .. },

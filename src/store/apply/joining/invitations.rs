@@ -159,7 +159,7 @@ fn remove_address(
 }
 
 /// Deletes an invitation, or hides it under a legal hold: a refusal would reveal the account.
-pub(super) fn remove(db: &Connection, id: Uuid) -> Result<(), Fault> {
+pub(in crate::apply) fn remove(db: &Connection, id: Uuid) -> Result<(), Fault> {
     db.prepare_cached(&format!("DELETE FROM group_invitation WHERE id = ?1 AND NOT {IS_HELD}"))?
         .execute([id.to_string()])?;
     db.prepare_cached("UPDATE group_invitation SET is_listed = 0 WHERE id = ?1")?

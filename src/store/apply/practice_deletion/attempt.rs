@@ -15,7 +15,7 @@ use greenroom_domain::room::{self, Room};
 use rusqlite::{Connection, params};
 
 use super::code;
-use crate::apply::groups::hand_ins;
+use crate::apply::groups::{hand_ins, receipts};
 use crate::apply::{ApplyResult, rooms};
 use crate::{query, tables};
 
@@ -76,7 +76,7 @@ impl Attempt {
         let questions = serde_json::to_string(&[&[self.question], &self.follow_ups[..]].concat())?;
         code::remove(db, room.plan.id, &with_code)?;
         self.overwrite_events(db, &interview, &questions, &with_code)?;
-        delete_answers(db, &interview, &questions)?;
+        receipts::deleting(db, &interview, || delete_answers(db, &interview, &questions))?;
         self.write_questions(db, &room)?;
         rooms::write_event(db, room.plan.id, &event)?;
         rooms::write_room(db, &room)?;

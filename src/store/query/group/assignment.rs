@@ -3,24 +3,23 @@
 use greenroom_domain::coaching::ChosenRubric;
 use greenroom_domain::group::Group;
 use greenroom_domain::group::assignment::Assignment;
-use greenroom_domain::id::{AssignmentId, GroupId, InterviewId, PersonId};
+use greenroom_domain::id::{AssignmentId, GroupId, InterviewId, PersonId, QuestionId};
 use greenroom_domain::interview::InterviewState;
 use greenroom_domain::permission::GroupPermission;
 use greenroom_domain::person::Person;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::room::Room;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, Row, params};
 
-use super::{json, rows};
+use super::wording::Wordings;
+use super::{has_terms, json, rows};
 use crate::Fault;
 use crate::query::{optional_time, time, word};
 
-const SELECT: &str =
-    "SELECT id, group_id, title, note, style, questions, due_at, reminded_at FROM assignment";
-
 /// One assignment.
 pub fn by_id(db: &Connection, id: AssignmentId) -> Result<Option<Assignment>, Fault> {
-    Ok(rows(db, &format!("{SELECT} WHERE id = ?1"), [id], read)?.pop())
+    Ok(rows(db, &select(db, "id = ?1")?, [id], read)?.pop())
 }
 
 /// An assignment with its group, if the person has this permission there.
@@ -40,7 +39,7 @@ pub fn permitted(
 
 /// A group's assignments, newest first.
 pub fn of_group(db: &Connection, group: GroupId) -> Result<Vec<Assignment>, Fault> {
-    rows(db, &format!("{SELECT} WHERE group_id = ?1 ORDER BY id DESC"), [group], read)
+    rows(db, &select(db, "group_id = ?1 ORDER BY id DESC")?, [group], read)
 }
 
 /// The assignment that a person's practice was started from.
@@ -51,6 +50,26 @@ pub fn of_practice(
 ) -> Result<Option<AssignmentId>, Fault> {
     let sql = "SELECT assignment FROM assigned_practice WHERE interview = ?1 AND person = ?2";
     Ok(rows(db, sql, params![interview, person], |row| row.get(0))?.pop())
+}
+
+/// Whether a coach set this question of a practice, and so decides on its key points.
+pub fn is_assigned(db: &Connection, room: &Room, question: QuestionId) -> Result<bool, Fault> {
+    let assignment = of_practice(db, room.plan.owner, room.plan.id)?;
+    let Some((assignment, asked)) = assignment.zip(room.question(question)) else {
+        return Ok(false);
+    };
+    Ok(Wordings::load(db, assignment)?.position(&asked.text).is_some())
+}
+
+/// Whether a member replaced an assigned question's key points, which earlier releases allowed.
+pub fn has_replaced_points(
+    db: &Connection,
+    interview: InterviewId,
+    question: QuestionId,
+) -> Result<bool, Fault> {
+    let sql = "SELECT 1 FROM chosen_rubric
+               WHERE interview = ?1 AND question_id = ?2 AND revision > 1";
+    Ok(db.prepare_cached(sql)?.exists(params![interview, question])?)
 }
 
 /// The key points of each question.
@@ -75,12 +94,21 @@ pub fn latest_practice(
     Ok(rows(db, sql, params![assignment, person], read)?.pop())
 }
 
+fn select(db: &Connection, condition: &str) -> Result<String, Fault> {
+    let ad = if has_terms(db)? { "ad" } else { "NULL AS ad" };
+    Ok(format!(
+        "SELECT id, group_id, title, note, {ad}, style, questions, due_at, reminded_at
+         FROM assignment WHERE {condition}"
+    ))
+}
+
 fn read(row: &Row<'_>) -> rusqlite::Result<Assignment> {
     Ok(Assignment {
         id: row.get("id")?,
         group_id: row.get("group_id")?,
         title: row.get("title")?,
         note: row.get("note")?,
+        ad: row.get("ad")?,
         style: word(row, "style")?,
         questions: json(row, "questions")?,
         due_at: optional_time(row, "due_at")?,

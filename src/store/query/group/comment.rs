@@ -4,15 +4,15 @@ use std::collections::BTreeMap;
 
 use greenroom_domain::band::Band;
 use greenroom_domain::group::hand_in::{CoachComment, CommentContent};
-use greenroom_domain::id::{AnswerId, AssignmentId, InterviewId, PersonId};
+use greenroom_domain::id::{AnswerId, AssignmentId, CoachCommentId, InterviewId, PersonId};
 use rusqlite::{Connection, Row, params};
 
-use super::rows;
+use super::{has_terms, rows};
 use crate::Fault;
 use crate::query::{optional_time, word};
 
-/// A coach's newest comments, and as many drafts, are offered for reuse: a term's work.
-const REUSED_MAX: u32 = 500;
+/// A coach's newest comments, and as many drafts, count as uses of a saved one: a term's work.
+const COUNTED_MAX: u32 = 500;
 
 /// The sent comments on a practice, with one coach's drafts, oldest first.
 pub fn of_practice(
@@ -68,21 +68,32 @@ pub fn draft_counts(
     Ok(counts.into_iter().collect())
 }
 
-/// A coach's recent texts with how often each was used: the most used first, then the newest.
-pub fn reusable(db: &Connection, coach: PersonId) -> Result<Vec<(String, u32)>, Fault> {
-    let sql = "WITH sent AS (SELECT id, text FROM coach_comment WHERE by = ?1
-                             ORDER BY id DESC LIMIT ?2),
-                    drafts AS (SELECT id, text FROM comment_draft WHERE by = ?1
-                               ORDER BY id DESC LIMIT ?2)
-               SELECT text, count(*) FROM (SELECT * FROM sent UNION ALL SELECT * FROM drafts)
-               GROUP BY text ORDER BY count(*) DESC, max(id) DESC";
-    rows(db, sql, params![coach, REUSED_MAX], |row| row.try_into())
+/// The texts that a coach has saved, with how often each was used lately: the most used first, then
+/// the newest.
+pub fn saved(
+    db: &Connection,
+    coach: PersonId,
+) -> Result<Vec<(CoachCommentId, String, u32)>, Fault> {
+    if !has_terms(db)? {
+        return Ok(Vec::new());
+    }
+
+    let sql =
+        "WITH sent AS (SELECT text FROM coach_comment WHERE by = ?1 ORDER BY id DESC LIMIT ?2),
+                    drafts AS (SELECT text FROM comment_draft WHERE by = ?1
+                               ORDER BY id DESC LIMIT ?2),
+                    used AS (SELECT text, count(*) AS uses
+                             FROM (SELECT * FROM sent UNION ALL SELECT * FROM drafts) GROUP BY text)
+               SELECT id, text, ifnull(uses, 0) FROM saved_comment LEFT JOIN used USING (text)
+               WHERE person = ?1 ORDER BY uses DESC, id DESC";
+    rows(db, sql, params![coach, COUNTED_MAX], |row| row.try_into())
 }
 
 fn read(row: &Row<'_>) -> rusqlite::Result<CoachComment> {
     let band = row.get::<_, Option<String>>("band")?.map(|_| word(row, "band")).transpose()?;
     Ok(CoachComment {
         id: row.get("id")?,
+        interview_id: row.get("interview")?,
         content: CommentContent {
             answer_id: row.get("answer")?,
             from: row.get("span_from")?,

@@ -2,17 +2,24 @@
 
 use greenroom_domain::group::Group;
 use greenroom_domain::group::assignment::Assignment;
-use greenroom_domain::group::hand_in::{HandIn, HandInReader, Progress};
-use greenroom_domain::id::{AssignmentId, InterviewId, PersonId};
+use greenroom_domain::group::hand_in::{HandIn, HandInReader, Round};
+use greenroom_domain::group::progress::Progress;
+use greenroom_domain::group::question_set::QuestionSet;
+use greenroom_domain::id::{AnswerId, AssignmentId, InterviewId, PersonId};
 use greenroom_domain::permission::GroupPermission;
 use greenroom_domain::person::Person;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::IDENTITY;
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, Row, params};
 
-use super::{assignment, rows};
+use super::wording::Wordings;
+use super::{added_column, assignment, has_terms, receipt, rows};
 use crate::Fault;
 use crate::query::{optional_time, schema_version, time};
+
+/// The practices whose answers a member is offered: ten tries at each of twenty questions.
+const PRIVATE_PRACTICES_MAX: u32 = 200;
 
 /// A practice's hand-in, also if it was taken back.
 pub fn of_practice(db: &Connection, interview: InterviewId) -> Result<Option<HandIn>, Fault> {
@@ -70,23 +77,79 @@ pub fn progress(
     person: PersonId,
 ) -> Result<Progress, Fault> {
     let key = params![assignment, person];
-    let sql = "SELECT * FROM hand_in WHERE assignment = ?1 AND withdrawn_at IS NULL AND person = ?2
-               ORDER BY seq";
-    let rounds = rows(db, sql, key, read)?;
-    let sql = "SELECT 1 FROM assigned_practice WHERE assignment = ?1 AND person = ?2 LIMIT 1";
-    let has_started = !rounds.is_empty() || !rows(db, sql, key, |_| Ok(()))?.is_empty();
-    Ok(Progress { has_started, rounds })
+    let started = "SELECT 1 FROM assigned_practice WHERE assignment = ?1 AND person = ?2 LIMIT 1";
+    let has_started = !rows(db, started, key, |_| Ok(()))?.is_empty();
+
+    let sql = "SELECT due_at FROM assignment_extension WHERE assignment = ?1 AND person = ?2";
+    let extension =
+        if has_terms(db)? { rows(db, sql, key, |row| time(row, "due_at"))?.pop() } else { None };
+    Ok(Progress { has_started, receipt: receipt::find(db, assignment, person)?, extension })
 }
 
-/// The latest attempt at a question in a practice.
-pub fn answer(
+/// A member's practices that are handed in for an assignment, oldest first.
+pub fn current(
     db: &Connection,
-    interview: InterviewId,
-    question: &str,
-) -> Result<Option<String>, Fault> {
-    let sql = "SELECT a.text FROM answer AS a JOIN question AS q ON q.id = a.question_id
-               WHERE a.interview = ?1 AND q.text = ?2 ORDER BY a.seq DESC LIMIT 1";
-    Ok(rows(db, sql, params![interview, question], |row| row.get(0))?.pop())
+    assignment: AssignmentId,
+    person: PersonId,
+) -> Result<Vec<HandIn>, Fault> {
+    let sql = "SELECT * FROM hand_in WHERE assignment = ?1 AND withdrawn_at IS NULL AND person = ?2
+               ORDER BY seq";
+    rows(db, sql, params![assignment, person], read)
+}
+
+/// The same with their answers.
+pub fn rounds(
+    db: &Connection,
+    assignment: AssignmentId,
+    person: PersonId,
+) -> Result<Vec<Round>, Fault> {
+    let wordings = Wordings::load(db, assignment)?;
+
+    let mut rounds = Vec::new();
+    let mut replaced = QuestionSet::default();
+    for hand_in in current(db, assignment, person)?.into_iter().rev() {
+        let mut answers = wordings.answers(db, hand_in.interview)?;
+        answers.retain(|position, _| hand_in.chosen.is_none_or(|it| it.contains(*position)));
+
+        let round = Round { hand_in, answers, replaced };
+        replaced = replaced | round.questions();
+        rounds.push(round);
+    }
+
+    rounds.reverse();
+    Ok(rounds)
+}
+
+/// A member's practices for an assignment that a coach has reviewed, also if taken back since.
+pub fn reviewed(
+    db: &Connection,
+    assignment: AssignmentId,
+    person: PersonId,
+) -> Result<Vec<HandIn>, Fault> {
+    let sql = "SELECT * FROM hand_in AS h WHERE person = ?2 AND assignment = ?1
+               AND (unread OR EXISTS (SELECT 1 FROM coach_comment WHERE interview = h.interview))
+               ORDER BY seq";
+    rows(db, sql, params![assignment, person], read)
+}
+
+/// A member's newest practices for an assignment that could be handed in, and are not.
+pub fn private_practices(
+    db: &Connection,
+    assignment: AssignmentId,
+    person: PersonId,
+) -> Result<Vec<InterviewId>, Fault> {
+    let sql = "SELECT i.id FROM assigned_practice AS p JOIN interview AS i ON i.id = p.interview
+               WHERE p.assignment = ?1 AND p.person = ?2 AND i.state IN ('live', 'finished')
+               AND EXISTS (SELECT 1 FROM answer WHERE interview = i.id)
+               AND NOT EXISTS (SELECT 1 FROM hand_in WHERE interview = i.id AND withdrawn_at ISNULL)
+               ORDER BY p.interview DESC LIMIT ?3";
+    rows(db, sql, params![assignment, person, PRIVATE_PRACTICES_MAX], |row| row.get(0))
+}
+
+/// The words of an answer, and when it was given.
+pub fn answer(db: &Connection, answer: AnswerId) -> Result<(String, Time), Fault> {
+    let mut statement = db.prepare_cached("SELECT text, at FROM answer WHERE id = ?1")?;
+    Ok(statement.query_row([answer], |row| Ok((row.get("text")?, time(row, "at")?)))?)
 }
 
 fn read(row: &Row<'_>) -> rusqlite::Result<HandIn> {
@@ -94,9 +157,11 @@ fn read(row: &Row<'_>) -> rusqlite::Result<HandIn> {
         interview: row.get("interview")?,
         assignment: row.get("assignment")?,
         person: row.get("person")?,
+        chosen: added_column::<Option<u32>>(row, "chosen")?.map(QuestionSet),
         handed_in_at: time(row, "handed_in_at")?,
         is_withdrawn: optional_time(row, "withdrawn_at")?.is_some(),
         reviewed_at: optional_time(row, "reviewed_at")?,
+        unseen: QuestionSet(added_column(row, "unseen")?),
         is_unread: row.get("unread")?,
     })
 }

@@ -58,6 +58,7 @@ pub(super) const SOURCES: &[(RecordKind, u32, &str)] = &[
     ),
     (Group, GROUPS, "SELECT person FROM group_member WHERE group_id = :id AND is_coach"),
     (Assignment, GROUPS, "SELECT title, note, due_at FROM assignment WHERE id = :id"),
+    (Assignment, TERMS, "SELECT questions, rubrics, ad FROM assignment WHERE id = :id"),
     (
         CommentDraft,
         GROUPS,

@@ -132,7 +132,10 @@ proptest! {
     #[test]
     fn only_own_addresses_are_imported_in_any_column_order(
         groups in Just(vec![0, 1, 2]).prop_shuffle(),
-        role in prop::sample::select(vec!["Recruiter", "Hiring manager", "Referred by", "Agentur"]),
+        role in prop::sample::select(vec![
+            "Recruiter", "Hiring manager",
+            "Referred by", "Agentur", "Work coach", "Carer", "Eltern", "Mère", "Tutora",
+        ]),
         (has_two_rows, is_email_first, has_title) in any::<(bool, bool, bool)>(),
         has_address in any::<[bool; 2]>(),
         others in prop::array::uniform4(

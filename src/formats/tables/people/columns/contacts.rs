@@ -8,9 +8,13 @@ use std::collections::HashMap;
 use super::table::{COMPARED_COLUMNS_MAX, Table, is_majority};
 use crate::tables::Row;
 use crate::tables::people::addresses::has_address;
-use crate::tables::people::headings::ColumnField::{self, Email, LastName, Phone};
-use crate::tables::people::headings::{Rank, is_own_variant};
-use crate::tables::people::values::{are_unrelated, is_name, resembles};
+use crate::tables::people::headings::ColumnField::{self, Email, FirstName, LastName, Phone};
+use crate::tables::people::headings::{
+    Rank, is_about_subject, is_household, is_own_variant, is_relative, mentions_email,
+};
+use crate::tables::people::values::{
+    are_unrelated, distinct_part, has_initials, is_name, resembles, spells,
+};
 
 /// A table in which the name is chosen.
 pub(super) struct Contacts<'a> {
@@ -48,9 +52,17 @@ impl<'a> Contacts<'a> {
     pub(super) fn new(table: &'a Table<'a>, fields: &[ColumnField], names: &[usize]) -> Self {
         let own = table.columns().filter(|n| fields[*n] <= LastName && !table.is_empty(*n));
         let own: Vec<usize> = own.take(COMPARED_COLUMNS_MAX).collect();
+        // A pupil's "Contact name" may differ from theirs only in the first name.
+        let is_contact = |column: usize| {
+            let has_other_word = |name: &str, other: &str| !distinct_part(name, other).is_empty();
+            is_household(table.heading(column))
+                && !own.contains(&column)
+                && own.iter().any(|n| table.relate(*n, column, has_other_word))
+        };
         let is_other = |&column: &usize| {
             table.is_third_party[column] && table.mostly(column, is_name)
-                || names.contains(&column) && own.iter().all(|n| table.differ(column, *n))
+                || names.contains(&column)
+                    && (is_contact(column) || own.iter().all(|n| table.differ(column, *n)))
         };
         let others = table.columns().filter(|n| !own.is_empty() && is_other(n));
         Contacts { table, others: others.take(COMPARED_COLUMNS_MAX).collect(), own }
@@ -148,6 +160,87 @@ impl<'a> Contacts<'a> {
         self.others.iter().any(is_like) && !self.own.iter().any(is_like)
     }
 
+    /// Whether the addresses show that they are the listed people's, whatever their heading says.
+    /// Under a relative's heading, a last name does not show it.
+    pub(super) fn is_confirmed(&self, email: &EmailColumn) -> bool {
+        let heading = self.table.heading(email.index);
+        if !is_relative(heading) && !is_household(heading) {
+            return email.matches_names;
+        }
+        let rows = self.table.sample(email.index);
+        is_majority(rows.map(|row| spells(row.cell(email.index), &self.name(row))))
+    }
+
+    /// Whether the addresses have the listed people's first names or initials. A last name may be
+    /// that of their family.
+    pub(super) fn is_personal(&self, email: &EmailColumn) -> bool {
+        let first_names = self.own.iter().find(|n| self.table.field(**n) == Some(FirstName));
+        let fits = |row: &Row| {
+            let address = row.cell(email.index);
+            let name = self.name(row);
+            let given = first_names.map(|n| row.cell(*n)).or_else(|| name.rsplit(", ").next());
+            let first = given.and_then(|given| given.split(' ').next()).unwrap_or_default();
+            resembles(address, first) || has_initials(address, &name)
+        };
+        is_majority(self.table.sample(email.index).map(fits))
+    }
+
+    /// Whether the table gives a reason to think that the addresses are other people's.
+    pub(super) fn is_doubtful(&self, email: &EmailColumn) -> bool {
+        match (email.owner, email.rank) {
+            (Owner::ThirdParty, _) => !self.is_confirmed(email),
+            (_, Some(Rank::Explicit)) => false,
+            // Under a plain heading, that is more likely a slip in one row.
+            (Owner::Shared, rank) => rank != Some(Rank::Plain) || self.table.repeats(email.index),
+            (Owner::Listed, _) => self.has_unknown_owner(email) || self.follows_relative(email),
+        }
+    }
+
+    /// Whether an unknown word of the heading may name the owner: "Probation officer email".
+    fn has_unknown_owner(&self, email: &EmailColumn) -> bool {
+        let heading = self.table.heading(email.index);
+        // "UCL email" names the domain, and not a person.
+        let first =
+            heading.split(' ').next().filter(|word| !mentions_email(word)).map(str::to_lowercase);
+        let is_at_named_domain = |cell: &str| {
+            let host = cell.rsplit('@').next().unwrap_or_default();
+            host.split('.').any(|label| Some(label) == first.as_deref())
+        };
+
+        email.rank == Some(Rank::Loose)
+            && self.has_names()
+            && !is_about_subject(heading)
+            && !self.is_personal(email)
+            && !self.table.mostly(email.index, is_at_named_domain)
+    }
+
+    /// Whether the addresses may go with the name before them, as in "Pupil, Guardian, Email".
+    fn follows_relative(&self, email: &EmailColumn) -> bool {
+        let table = self.table;
+        let names = self.own.iter().chain(&self.others);
+        let Some(&before) = names.filter(|name| **name < email.index).max() else { return false };
+        let heading = table.heading(before);
+        if self.own.contains(&before) || !is_relative(heading) && !is_household(heading) {
+            return false;
+        }
+
+        // The relative's address may have a column of its own.
+        let is_taken = |n: usize| is_relative(table.heading(n)) && table.mostly(n, has_address);
+        if table.columns().any(is_taken) {
+            return false;
+        }
+
+        let is_own = |row: &Row| {
+            let address = row.cell(email.index);
+            let name = self.name(row);
+            let relative = row.cell(before);
+            resembles(address, &distinct_part(&name, relative))
+                || has_initials(address, &name) && !resembles(address, relative)
+        };
+        // A name that recurs is a member of staff, who would have one address.
+        !table.repeats(before) && !is_majority(table.sample(email.index).map(is_own))
+    }
+
     /// Whether any row has different addresses in two columns.
     pub(super) fn conflict(&self, one: usize, other: usize) -> bool {
         let mut pairs = self.table.rows.iter().map(|row| (row.cell(one), row.cell(other)));
@@ -159,6 +252,11 @@ impl<'a> Contacts<'a> {
         if other.owner != Owner::Listed || other.rank <= Some(Rank::Loose) {
             return false;
         }
+        let is_lesser = main.rank > other.rank && is_household(self.table.heading(other.index));
+        if is_lesser && !self.is_personal(other) {
+            return false;
+        }
+
         let conflict = self.conflict(main.index, other.index);
         let is_variant = is_own_variant(self.table.heading(other.index));
         let is_own = other.matches_names

@@ -45,6 +45,7 @@ impl<'a> Table<'a> {
         let (field, rank) = field_of(header.cell(column))?;
         let is_contradicted = match field {
             // "Candidate" may head a column of numbers, and "User" a column of names.
+            Name if rank == Rank::Variant => self.mostly(column, |cell| !is_name(cell)),
             Name => self.mostly(column, |cell| !cell.contains(char::is_alphabetic)),
             Id => self.mostly(column, |cell| is_name(cell) && cell.contains(' ')),
             _ => false,

@@ -1,0 +1,52 @@
+## Headings of a group's spreadsheet
+
+completion-file-name = rendus
+completion-of-assignment = { $title } : { $heading }
+completion-membership = Inscription
+completion-unconfirmed = E-mail non confirmé
+completion-invited-at = Invitation ({ $zone })
+completion-joined-at = Arrivée ({ $zone })
+completion-left-at = Départ ou retrait ({ $zone })
+completion-complete = Exercices complets
+completion-assignments = Exercices au total
+completion-assignment = Exercice
+completion-status = État
+completion-answered = Questions traitées
+completion-questions = Questions au total
+completion-due-at = Échéance ({ $zone })
+completion-extended-to = Échéance prolongée ({ $zone })
+completion-handed-in-at = Premier rendu ({ $zone })
+completion-completed-at = Complet depuis ({ $zone })
+completion-late = En retard
+completion-reviewed-at = Dernière relecture ({ $zone })
+completion-rounds = Entraînements rendus
+completion-notes = Remarques
+
+## Membership
+
+completion-member = Membre
+completion-invited = Invitation sans inscription
+completion-invited-twin = Invitation non utilisée ; voir l’autre ligne avec cette adresse
+completion-left = A quitté le groupe
+completion-removed = Inscription retirée
+
+## Status
+
+completion-not-started = Non commencé
+completion-started = Commencé
+completion-not-handed-in = Non rendu
+completion-handed-in = Rendu
+completion-partly-handed-in = Rendu en partie
+completion-reviewed = Relu
+completion-partly-reviewed = Rendu en partie, relu
+completion-taken-back = Retiré
+
+## Notes
+
+completion-answers-deleted = Les réponses ont été supprimées.
+completion-answers-taken-back = Les réponses ont été retirées.
+completion-answers-left = L’accès aux réponses a pris fin avec l’inscription.
+completion-answers-missing = Réponses supprimées ou retirées : { $count }.
+completion-changed = Modifié depuis la dernière relecture.
+completion-completed-late = Complété après l’échéance.
+completion-joined-late = Inscription après l’échéance.

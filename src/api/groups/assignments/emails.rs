@@ -1,0 +1,187 @@
+//! Shows a coach who gets the email about an assignment, and sends it to those people.
+
+use axum::Json;
+use axum::extract::{Path, State};
+use greenroom_domain::command::Command;
+use greenroom_domain::error_key::ErrorKey;
+use greenroom_domain::group::assignment::AssignmentCommand;
+use greenroom_domain::group::{GroupRole, SEATS_MAX};
+use greenroom_domain::id::{AssignmentId, GroupId, PersonId};
+use greenroom_domain::permission::GroupPermission::Coach;
+use greenroom_domain::person::Person;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::schema_version::TERMS;
+use greenroom_domain::text_validation::Email;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::Reply;
+use greenroom_http::write::WriteRequest;
+use greenroom_services::app::SharedApp;
+use greenroom_services::notify::reminders::sync_email_setting;
+use greenroom_store::Fault;
+use greenroom_store::query::{self, Connection, group as groups};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::{AssignmentResponse, view};
+use crate::groups::{assignment_for, group_for, path_id};
+
+/// Who would get an email about an assignment.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct GroupRecipients {
+    /// False if the server cannot send this email.
+    sends_email: bool,
+    /// All members by name, then all who are invited: at most 1,000 of each.
+    people: Vec<GroupRecipient>,
+}
+
+/// A member, or an invited person.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct GroupRecipient {
+    /// Null if they have not joined.
+    #[schema(required)]
+    person_id: Option<PersonId>,
+    display_name: String,
+    email: Email,
+    /// Null if they get it.
+    #[schema(required)]
+    left_out: Option<NoEmailReason>,
+}
+
+/// Why a person gets no email about an assignment.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum NoEmailReason {
+    HandedIn,
+    Disabled,
+    Unconfirmed,
+    NoAddress,
+    NotJoined,
+}
+
+/// A reminder. It shows on the Practise page of every member who has not handed in.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct AssignmentReminder {
+    /// Emails only these people, from `GET /api/v1/assignments/{id}/recipients`. Defaults to all.
+    #[serde(default)]
+    email_to: Option<Vec<PersonId>>,
+}
+
+pub(crate) async fn of_new_assignment(
+    State(app): State<SharedApp>,
+    caller: Caller,
+    Path(id): Path<String>,
+) -> Result<Json<GroupRecipients>, ApiError> {
+    let group = group_for(&app, caller.person()?, path_id("group", &id)?, Coach).await?;
+    let mut found = recipients(&app, group.id, None).await?;
+    found.sends_email &= app.has_schema(TERMS).await?;
+    Ok(Json(found))
+}
+
+pub(crate) async fn of_reminder(
+    State(app): State<SharedApp>,
+    caller: Caller,
+    Path(id): Path<String>,
+) -> Result<Json<GroupRecipients>, ApiError> {
+    let id = path_id("assignment", &id)?;
+    let assignment = assignment_for(&app, caller.person()?, id, Coach).await?;
+    Ok(Json(recipients(&app, assignment.group_id, Some(id)).await?))
+}
+
+pub(crate) async fn remind(
+    State(app): State<SharedApp>,
+    Path(id): Path<String>,
+    write: WriteRequest<AssignmentReminder>,
+) -> Result<Reply<AssignmentResponse>, ApiError> {
+    let coach = write.caller.person()?;
+    let assignment = path_id("assignment", &id)?;
+    sync_email_setting(&app).await?;
+
+    let command = async || {
+        let to_all = AssignmentCommand::Remind { assignment }.into();
+        let Some(to) = &write.body.email_to else { return Ok(to_all) };
+        let to = checked(to)?;
+
+        // An older schema can only remind everyone, which is the same if the list is complete.
+        if !app.has_schema(TERMS).await? {
+            let group = assignment_for(&app, coach, assignment, Coach).await?.group_id;
+            let all = recipients(&app, group, Some(assignment)).await?;
+            let reached = all.people.iter().filter(|it| all.sends_email && it.left_out.is_none());
+            if reached.filter_map(|it| it.person_id).all(|id| to.contains(&id)) {
+                return Ok(to_all);
+            }
+        }
+        Ok(AssignmentCommand::RemindOnly { assignment, to }.into())
+    };
+    let done = write.run(&app, command).await?;
+    Ok(done.reply(view(&app, coach, assignment).await?))
+}
+
+/// The command that emails a new assignment, if it has recipients.
+pub(super) async fn announce(
+    app: &SharedApp,
+    assignment: AssignmentId,
+    to: &[PersonId],
+) -> Result<Option<Command>, ApiError> {
+    if to.is_empty() {
+        return Ok(None);
+    }
+
+    sync_email_setting(app).await?;
+    Ok(Some(AssignmentCommand::Announce { assignment, to: checked(to)? }.into()))
+}
+
+fn checked(to: &[PersonId]) -> Result<Vec<PersonId>, Refusal> {
+    if to.len() > SEATS_MAX as usize {
+        let detail = format!("a group has at most {SEATS_MAX} members; list each once");
+        return Err(Refusal::field("email_to", detail).with_key(ErrorKey::Stale));
+    }
+    Ok(to.to_vec())
+}
+
+async fn recipients(
+    app: &SharedApp,
+    group: GroupId,
+    assignment: Option<AssignmentId>,
+) -> Result<GroupRecipients, Fault> {
+    let has_operator_server = app.post.has_operator_server();
+    let read = move |db: &Connection| {
+        let mut people = Vec::new();
+        for member in groups::people(db, group, GroupRole::Member)? {
+            people.push(GroupRecipient {
+                person_id: Some(member.id),
+                display_name: member.own_name().to_owned(),
+                email: member.shown_email().clone(),
+                left_out: left_out(db, &member, assignment)?,
+            });
+        }
+
+        let invited = query::group_invitation::of_group(db, group)?.into_iter();
+        people.extend(invited.map(|invitation| GroupRecipient {
+            person_id: None,
+            display_name: invitation.to.name,
+            email: invitation.to.email,
+            left_out: Some(NoEmailReason::NotJoined),
+        }));
+
+        let sends_email = has_operator_server || query::mail::server(db)?.is_some();
+        Ok(GroupRecipients { sends_email, people })
+    };
+    app.replica.read(read).await
+}
+
+fn left_out(
+    db: &Connection,
+    member: &Person,
+    assignment: Option<AssignmentId>,
+) -> Result<Option<NoEmailReason>, Fault> {
+    let progress = assignment.map(|id| groups::hand_in::progress(db, id, member.id)).transpose()?;
+    let reasons = [
+        (progress.is_some_and(|it| it.is_handed_in()), NoEmailReason::HandedIn),
+        (member.disabled, NoEmailReason::Disabled),
+        (member.is_unconfirmed(), NoEmailReason::Unconfirmed),
+        (!query::mail::is_reachable(member), NoEmailReason::NoAddress),
+    ];
+    Ok(reasons.into_iter().find_map(|(applies, reason)| applies.then_some(reason)))
+}

@@ -1,0 +1,227 @@
+//! The columns of a group's record. Each count has its own, because Excel reads "1/3" as a date.
+
+use greenroom_domain::availability::Zone;
+use greenroom_domain::group::assignment::Assignment;
+use greenroom_domain::language::Language;
+use greenroom_domain::time::Time;
+use greenroom_export::message;
+use greenroom_export::spreadsheet::SheetCell;
+use greenroom_store::query::group::table::Entry;
+
+use super::labels;
+
+/// The language and the time zone of a file.
+pub(super) struct Locale {
+    pub(super) language: Language,
+    pub(super) zone: Zone,
+    pub(super) zone_name: String,
+}
+
+/// One person.
+pub(super) struct Row {
+    pub(super) entry: Entry,
+    /// Known only until they join.
+    pub(super) invited_at: Option<Time>,
+    /// Whether an earlier row has the same address.
+    pub(super) repeats_address: bool,
+    /// Their handed-in practices, in the export of one assignment.
+    pub(super) rounds: usize,
+}
+
+/// A heading, and the cell of each row below it.
+pub(super) struct Column<'a> {
+    pub(super) heading: String,
+    pub(super) is_number: bool,
+    pub(super) cell: Box<dyn Fn(&Row) -> SheetCell + 'a>,
+}
+
+/// The columns about a person.
+struct PersonColumns<'a> {
+    name: Column<'a>,
+    email: Column<'a>,
+    unconfirmed: Column<'a>,
+    membership: Column<'a>,
+    dates: [Column<'a>; 3],
+}
+
+/// The columns about their work on one assignment.
+struct WorkColumns<'a> {
+    status: Column<'a>,
+    counts: [Column<'a>; 2],
+    handed_in_at: Column<'a>,
+    late: Column<'a>,
+    details: [Column<'a>; 5],
+}
+
+/// The term at a glance, and then the details of each assignment.
+pub(super) fn for_group<'a>(locale: &'a Locale, assignments: &'a [Assignment]) -> Vec<Column<'a>> {
+    let language = locale.language;
+    let person = locale.person_columns();
+    let mut columns = vec![
+        person.name,
+        person.email,
+        person.membership,
+        number(message!(language, "completion-complete"), |row| Some(row.entry.complete())),
+        number(message!(language, "completion-assignments"), |_| Some(assignments.len())),
+    ];
+
+    let mut details = Vec::new();
+    for (index, assignment) in assignments.iter().enumerate() {
+        let title =
+            match assignments[..index].iter().filter(|it| it.title == assignment.title).count() {
+                0 => assignment.title.clone(),
+                earlier => format!("{} ({})", assignment.title, earlier + 1),
+            };
+        let titled = |column: Column<'a>| {
+            let title = title.as_str();
+            let heading = column.heading;
+            Column {
+                heading: message!(language, "completion-of-assignment", title, heading),
+                ..column
+            }
+        };
+
+        let work = locale.work_columns(index, assignment);
+        columns.push(titled(work.status));
+        details.extend(work.counts.map(titled));
+        details.extend([work.handed_in_at, work.late].map(titled));
+        details.extend(work.details.map(titled));
+    }
+
+    columns.push(person.unconfirmed);
+    columns.extend(person.dates);
+    columns.extend(details);
+    columns
+}
+
+/// Released programs read the first eight by position. With `is_plain`, they get only the statuses
+/// that they know.
+pub(super) fn for_assignment<'a>(
+    locale: &'a Locale,
+    assignment: &'a Assignment,
+    is_plain: bool,
+) -> Vec<Column<'a>> {
+    let language = locale.language;
+    let person = locale.person_columns();
+    let mut work = locale.work_columns(0, assignment);
+    if is_plain {
+        work.status =
+            text(work.status.heading, |row| Some(labels::released_status(row.entry.cells.first())));
+    }
+
+    let mut columns = vec![
+        person.name,
+        person.email,
+        text(message!(language, "completion-assignment"), |_| Some(assignment.title.clone())),
+        work.status,
+        work.handed_in_at,
+        work.late,
+        number(message!(language, "completion-rounds"), |row| Some(row.rounds)),
+        person.unconfirmed,
+    ];
+    columns.extend(work.counts);
+    columns.extend(work.details);
+    columns.push(person.membership);
+    columns.extend(person.dates);
+    columns
+}
+
+impl Locale {
+    pub(super) fn in_utc(language: Language) -> Locale {
+        Locale { language, zone: Zone::UTC, zone_name: "UTC".to_owned() }
+    }
+
+    fn person_columns(&self) -> PersonColumns<'_> {
+        let language = self.language;
+        let zone = self.zone_name.as_str();
+
+        PersonColumns {
+            name: text(message!(language, "export-name"), |row| Some(row.entry.name.clone())),
+            email: text(message!(language, "export-email"), |row| {
+                Some(row.entry.email.as_str().to_owned())
+            }),
+            unconfirmed: self
+                .flag(message!(language, "completion-unconfirmed"), |row| row.entry.is_unconfirmed),
+            membership: text(message!(language, "completion-membership"), move |row| {
+                Some(labels::membership(language, row.entry.membership, row.repeats_address))
+            }),
+            dates: [
+                self.time(message!(language, "completion-invited-at", zone), |row| row.invited_at),
+                self.time(message!(language, "completion-joined-at", zone), |row| {
+                    row.entry.joined_at
+                }),
+                self.time(message!(language, "completion-left-at", zone), |row| row.entry.left_at),
+            ],
+        }
+    }
+
+    fn work_columns<'a>(&'a self, index: usize, assignment: &'a Assignment) -> WorkColumns<'a> {
+        let language = self.language;
+        let zone = self.zone_name.as_str();
+        let work = move |row: &Row| row.entry.cells.get(index).cloned();
+
+        WorkColumns {
+            status: text(message!(language, "completion-status"), move |row| {
+                Some(labels::status(language, &work(row)?, row.entry.membership))
+            }),
+            counts: [
+                number(message!(language, "completion-answered"), move |row| {
+                    Some(work(row)?.answered as usize)
+                }),
+                number(message!(language, "completion-questions"), move |row| {
+                    Some(work(row)?.questions)
+                }),
+            ],
+            handed_in_at: self
+                .time(message!(language, "completion-handed-in-at", zone), move |row| {
+                    work(row)?.first_handed_in_at
+                }),
+            late: self.flag(message!(language, "completion-late"), move |row| {
+                work(row).is_some_and(|work| work.late)
+            }),
+            details: [
+                self.time(message!(language, "completion-completed-at", zone), move |row| {
+                    work(row)?.completed_at
+                }),
+                self.time(message!(language, "completion-due-at", zone), move |row| {
+                    work(row).and(assignment.due_at)
+                }),
+                self.time(message!(language, "completion-extended-to", zone), move |row| {
+                    work(row)?.extended_to
+                }),
+                self.time(message!(language, "completion-reviewed-at", zone), move |row| {
+                    work(row)?.reviewed_at
+                }),
+                text(message!(language, "completion-notes"), move |row| {
+                    Some(labels::notes(language, &work(row)?, assignment, row.entry.joined_at))
+                }),
+            ],
+        }
+    }
+
+    fn flag<'a>(&self, heading: String, value: impl Fn(&Row) -> bool + 'a) -> Column<'a> {
+        let yes = message!(self.language, "format-yes");
+        text(heading, move |row| value(row).then(|| yes.clone()))
+    }
+
+    fn time<'a>(
+        &'a self,
+        heading: String,
+        value: impl Fn(&Row) -> Option<Time> + 'a,
+    ) -> Column<'a> {
+        let cell = move |row: &Row| match value(row) {
+            Some(at) => SheetCell::Time(self.zone.clock_time(at)),
+            None => SheetCell::Text(String::new()),
+        };
+        Column { heading, is_number: false, cell: Box::new(cell) }
+    }
+}
+
+fn text<'a>(heading: String, value: impl Fn(&Row) -> Option<String> + 'a) -> Column<'a> {
+    let cell = move |row: &Row| SheetCell::Text(value(row).unwrap_or_default());
+    Column { heading, is_number: false, cell: Box::new(cell) }
+}
+
+fn number<'a>(heading: String, value: impl Fn(&Row) -> Option<usize> + 'a) -> Column<'a> {
+    Column { is_number: true, ..text(heading, move |row| Some(value(row)?.to_string())) }
+}

@@ -1,0 +1,90 @@
+//! Words what happened to a person and their work.
+
+use greenroom_domain::group::Membership;
+use greenroom_domain::group::assignment::Assignment;
+use greenroom_domain::group::assignment::AssignmentState::{
+    self, HandedIn, NotStarted, Reviewed, Started,
+};
+use greenroom_domain::group::progress::WorkStatus;
+use greenroom_domain::group::receipt::Gone;
+use greenroom_domain::language::Language;
+use greenroom_domain::time::Time;
+use greenroom_export::message;
+
+/// An invitation stays listed beside a member who only typed its address, or who has left.
+pub(super) fn membership(
+    language: Language,
+    membership: Membership,
+    repeats_address: bool,
+) -> String {
+    match membership {
+        Membership::Member => message!(language, "completion-member"),
+        Membership::Invited if repeats_address => message!(language, "completion-invited-twin"),
+        Membership::Invited => message!(language, "completion-invited"),
+        Membership::Left => message!(language, "completion-left"),
+        Membership::Removed => message!(language, "completion-removed"),
+    }
+}
+
+pub(super) fn status(language: Language, work: &WorkStatus, membership: Membership) -> String {
+    match work.state {
+        // What a former member practises is no part of the record.
+        NotStarted | Started if membership != Membership::Member => {
+            message!(language, "completion-not-handed-in")
+        }
+        _ if is_taken_back(work) => message!(language, "completion-taken-back"),
+        HandedIn if !work.complete => message!(language, "completion-partly-handed-in"),
+        Reviewed if !work.complete => message!(language, "completion-partly-reviewed"),
+        other => state(language, other),
+    }
+}
+
+/// One of the four statuses that released programs know.
+pub(super) fn released_status(work: Option<&WorkStatus>) -> String {
+    let known = work.map(|work| if is_taken_back(work) { Started } else { work.state });
+    state(Language::English, known.unwrap_or(NotStarted))
+}
+
+/// What the status and the dates do not show at a glance.
+pub(super) fn notes(
+    language: Language,
+    work: &WorkStatus,
+    assignment: &Assignment,
+    joined_at: Option<Time>,
+) -> String {
+    let mut notes = Vec::new();
+    if assignment.due_at.is_some() && joined_at > assignment.due_at {
+        notes.push(message!(language, "completion-joined-late"));
+    }
+
+    let due_at = work.extended_to.or(assignment.due_at);
+    if due_at.is_some() && work.completed_at > due_at && !work.late {
+        notes.push(message!(language, "completion-completed-late"));
+    }
+    if work.changed {
+        notes.push(message!(language, "completion-changed"));
+    }
+
+    let count = work.missing;
+    notes.extend(match work.gone {
+        Some(Gone::Deleted) => Some(message!(language, "completion-answers-deleted")),
+        Some(Gone::TakenBack) => Some(message!(language, "completion-answers-taken-back")),
+        Some(Gone::Left) => Some(message!(language, "completion-answers-left")),
+        None => (count > 0).then(|| message!(language, "completion-answers-missing", count)),
+    });
+    notes.join(" ")
+}
+
+/// Complete work that a coach has reviewed keeps its status.
+fn is_taken_back(work: &WorkStatus) -> bool {
+    work.gone == Some(Gone::TakenBack) && !work.complete
+}
+
+fn state(language: Language, state: AssignmentState) -> String {
+    match state {
+        NotStarted => message!(language, "completion-not-started"),
+        Started => message!(language, "completion-started"),
+        HandedIn => message!(language, "completion-handed-in"),
+        Reviewed => message!(language, "completion-reviewed"),
+    }
+}

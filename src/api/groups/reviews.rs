@@ -1,0 +1,119 @@
+//! Sends a coach's reviews, and counts the hand-ins that wait for one.
+
+use axum::Json;
+use axum::extract::{Path, State};
+use greenroom_domain::error_key::ErrorKey;
+use greenroom_domain::group::GroupRole;
+use greenroom_domain::group::hand_in::{HandInCommand, SEEN_MAX};
+use greenroom_domain::id::{AnswerId, InterviewId};
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::schema_version::TERMS;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::NoContent;
+use greenroom_http::write::WriteRequest;
+use greenroom_services::app::SharedApp;
+use greenroom_services::notify::reminders::sync_email_setting;
+use greenroom_store::query::{Connection, group as groups};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::path_id;
+
+/// What a review covers.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct ReviewScope {
+    /// Up to 2,000 answers that you have read, from any of a member's rounds. Their other answers
+    /// keep waiting, unless you commented on them. Without it, a review covers one whole round.
+    #[serde(default)]
+    seen: Option<Vec<AnswerId>>,
+}
+
+/// The work that waits for you as a coach.
+#[derive(Default, Serialize, ToSchema)]
+pub(crate) struct WaitingReviews {
+    /// The number of groups that you coach, besides archived ones.
+    groups: u32,
+    /// Their hand-ins with an answer that no coach has reviewed.
+    to_review: u32,
+}
+
+pub(crate) async fn waiting(
+    State(app): State<SharedApp>,
+    caller: Caller,
+) -> Result<Json<WaitingReviews>, ApiError> {
+    let coach = caller.person()?.clone();
+    let read = move |db: &Connection| {
+        let mut waiting = WaitingReviews::default();
+        if groups::may_coach(db, &coach)? {
+            for group in groups::active(db, coach.id, GroupRole::Coach)? {
+                waiting.groups += 1;
+                waiting.to_review += groups::roster::to_review_in_group(db, group.id)?;
+            }
+        }
+        Ok(waiting)
+    };
+    Ok(Json(app.replica.read(read).await?))
+}
+
+pub(crate) async fn send(
+    State(app): State<SharedApp>,
+    Path(id): Path<String>,
+    write: WriteRequest<ReviewScope>,
+) -> Result<NoContent, ApiError> {
+    let interview = path_id("interview", &id)?;
+    sync_email_setting(&app).await?;
+
+    let command = async || {
+        let Some(seen) = write.body.checked()? else {
+            return Ok(HandInCommand::Send { interview }.into());
+        };
+        if app.has_schema(TERMS).await? {
+            return Ok(HandInCommand::SendSeen { interview, seen }.into());
+        }
+
+        // Until the upgrade is finalized, only whole rounds can be marked.
+        let rounds = all_rounds(&app, interview).await?.into_iter();
+        write.staged.after(rounds.map(|interview| HandInCommand::Send { interview }.into()));
+        Ok(HandInCommand::Send { interview }.into())
+    };
+    Ok(write.run(&app, command).await?.no_content())
+}
+
+pub(crate) async fn send_all(
+    State(app): State<SharedApp>,
+    Path(id): Path<String>,
+    write: WriteRequest<ReviewScope>,
+) -> Result<NoContent, ApiError> {
+    let assignment = path_id("assignment", &id)?;
+    sync_email_setting(&app).await?;
+
+    let send = match write.body.checked()? {
+        Some(seen) if app.has_schema(TERMS).await? => {
+            HandInCommand::SendAllSeen { assignment, seen }
+        }
+        _ => HandInCommand::SendAll { assignment },
+    };
+    Ok(write.run(&app, async || Ok(send.into())).await?.no_content())
+}
+
+async fn all_rounds(app: &SharedApp, interview: InterviewId) -> Result<Vec<InterviewId>, ApiError> {
+    let read = move |db: &Connection| match groups::hand_in::of_practice(db, interview)? {
+        Some(round) => groups::hand_in::current(db, round.assignment, round.person),
+        None => Ok(Vec::new()),
+    };
+    Ok(app.replica.read(read).await?.iter().map(|round| round.interview).collect())
+}
+
+impl ReviewScope {
+    fn checked(&self) -> Result<Option<Vec<AnswerId>>, Refusal> {
+        if self.seen.as_ref().is_some_and(|seen| seen.len() > SEEN_MAX) {
+            let detail = format!("give at most {SEEN_MAX} answers");
+            return Err(
+                Refusal::field("seen", detail).with_key(ErrorKey::TooMany { max: SEEN_MAX })
+            );
+        }
+        Ok(self.seen.clone())
+    }
+}

@@ -1,0 +1,150 @@
+//! Shows a group as a table of people by assignments. It has no grade, and ranks nobody.
+
+use axum::Json;
+use axum::extract::{Path, Query, State};
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use greenroom_domain::group::Membership;
+use greenroom_domain::group::progress::WorkStatus;
+use greenroom_domain::id::{AssignmentId, PersonId};
+use greenroom_domain::permission::GroupPermission;
+use greenroom_domain::text_validation::Email;
+use greenroom_domain::time::Time;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::extract::pagination::Paging;
+use greenroom_services::app::SharedApp;
+use greenroom_store::query::group::table::{self, Entry, Place};
+use greenroom_store::query::{Connection, group as groups};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::{group_for, path_id};
+
+#[derive(Deserialize)]
+pub(crate) struct TableQuery {
+    #[serde(default)]
+    q: String,
+    limit: Option<usize>,
+    cursor: Option<String>,
+}
+
+/// A page of a group's record.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct GroupTable {
+    /// By due date.
+    assignments: Vec<TableColumn>,
+    /// By name, with former members last.
+    items: Vec<TableRow>,
+    /// The cursor of the next page.
+    #[schema(required)]
+    next: Option<String>,
+    /// The current members of the whole group.
+    members: u32,
+    /// Its hand-ins that wait for a coach.
+    to_review: u32,
+}
+
+/// One assignment.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct TableColumn {
+    id: AssignmentId,
+    title: String,
+    #[schema(required)]
+    due_at: Option<Time>,
+    /// Their number.
+    questions: usize,
+    to_review: u32,
+}
+
+/// A member, a former member or an invited person.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct TableRow {
+    /// Null until they join.
+    #[schema(required)]
+    person_id: Option<PersonId>,
+    #[schema(required, format = "uuid")]
+    invitation_id: Option<String>,
+    display_name: String,
+    email: Email,
+    /// Whether the address was only typed, and may be another person's.
+    email_unconfirmed: bool,
+    membership: Membership,
+    #[schema(required)]
+    joined_at: Option<Time>,
+    #[schema(required)]
+    left_at: Option<Time>,
+    /// One for each of `assignments`. Empty until they join.
+    cells: Vec<WorkStatus>,
+    /// How many of those are complete.
+    complete: usize,
+}
+
+pub(crate) async fn show(
+    State(app): State<SharedApp>,
+    caller: Caller,
+    Path(id): Path<String>,
+    Query(asked): Query<TableQuery>,
+) -> Result<Json<GroupTable>, ApiError> {
+    let group = path_id("group", &id)?;
+    group_for(&app, caller.person()?, group, GroupPermission::Coach).await?;
+
+    let paging = Paging::of(asked.limit, asked.cursor);
+    let after = paging.cursor::<Cursor>()?.map(|it| it.0);
+    let limit = paging.limit()?;
+
+    let read = move |db: &Connection| {
+        let assignments = table::assignments(db, group)?;
+        let mut entries = table::page(db, group, &assignments, &asked.q, after, limit + 1)?;
+        let last = (entries.len() > limit).then(|| serde_json::to_vec(&entries[limit - 1].place));
+        entries.truncate(limit);
+
+        let mut columns = Vec::new();
+        for assignment in assignments {
+            columns.push(TableColumn {
+                id: assignment.id,
+                title: assignment.title,
+                due_at: assignment.due_at,
+                questions: assignment.questions.len(),
+                to_review: groups::roster::to_review(db, assignment.id)?,
+            });
+        }
+
+        Ok(GroupTable {
+            to_review: columns.iter().map(|column| column.to_review).sum(),
+            assignments: columns,
+            items: entries.into_iter().map(TableRow::from).collect(),
+            next: last.transpose()?.map(|place| URL_SAFE_NO_PAD.encode(place)),
+            members: groups::member_count(db, group)?,
+        })
+    };
+    Ok(Json(app.replica.read(read).await?))
+}
+
+impl From<Entry> for TableRow {
+    fn from(entry: Entry) -> TableRow {
+        TableRow {
+            complete: entry.complete(),
+            person_id: entry.person,
+            invitation_id: entry.invitation.map(|id| id.to_string()),
+            display_name: entry.name,
+            email: entry.email,
+            email_unconfirmed: entry.is_unconfirmed,
+            membership: entry.membership,
+            joined_at: entry.joined_at,
+            left_at: entry.left_at,
+            cells: entry.cells,
+        }
+    }
+}
+
+struct Cursor(Place);
+
+impl std::str::FromStr for Cursor {
+    type Err = ();
+
+    fn from_str(text: &str) -> Result<Cursor, ()> {
+        let json = URL_SAFE_NO_PAD.decode(text).map_err(drop)?;
+        serde_json::from_slice(&json).map(Cursor).map_err(drop)
+    }
+}

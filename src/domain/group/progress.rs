@@ -1,0 +1,116 @@
+//! How far a member is with an assignment. Every page and export takes it from here.
+
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use super::assignment::{Assignment, AssignmentState};
+use super::receipt::{Gone, Receipt};
+use crate::id::InterviewId;
+use crate::time::Time;
+
+/// What is stored about one member and one assignment.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Progress {
+    /// Whether they have a practice for it.
+    pub has_started: bool,
+    /// What they have handed in.
+    pub receipt: Option<Receipt>,
+    /// Their own due date.
+    pub extension: Option<Time>,
+}
+
+/// One member's work on one assignment. It has no grade, and none of their words.
+#[derive(Clone, Debug, Serialize, ToSchema)]
+pub struct WorkStatus {
+    /// It stays `handed_in` or `reviewed` when the answers are gone.
+    pub state: AssignmentState,
+    /// The questions with a handed-in answer.
+    pub answered: u32,
+    /// The questions of the assignment.
+    pub questions: usize,
+    /// Whether all were answered, and none was taken back before its review.
+    pub complete: bool,
+    /// The answers that wait for a coach.
+    pub waiting: u32,
+    /// Whether one of them replaces a reviewed answer.
+    pub changed: bool,
+    /// The questions in `answered` whose answers cannot be read any more.
+    pub missing: u32,
+    /// Taking work back does not change it.
+    #[schema(required)]
+    pub first_handed_in_at: Option<Time>,
+    /// When it became complete.
+    #[schema(required)]
+    pub completed_at: Option<Time>,
+    /// When a coach last sent a review.
+    #[schema(required)]
+    pub reviewed_at: Option<Time>,
+    /// Whether the first hand-in came after the member's due date.
+    pub late: bool,
+    /// The member's own due date, if it is later than the assignment's.
+    #[schema(required)]
+    pub extended_to: Option<Time>,
+    /// Why none of the answers can be read.
+    #[schema(required)]
+    pub gone: Option<Gone>,
+    /// The practice at which a review opens.
+    #[schema(required)]
+    pub interview_id: Option<InterviewId>,
+}
+
+impl Progress {
+    /// Whether they have handed in, and not taken it all back.
+    pub fn is_handed_in(&self) -> bool {
+        self.receipt.is_some_and(|it| matches!(it.gone, None | Some(Gone::Deleted)))
+    }
+
+    /// How far they are, if work that was taken back counts only as started.
+    pub fn state(&self) -> AssignmentState {
+        Self { receipt: self.receipt.filter(|_| self.is_handed_in()), ..*self }.recorded_state()
+    }
+
+    /// Their due date. An extension never leaves them less time than the others have.
+    pub fn due_at(&self, assignment: &Assignment) -> Option<Time> {
+        assignment.due_at.and(assignment.due_at.max(self.extension))
+    }
+
+    /// Only the first hand-in can be late: the others follow a coach's comments.
+    pub fn is_late(&self, assignment: &Assignment) -> bool {
+        let times = self.receipt.zip(self.due_at(assignment));
+        times.is_some_and(|(receipt, due)| receipt.first_handed_in_at > due)
+    }
+
+    /// What the group's record says.
+    pub fn status(&self, assignment: &Assignment) -> WorkStatus {
+        let receipt = self.receipt;
+        let questions = assignment.questions.len();
+        let complete = receipt.filter(|it| it.done().len() as usize == questions);
+        let answered = |it: Receipt| if it.gone.is_some() { it.answered } else { it.done() };
+
+        WorkStatus {
+            state: self.recorded_state(),
+            answered: receipt.map_or(0, |it| answered(it).len()),
+            questions,
+            complete: complete.is_some(),
+            waiting: receipt.map_or(0, |it| it.waiting),
+            changed: receipt.is_some_and(|it| it.waiting > (it.readable - it.reviewed).len()),
+            missing: receipt.map_or(0, |it| (answered(it) - it.readable).len()),
+            first_handed_in_at: receipt.map(|it| it.first_handed_in_at),
+            completed_at: complete.map(|it| it.answered_at),
+            reviewed_at: receipt.and_then(|it| it.reviewed_at),
+            late: self.is_late(assignment),
+            extended_to: self.due_at(assignment).filter(|due| Some(*due) != assignment.due_at),
+            gone: receipt.and_then(|it| it.gone),
+            interview_id: receipt.and_then(|it| it.practice),
+        }
+    }
+
+    fn recorded_state(&self) -> AssignmentState {
+        match self.receipt {
+            Some(receipt) if receipt.is_reviewed() => AssignmentState::Reviewed,
+            Some(_) => AssignmentState::HandedIn,
+            None if self.has_started => AssignmentState::Started,
+            None => AssignmentState::NotStarted,
+        }
+    }
+}

@@ -1,0 +1,39 @@
+//! Reads the receipts of hand-ins.
+
+use greenroom_domain::group::question_set::QuestionSet;
+use greenroom_domain::group::receipt::Receipt;
+use greenroom_domain::id::{AssignmentId, PersonId};
+use rusqlite::{Connection, Row, params};
+
+use super::{hand_in, has_terms, rows};
+use crate::Fault;
+use crate::query::{optional_time, time, word};
+
+/// A member's receipt. Until the schema stores receipts, it follows from their rounds.
+pub fn find(
+    db: &Connection,
+    assignment: AssignmentId,
+    person: PersonId,
+) -> Result<Option<Receipt>, Fault> {
+    if !has_terms(db)? {
+        return Ok(Receipt::updated(None, &hand_in::rounds(db, assignment, person)?, None));
+    }
+
+    let sql = "SELECT * FROM hand_in_receipt WHERE assignment = ?1 AND person = ?2";
+    Ok(rows(db, sql, params![assignment, person], read)?.pop())
+}
+
+fn read(row: &Row<'_>) -> rusqlite::Result<Receipt> {
+    Ok(Receipt {
+        first_handed_in_at: time(row, "first_handed_in_at")?,
+        answered_at: time(row, "answered_at")?,
+        reviewed_at: optional_time(row, "reviewed_at")?,
+        answered: QuestionSet(row.get("answered")?),
+        reviewed: QuestionSet(row.get("reviewed")?),
+        readable: QuestionSet(row.get("readable")?),
+        taken_back: QuestionSet(row.get("taken_back")?),
+        waiting: row.get("waiting")?,
+        practice: row.get("practice")?,
+        gone: row.get::<_, Option<String>>("gone")?.map(|_| word(row, "gone")).transpose()?,
+    })
+}

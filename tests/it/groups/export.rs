@@ -1,0 +1,99 @@
+//! The spreadsheet of a group, and that of one assignment.
+
+use std::collections::HashMap;
+
+use greenroom_formats::tables::delimited;
+use serde_json::json;
+
+use super::{Class, with_hand_in};
+use crate::fixtures::{ANSWER, QUESTIONS, path};
+use crate::hiring::leaks::unpacked;
+use crate::org::shared;
+
+type Record = HashMap<String, String>;
+
+/// The rows of a CSV file, with each cell under its heading.
+async fn records(class: &Class, path: &str, separator: char) -> Vec<Record> {
+    let csv = class.coach.api.get(path).await.text();
+    let rows = delimited::parse(csv.trim_start_matches('\u{feff}'), Some(separator)).unwrap().rows;
+    let record = |cells: Vec<String>| rows[0].cells.clone().into_iter().zip(cells).collect();
+    rows[1..].iter().map(|row| record(row.cells.clone())).collect()
+}
+
+#[tokio::test]
+async fn record_says_what_happened_to_everyone() {
+    let org = shared().await;
+    let (mut class, partial, _) = with_hand_in(org).await;
+    let body = json!({"title": "Pitch", "questions": QUESTIONS[..1]});
+    class.assignment = class.assign(body).await.ok(201);
+    let coach = &class.coach.api;
+
+    let deleted = class.member(org).await;
+    let practice = class.handed_in(&deleted, ANSWER).await;
+    class.comment(&practice, "Name the result.").await;
+    assert!(deleted.api.delete(&path(&practice, "")).await.status < 300);
+
+    let left = class.member(org).await;
+    let practice = class.handed_in(&left, ANSWER).await;
+    assert!(left.api.delete(&path(&practice, "/hand-in")).await.status < 300);
+    left.api.delete(&class.group_path(&format!("/members/{}", left.id))).await.ok(204);
+
+    let removed = class.member(org).await;
+    class.handed_in(&removed, ANSWER).await;
+    coach.delete(&class.group_path(&format!("/members/{}", removed.id))).await.ok(204);
+    coach.post(&class.group_path("/invitations"), json!({"text": "ivy@example.org"})).await.ok(200);
+
+    let rows = records(&class, &class.group_path("/export?format=csv"), ',').await;
+    let row = |email: &str| rows.iter().find(|row| row["Email"] == email).unwrap();
+    let summary = |email: &str| {
+        let headings = ["Membership", "Assignments complete", "Week 1: Status", "Pitch: Status"];
+        headings.map(|heading| row(email)[heading].as_str()).join("|")
+    };
+    assert_eq!(summary(&partial.email), "Member|0|Partly handed in|Not started");
+    assert_eq!(summary(&deleted.email), "Member|1|Not started|Reviewed");
+    assert_eq!(summary(&left.email), "Left|0|Not handed in|Taken back");
+    assert_eq!(summary(&removed.email), "Removed|1|Not handed in|Handed in");
+    assert_eq!(summary("ivy@example.org"), "Invited, has not joined|0||");
+
+    assert_eq!(row(&partial.email)["Week 1: Questions answered"], "1");
+    assert_eq!(row(&partial.email)["Week 1: Completed (UTC)"], "");
+    assert_eq!(row(&deleted.email)["Pitch: Notes"], "The answers were deleted.");
+    assert_ne!(row(&deleted.email)["Pitch: Last reviewed (UTC)"], "");
+    assert_ne!(row(&removed.email)["Left or removed (UTC)"], "");
+    assert_ne!(row("ivy@example.org")["Invited (UTC)"], "");
+    assert_eq!(records(&class, &class.assignment_path("/export"), ',').await.len(), 5);
+}
+
+#[tokio::test]
+async fn file_follows_the_readers_language_and_time_zone() {
+    let (class, member, _) = with_hand_in(shared().await).await;
+    let coach = &class.coach.api;
+    let extension = class.assignment_path(&format!("/extensions/{}", member.id));
+    coach.put(&extension, json!({"due_at": "2099-07-01T22:30:00Z"})).await.ok(204);
+    coach.patch("/api/v1/me", json!({"language": "de"})).await.ok(200);
+
+    let export = class.group_path("/export");
+    let german =
+        records(&class, &format!("{export}?format=csv&time_zone=Europe/Berlin"), ';').await;
+    assert_eq!(german[0]["Week 1: Frist (Europe/Berlin)"], "2099-01-08 18:00");
+    assert_eq!(german[0]["Week 1: Verlängert bis (Europe/Berlin)"], "2099-07-02 00:30");
+
+    for (query, separator, heading) in [
+        ("", ',', "Assignment"),
+        ("?language=de", ';', "Aufgabe"),
+        ("?language=fr", ';', "Exercice"),
+        ("?language=es&separator=comma", ',', "Ejercicio"),
+    ] {
+        let path = class.assignment_path(&format!("/export{query}"));
+        assert_eq!(records(&class, &path, separator).await[0][heading], "Week 1");
+    }
+
+    let sheet = &unpacked(&coach.get(&export).await)["xl/worksheets/sheet1.xml"];
+    assert!(sheet.contains("Teilweise abgegeben") && sheet.contains("<v>2</v>"));
+
+    member.api.get(&export).await.refused(403, "access.denied");
+    for field in ["format", "time_zone"] {
+        let refused = coach.get(&format!("{export}?{field}=moon")).await;
+        assert_eq!(refused.wrong_fields("input.invalid"), [field]);
+    }
+}
