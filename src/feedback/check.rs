@@ -72,7 +72,7 @@ struct Checker<'a> {
     first_answer: Option<&'a str>,
     /// Whether the text is a whole answer, which tends to make the points in their order.
     is_whole: bool,
-    /// Whether it only says something like "I don't know".
+    /// Whether it opens with something like "I don't know". It may still go on to a wrong fact.
     is_non_answer: bool,
 }
 

@@ -139,6 +139,22 @@ fn a_non_answer_is_not_the_opposite_of_a_point() {
 }
 
 #[test]
+fn a_wrong_fact_after_a_doubt_keeps_its_warning() {
+    let fact = "An index makes writes slower.";
+    let question = "What does an index do to writes, and what does it make faster?";
+    let mut input = input("I'm not sure, but I think an index makes writes faster");
+    input.question = Some(question.to_owned());
+    input.rubric.looks_for = vec![fact.to_owned()];
+    input.rubric.reference = Some(fact.to_owned());
+
+    let analysis = Engine::built_in().analyse(&input);
+    assert_eq!(Exchange::new(question, &input.answer, &analysis).response(), Response::NonAnswer);
+
+    let models = models(vec![("writes faster", fact.to_owned(), -9)], &SMALL);
+    assert_eq!(run(&models, &input).content.points[0].status, PointStatus::Contradicted);
+}
+
+#[test]
 fn the_large_model_reads_the_answer_once_per_point_and_reports_each_verdict_at_once() {
     let rules = vec![("let her talk", point(0), 1), ("drove over", point(2), -3)];
     let texts_read = Arc::<Mutex<Vec<String>>>::default();

@@ -42,10 +42,8 @@ impl Checker<'_> {
         let mut content = self.task.conclude(&merged.collect::<Vec<_>>());
         let has_wrong_fact = has_contradiction(&content);
 
-        if self.is_non_answer {
-            clear_contradictions(&mut content);
-        } else if !matches!(self.input.asks, Some(Intro | Motivation | Opinion)) {
-            // People may see themselves and their motives in any way.
+        // People may see themselves and their motives in any way.
+        if !matches!(self.input.asks, Some(Intro | Motivation | Opinion)) {
             self.mark_contradictions(&mut content, &found, is_confirmed, looks_sound)?;
         }
 
@@ -114,13 +112,15 @@ impl Checker<'_> {
         is_confirmed: bool,
         looks_sound: bool,
     ) -> Result<(), ModelError> {
-        let is_factual = content.has_reference;
+        // The models hear the opposite of any point in "I don't know".
+        let can_be_opposite = !content.has_reference && !self.is_non_answer;
+
         for (point, found) in content.points.iter_mut().zip(of_points) {
             // A sound story may admit to a step that was left out. A sound plan has no need to.
             let is_plan = point.text.starts_with("I would");
             let is_sound = if is_plan { is_confirmed } else { looks_sound };
             // A phrase such as "the cause" is not a statement, and has no opposite.
-            let is_open_to_doubt = !is_factual && !is_sound && point.text.starts_with("I ");
+            let is_open_to_doubt = can_be_opposite && !is_sound && point.text.starts_with("I ");
             let is_marked = point.status == PointStatus::Contradicted;
             if !(is_marked || is_open_to_doubt && found.verdict.contradicted >= OPPOSITE) {
                 continue;
@@ -131,15 +131,6 @@ impl Checker<'_> {
             }
         }
         Ok(())
-    }
-}
-
-/// "I don't know" claims nothing, but the models hear the opposite of any point in it.
-fn clear_contradictions(content: &mut Content) {
-    for point in &mut content.points {
-        if point.status == PointStatus::Contradicted {
-            *point = RubricPoint::new(&point.text, PointStatus::Unknown, None);
-        }
     }
 }
 
