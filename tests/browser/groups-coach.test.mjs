@@ -1,5 +1,6 @@
-// A coach's week: a group, an assignment, its roster, and reviews by person and by question.
+// A coach's term: a group, its table and assignments, and reviews by person and by question.
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { Browser } from './browser.mjs';
 import { request } from './call.mjs';
@@ -17,6 +18,8 @@ let browser;
 let page;
 let group;
 let assignment;
+let second;
+let coach;
 const members = {};
 
 const call = (...args) => request(server.url, ...args);
@@ -26,7 +29,10 @@ const heading = (name) => page.getByRole('heading', { name, exact: true });
 const dialog = () => page.getByRole('dialog');
 const box = () => page.getByRole('textbox', { name: 'Your comment' });
 const says = (text) => page.getByText(text).first().waitFor();
-const comments = async (name) => (await read(members[name].handIn)).comments;
+const comments = async (name) => (await read(members[name].handIn)).all_comments;
+const row = (name) => page.getByRole('row', { name });
+const shows = (name, text) => row(name).getByText(text).first().waitFor();
+const cell = (name) => page.getByRole('button', { name: `${name}, First interview:` });
 
 async function press(...keys) {
   for (const key of keys) await page.keyboard.press(key);
@@ -37,11 +43,18 @@ async function choose(thing, action) {
   await button(action).click();
 }
 
-async function handIn(name, texts) {
+async function chooseFor(name, action) {
+  await button(`More for ${name}`).click();
+  await button(action).click();
+}
+
+// A question whose text is null is left out.
+async function handIn(name, texts, { id: assignment_id } = assignment) {
   const post = (path, body = {}) => call('POST', path, body, members[name].token);
-  const { id } = await post('/me/practices', { assignment_id: assignment.id });
+  const assignment_questions = texts.flatMap((text, n) => (text ? [n] : []));
+  const { id } = await post('/me/practices', { assignment_id, assignment_questions });
   const { questions } = await post(`/interviews/${id}/start`);
-  for (const [n, text] of texts.entries()) {
+  for (const [n, text] of texts.filter(Boolean).entries()) {
     await post(`/interviews/${id}/answers`, { question_id: questions[n].question_id, text });
   }
   await post(`/interviews/${id}/finish`);
@@ -74,7 +87,7 @@ test('setup for coaching leads to the first group and its join link', async () =
   assert.equal(await page.getByRole('link', { name: 'Positions' }).count(), 0);
   await page.getByLabel('Name').fill('Final year, business');
   await button('Create group').click();
-  await button('Join link').click();
+  await button('Share join link').click();
   await says('This link only works on this computer');
   await browser.look(page, 'group-link');
   const link = page.getByRole('textbox', { name: 'Join link' });
@@ -86,6 +99,7 @@ test('setup for coaching leads to the first group and its join link', async () =
   assert.notEqual(await link.inputValue(), old);
   await button('Close').click();
   [group] = (await read('/groups')).items;
+  coach = (await call('POST', '/auth/login', { email: 'ruth@example.org', password })).access_token;
   const token = group.join_url.split('#')[1];
   for (const name of ['Amara', 'Ben', 'Chloe', 'Dev']) {
     const account = { token, display_name: name, email: `${name}@example.org`, password };
@@ -99,14 +113,14 @@ test('an assignment survives a reload, and is due at the end of the coach’s da
   await page.getByLabel('Questions', { exact: true }).fill(TYPED.join('\n'));
   await page.reload();
   await button('New assignment').click();
-  await page.getByText('Find questions for a job ad').click();
+  await page.getByText('Add a job ad, and find questions for it').click();
   await page.getByLabel('Job ad').fill(AD);
   await button('Find questions').click();
   await page.getByRole('checkbox').first().check();
   await page.getByLabel('Due date').fill('2099-01-08');
   await browser.look(page, 'group-new-assignment');
   await button('Set assignment').click();
-  await says('4 questions');
+  await says('4 questions · due');
   [assignment] = (await read(`/groups/${group.id}/assignments`)).items;
   assert.deepEqual(assignment.questions.slice(0, 3), TYPED);
   assert.equal(Date.parse(assignment.due_at), Date.parse('2099-01-08T23:59:59+09:00'));
@@ -161,10 +175,18 @@ test('words are chosen by keyboard or mouse, and typed text survives a reload', 
   await page.locator('[data-comment]').getByText('How?').waitFor();
   assert.deepEqual((await comments('Ben')).map(({ quote }) => quote), ['sorted']);
   await button('Delete').click();
-  await says('No comments yet');
+  await says('1 more answer to read');
+  assert.deepEqual(await comments('Ben'), []);
 });
 
 test('a coach overrules the model with a reused comment, and closing saves it', async () => {
+  await button('Amara').click();
+  await heading('Amara').waitFor();
+  await press('Escape', 'j', 'j');
+  await button('Save for reuse').click();
+  await button('Good ending').waitFor();
+
+  await button('Ben').click();
   await button('Next answer').click();
   await button('Overrule').click();
   await page.getByLabel('Your grade').selectOption('Strong');
@@ -196,40 +218,185 @@ test('by question, a hand-in that is taken back holds up no other', async () => 
   assert.equal((await comments('Ben')).filter((one) => one.sent_at).length, 2);
 });
 
-test('an archived group still shows earlier rounds, and takes no comments', async () => {
-  await handIn('Amara', [ANSWER]);
-  await page.getByRole('link', { name: group.name }).click();
-  await choose('group', 'Archive group');
-  await button('Restore group').waitFor();
-  await page.getByRole('link', { name: 'First interview' }).click();
-  await button('Amara').click();
-  await button('Next answer').click();
-  await says('Not answered in this round.');
-  await page.getByLabel('Round').selectOption({ index: 0 });
-  await says('Shorter set-up');
-  assert.equal(await box().count(), 0);
-  await page.getByRole('link', { name: group.name }).click();
-  await button('Restore group').click();
-  await button('New assignment').waitFor();
+test('a coach lands on the table, which counts what waits', async () => {
+  second = await call('POST', `/groups/${group.id}/assignments`, { title: 'Teamwork', questions: TYPED }, coach);
+  await handIn('Amara', [null, 'I want to learn buying.']);
+  await handIn('Amara', [null, null, null, 'I check each order twice.']);
+  await handIn('Dev', [ANSWER, ANSWER], second);
+
+  await page.goto(server.url);
+  await shows('Amara', '2 answers changed');
+  await shows('Ben', '2 of 4 answered');
+  await shows('Chloe', 'taken back');
+  await page.getByRole('link', { name: /^Groups 2\sto review/ }).waitFor();
+  await browser.look(page, 'group-table');
+
+  await button('Export').click();
+  const download = page.waitForEvent('download');
+  await page.getByRole('link', { name: 'CSV' }).click();
+  assert.match(readFileSync(await (await download).path(), 'utf8'), /Teamwork[^]*Amara/);
 });
 
-test('one member is removed, and another leaves', async () => {
-  await page.getByRole('tab', { name: 'Members' }).click();
-  await button('Remove Chloe').click();
-  await button('Remove', dialog()).click();
-  await says('Chloe was removed.');
-  await browser.look(page, 'group-members');
+test('an archived group still shows earlier answers, and takes no comments', async () => {
+  await choose('group', 'Archive group');
+  await says('2 hand-ins are still waiting');
+  await button('Archive group', dialog()).click();
+  await page.getByRole('link', { name: 'Groups', exact: true }).nth(1).waitFor();
+
+  await cell('Amara').click();
+  await heading(TYPED[1]).waitFor();
+  await page.getByRole('group', { name: 'Earlier answer' }).getByText('Shorter set-up').waitFor();
+  assert.equal(await box().count(), 0);
+  await page.goBack();
+  await button('Restore group').click();
+});
+
+test('the review crosses assignments, and an unseen change stays in the queue', async () => {
+  await button('Review 2').click();
+  await says('I want to learn buying.');
+  await button('Next change').waitFor();
+  await browser.look(page, 'group-changed');
+  await box().fill('See me about your support plan');
+  await button('Send now').click();
+  await says('stays in the queue, with 1 answer');
+
+  await heading('Dev').waitFor();
+  await button('Good ending').waitFor();
+  assert.equal(await page.getByText('support plan').count(), 0, 'only saved comments are offered');
+  await button('Read next answer').click();
+  await page.reload();
+  await button('Next answer').click();
+  await says('No answer in this hand-in.');
+  await button('Mark reviewed and open next').click();
+
+  await says('I check each order twice.');
+  await shows('Amara', '1 answer changed');
+  assert.equal((await read(members.Dev.handIn)).status.waiting, 0);
+});
+
+test('an answer replaced during its review is not marked, and its draft is shown first', async () => {
+  await box().fill('Twice is not a method');
+  await handIn('Amara', [null, null, null, 'I compare each order with its invoice.']);
+  await button('Send and open next').click();
+  await dialog().getByText('Twice is not a method').waitFor();
+  await page.getByLabel('Send to Amara').uncheck();
+  await button('Send review').click();
+
+  await button('Review 1').click();
+  await says('with its invoice');
+  assert.ok((await comments('Amara')).every(({ text }) => !text.includes('Twice')));
+});
+
+test('a sent comment is withdrawn, and a saved one is removed', async () => {
+  await press('Escape', 'k', 'k');
+  await button('Withdraw', page.locator('[data-comment]', { hasText: 'support plan' })).click();
+  await says('may already have read it');
+  await button('Withdraw', dialog()).click();
+  await says('Comment withdrawn.');
+  assert.ok((await comments('Amara')).every(({ text }) => !text.includes('support')));
+
+  await button('All…').click();
+  await button('Remove “Good ending”').click();
+  await button('Save it again').waitFor();
+  assert.deepEqual((await read('/me/coach-comments')).items, []);
+  await button('Close', dialog()).click();
+  await button('Mark reviewed and open next').click();
+  await says('Nothing else is waiting');
+});
+
+test('by question, only the answers shown count as reviewed, also after a reload', async () => {
+  await handIn('Chloe', [ANSWER, ANSWER, ANSWER], second);
+  await page.getByRole('link', { name: 'Teamwork' }).click();
+  await page.getByRole('tab', { name: 'By question' }).click();
+  await button('Chloe').click();
+  await heading(TYPED[0]).waitFor();
+  await page.getByLabel('Question', { exact: true }).selectOption({ index: 1 });
+  await page.reload();
+  await box().fill('Name the employer');
+  await handIn('Chloe', [null, 'I like your shops.'], second);
+  await page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
+  await button('Show it').click();
+  await button('Send all drafts').click();
+  await dialog().getByText('Name the employer').waitFor();
+  await button('Send all drafts', dialog()).click();
+
+  await says('1 hand-in is still waiting');
+  const { questions } = await read(members.Chloe.handIn);
+  assert.deepEqual(questions.map(({ waiting }) => waiting), [false, false, true]);
+});
+
+test('one member gets more time, and an invitation is removed', async () => {
+  await call('POST', `/groups/${group.id}/invitations`, { text: 'Hugo <hugo@example.org>' }, coach);
+  await page.goto(`${server.url}/groups/${group.id}?tab=members`);
+  await chooseFor('Dev', 'Extend a due date');
+  await page.getByLabel('Their due date').fill('2099-01-08');
+  await button('Extend').click();
+  await says('Choose a day after');
+  await page.getByLabel('Their due date').fill('2099-01-15');
+  await button('Extend').click();
+  await shows('Dev', /due .*15/);
+
+  await shows('Hugo', 'invited, has not joined');
+  await chooseFor('Hugo', 'Remove invitation');
+  await row('Hugo').waitFor({ state: 'detached' });
+});
+
+test('a removal is undone at once or later, with the hand-in', async () => {
+  await chooseFor('Ben', 'Remove from group');
+  await button('Undo').click();
+  await says('Ben is a member again.');
+
+  await chooseFor('Ben', 'Remove from group');
+  await shows('Ben', /^removed/);
+  assert.equal(await cell('Ben').count(), 0);
+  await chooseFor('Ben', 'Restore to group');
+  await cell('Ben').getByText('Reviewed').waitFor();
+});
+
+test('a member leaves from their account page, and the receipt stays', async () => {
   const dev = await browser.person();
   await dev.goto(`${server.url}/groups`);
   await dev.getByLabel('Email').fill('dev@example.org');
   await dev.getByLabel('Password', { exact: true }).fill(password);
   await button('Sign in', dev).click();
+  await dev.waitForURL('**/account');
+  await dev.goto(`${server.url}/groups/${group.id}`);
   await dev.getByText('Coached by Ruth Owen').waitFor();
+  assert.equal(await dev.getByRole('link', { name: 'Groups' }).count(), 0);
+
   await button('Leave group', dev).click();
+  await dev.getByText('Your coaches keep a receipt').waitFor();
   await button('Leave group', dev.getByRole('dialog')).click();
-  await dev.getByText('You are not in a group').waitFor();
-  assert.equal((await read(`/groups/${group.id}`)).members, 2);
+  await dev.getByText('You left Final year').first().waitFor();
   await dev.close();
+
+  await page.reload();
+  await says('3 members');
+  await shows('Dev', /^left/);
+  await shows('Dev', 'Reviewed');
+});
+
+test('with two groups a coach lands on the list; a long one is searched, and deleted', async () => {
+  const { id } = await call('POST', '/groups', { name: 'Evening class' }, coach);
+  const people = Array.from({ length: 60 }, (_, n) => `Ana Silva <ana${n}@example.org>`);
+  const text = [...people, 'Zoe Adler <zoe@example.org>'].join('\n');
+  await call('POST', `/groups/${id}/invitations`, { text }, coach);
+
+  await page.goto(server.url);
+  await shows(group.name, '1 to review');
+  await page.getByRole('link', { name: 'Evening class' }).click();
+  await button('Show more').click();
+  await row('Zoe Adler').waitFor();
+  await says('ana59@example.org');
+  await page.getByLabel('Search members').fill('zoe');
+  await row('Ana Silva').first().waitFor({ state: 'detached' });
+  await row('Zoe Adler').waitFor();
+
+  await choose('group', 'Delete group');
+  await dialog().getByRole('link', { name: 'CSV' }).waitFor();
+  await button('Delete group', dialog()).click();
+  await says('Group deleted.');
+  assert.equal((await read('/groups')).items.length, 1);
 });
 
 test('an admin adds a coach without hiring rights, and hands the group over', async () => {

@@ -124,9 +124,8 @@ step('the owner of a typed address joins through a personal invitation', async (
   await link(zoe, 'Already joined? Sign in').waitFor();
 
   await admin.goto(`${server.url}/groups/${group.id}`);
-  await admin.getByText(/^Members/).click();
   await admin.getByRole('row', { name: EMAIL }).nth(1).waitFor();
-  assert.equal(await admin.getByText('Address not confirmed').count(), 1);
+  assert.equal(await admin.getByRole('row', { name: 'Address not confirmed' }).count(), 1);
   await see(browser, admin, 'join-members');
 });
 
@@ -192,4 +191,44 @@ step('a reset link for a stranger’s account also opens the owner’s', async (
   await zoe.waitForURL(({ pathname }) => pathname !== '/reset-password');
   const login = await call('POST', '/auth/login', { email, password: PASSWORD });
   assert.equal(login.person.id, person.id);
+});
+
+step('a coach sees everyone who gets an email, and chooses a doubtful column', async () => {
+  const { admin } = pages;
+  const { id } = await call('POST', '/groups', { name: 'Year 12' });
+  const invited = async () => (await call('GET', `/groups/${id}/invitations`)).items.map((one) => one.email);
+  const names = ['Ida Marsh', 'Jo Vidal', 'Kai Roth', 'Lu Chen', 'Mo Said', 'Nia Okoro', 'Per Lund'];
+  const own = names.map((_, n) => `s${n}@school.example`);
+  const rows = names.map((name, n) => `${name}\thome${n}@example.org\t${own[n]}`);
+  const dialog = admin.getByRole('dialog');
+  const field = dialog.getByLabel('Names and email addresses');
+
+  await admin.goto(`${server.url}/groups/${id}`);
+  await button(admin, 'Add people').first().click();
+  await field.fill(['Name\tHome email\tSchool email', ...rows, 'Una Berg\thome@example.org\t'].join('\n'));
+  await button(dialog, 'Preview').click();
+  await dialog.getByRole('radio', { name: /School email/ }).check();
+  await dialog.getByRole('cell', { name: own.at(-1) }).waitFor();
+  await see(browser, admin, 'invite-preview', { dark: true });
+  assert.deepEqual(await invited(), []);
+
+  await button(dialog, 'Send 7 invitations').click();
+  await dialog.getByText('7 people invited.').waitFor();
+  await mail.read(own[0], /Year 12/);
+  assert.deepEqual(await invited(), own);
+  assert.match(await field.inputValue(), /Una Berg/);
+  await see(browser, admin, 'invite-rest');
+
+  await field.fill('Student,Parent email\nUna Berg,berg@example.org');
+  await button(dialog, 'Preview').click();
+  await dialog.getByText('0 rows are ready').waitFor();
+  await see(browser, admin, 'invite-doubt');
+  await button(dialog, 'Back').click();
+
+  const buffer = Buffer.from(`Student;Email\nIda Marsh;${own[0]}\nUna Berg;una@school.example`);
+  await dialog.locator('input[type=file]').setInputFiles({ name: 'class.csv', mimeType: 'text/csv', buffer });
+  await dialog.getByText('1 person has already joined or been added.').waitFor();
+  await button(dialog, 'Send 1 invitation').click();
+  await dialog.waitFor({ state: 'detached' });
+  assert.deepEqual(await invited(), [...own, 'una@school.example']);
 });

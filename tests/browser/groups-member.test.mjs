@@ -14,14 +14,31 @@ const ANSWER =
   'agree on who does what in the first meeting.';
 const ON_WORDS = 'This is the part that they want to hear. What did you do that week?';
 const ON_WHOLE = 'A good start, Ben. Say “I” more often.';
+const SECOND = 'I want to learn buying from a team that works directly with its growers.';
+const BETTER = 'I rang three suppliers myself that week, and had our costs ready in four days.';
+const AD = `Graduate buyer, Leeds
+
+Responsibilities
+- Negotiate prices with suppliers
+- Manage stock levels across twelve shops
+
+Requirements
+- Experience with Excel
+- Strong communication skills
+
+Apply by May.`;
 
 const server = new Server();
-let browser, page, coach, member, group, practice;
+let browser, page, coach, member, group, first, practice, retry;
 
 const button = (name, within = page) => within.getByRole('button', { name, exact: true });
+const link = (name) => page.getByRole('link', { name, exact: true });
+const question = (n) => page.getByRole('listitem').filter({ hasText: QUESTIONS[n] });
 const dialog = () => page.getByRole('dialog');
 const see = (text, within = page) => within.getByText(text).first().waitFor();
 const visit = (path) => page.goto(server.url + path);
+const visitWork = () => visit(`/assignments/${first.id}/work`);
+const join = () => call(member, '/groups/join', { token: group.join_url.split('#').at(-1) });
 const inDays = (days) => new Date(Date.now() + days * 86_400_000).toISOString();
 const assign = (fields) =>
   call(coach, `/groups/${group.id}/assignments`, { questions: QUESTIONS, ...fields });
@@ -48,11 +65,26 @@ async function onlyPrimary(name) {
 }
 
 // Answers the open question, and returns the practice's id.
-async function answer() {
-  await page.getByRole('textbox', { name: 'Your answer' }).fill(ANSWER);
+async function answer(text = ANSWER) {
+  await page.getByRole('textbox', { name: 'Your answer' }).fill(text);
   await button('Done').click();
   await page.locator('[data-verdict]').waitFor();
   return page.url().split('/').at(-1);
+}
+
+async function choose(action) {
+  await button('More actions').click();
+  await button(action).click();
+}
+
+async function confirmHandIn(answers) {
+  await button(`Hand in ${answers}`, dialog()).click();
+  await dialog().waitFor({ state: 'detached' });
+}
+
+async function coachReads() {
+  const { questions } = await call(coach, `/interviews/${practice}/hand-in`, null, 'GET');
+  return questions.map(({ latest }) => latest?.answer.text);
 }
 
 before(async () => {
@@ -64,7 +96,7 @@ before(async () => {
   group = await call(coach, '/groups', { name: 'Final year, business' });
   await call(coach, '/people', { ...LOGIN, display_name: 'Ben Okafor', role: 'candidate' });
   member = (await call(null, '/auth/login', LOGIN)).access_token;
-  await call(member, '/groups/join', { token: group.join_url.split('#').at(-1) });
+  await join();
   browser = await Browser.open(server.url);
   page = await browser.person({ viewport: PHONE });
   await page.request.post(`${server.url}/api/v1/auth/login`, { data: LOGIN });
@@ -78,8 +110,8 @@ after(async () => {
 test('assignments head the Practise page, also on a server for hiring', async () => {
   await visit('/');
   await see('You have joined “Final year, business”');
-  const note = 'Use a real example. Two minutes for each answer is enough.';
-  const first = await assign({ title: 'First interview', note, due_at: inDays(-1) });
+  const note = 'Use a real example. <b>Read</b> https://example.org/star.';
+  first = await assign({ title: 'First interview', note, shared_ad: AD, due_at: inDays(-1) });
   await call(coach, `/assignments/${first.id}/reminder`);
   for (let week = 2; week <= 20; week += 1) {
     await assign({ title: `Week ${week}`, style: 'mock', due_at: inDays(7 * week) });
@@ -92,6 +124,24 @@ test('assignments head the Practise page, also on a server for hiring', async ()
   await look('assignments');
 });
 
+test('an assignment’s page has its note, its job ad and the member’s own due date', async () => {
+  const { id } = await call(member, '/me', null, 'GET');
+  const extension = `/assignments/${first.id}/extensions/${id}`;
+  await call(coach, extension, { due_at: inDays(2) }, 'PUT');
+
+  await link('First interview').click();
+  await see('Extended for you until');
+  const address = 'https://example.org/star';
+  assert.equal(await link(address).getAttribute('href'), address);
+  await onlyPrimary('Start');
+  await look('brief');
+  await button('Read the whole ad').click();
+  await see('Apply by May.');
+
+  await call(coach, extension, null, 'DELETE');
+  await visit('/practise');
+});
+
 test('a long wait for the check is shown, and does not hold the member up', async () => {
   await page.route('**/review', async (route) => {
     const json = await (await route.fetch()).json();
@@ -100,6 +150,7 @@ test('a long wait for the check is shown, and does not hold the member up', asyn
     await route.fulfill({ json: { ...json, pending: json.answers.length } });
   });
   await button('Start').first().click();
+  await see('Graduate buyer', page.locator('[data-practice="question"]'));
   practice = await answer();
   await see('Other answers are being checked too. Key points in about 40 seconds.');
   await see('You can continue now');
@@ -115,21 +166,44 @@ test('a long wait for the check is shown, and does not hold the member up', asyn
 test('handing in follows a preview, and can be taken back', async () => {
   await onlyPrimary('Hand in');
   await button('Hand in').click();
-  for (const text of ['Ruth Owen will see', 'Stays private', 'marked as late', QUESTIONS[1]]) {
+  for (const text of ['Ruth Owen will see', 'stay private', 'marked as late', '1 question has no answer', QUESTIONS[1], 'It stays even if you take your answers back']) {
     await see(text, dialog());
   }
   await look('hand-in');
-  await dialog().getByText('Preview what they will see').click();
-  await dialog().locator('article summary').first().click();
-  await see(WORDS, dialog());
-  await button('Hand in', dialog()).click();
-  await button('Take back').click();
-  await see('it gets a new date', dialog());
+  await dialog().getByText('Whole answer and feedback').click();
+  await see(WORDS, dialog().locator('details'));
+  await confirmHandIn('1 answer');
+
+  await link('Open assignment').click();
+  await onlyPrimary('Answer the remaining question');
+  await choose('Take back');
+  await see('the date of your first hand-in stays', dialog());
   await button('Take back', dialog()).click();
+  await see('You took your answers back');
+  await visit(`/reports/${practice}`);
   await see('Ruth Owen cannot see this practice');
+
   await visit('/practise');
   await button('Hand in').click();
-  await button('Hand in', dialog()).click();
+  await confirmHandIn('1 answer');
+  await see('1 of 2 handed in');
+});
+
+test('the remaining question is answered alone, and completes the hand-in', async () => {
+  await link('Continue').first().click();
+  await button('Answer the remaining question').click();
+  await answer(SECOND);
+
+  await visitWork();
+  await onlyPrimary('Hand in');
+  await button('Hand in').click();
+  await see('finishes the practice that you have open', dialog());
+  await dialog().getByText('Whole answer and feedback').last().click();
+  await see(SECOND, dialog().locator('details'));
+  await confirmHandIn('1 answer');
+  assert.deepEqual(await coachReads(), [ANSWER, SECOND]);
+
+  await visit('/practise');
   await see('1 handed in');
 });
 
@@ -153,32 +227,54 @@ test('comments stand beside their words, and a coach’s grade replaces the advi
   const passage = page.locator('[data-passage]', { hasText: ON_WORDS });
   assert.equal(await passage.locator('mark').innerText(), WORDS);
   assert.deepEqual(await page.locator('[data-band]:visible').allInnerTexts(), ['Developing']);
-  await onlyPrimary('Try again');
+  await onlyPrimary('Improve this answer');
   await page.setViewportSize({ width: 1366, height: 768 });
   await look('comments');
+
+  await link('Open report').first().click();
   await page.getByText('Key points and example').click();
   await see('graded by a coach');
   assert.equal(await page.locator('[data-next]').count(), 0);
 });
 
-test('the next attempt shows the comments, and becomes the next round', async () => {
-  await button('Try this answer again').click();
+test('one answer is improved beside its comments, and the other is kept', async () => {
+  await button('Improve this answer').click();
   await see(ON_WORDS, page.locator('[data-practice="question"]'));
   await look('earlier');
-  await call(member, `/interviews/${await answer()}/finish`);
+  retry = await answer(BETTER);
+  await call(member, `/interviews/${retry}/finish`);
+
+  await link('Improve an answer first').click();
+  for (const text of ['Newer, not handed in', BETTER, WORDS]) await see(text, question(0));
+  await button('Improve this answer', question(1)).click();
+  await call(member, `/interviews/${await answer('It is near my flat, and the pay is good.')}/finish`);
+
   await button('Hand in').click();
-  await see('This will be round 2', dialog());
-  await button('Hand in', dialog()).click();
-  await page.getByText('Your hand-ins (2)').click();
-  await page.getByRole('link', { name: /^Round 1/ }).click();
+  await button('Hand in 2 answers').waitFor();
+  await dialog().getByLabel('Answer to hand in').last().selectOption('Keep the handed-in answer');
+  await see(SECOND, dialog());
+  await look('choice');
+  await confirmHandIn('1 answer');
+  assert.deepEqual(await coachReads(), [BETTER, SECOND]);
+
+  await visitWork();
+  await question(0).getByText('2 comments on what you said before').click();
   await see(ON_WORDS);
 });
 
-test('deleting says what happens to the hand-in and its comments', async () => {
-  await button('More actions').click();
-  await button('Delete practice').click();
-  await see('no longer count as handed in', dialog());
+test('deleting says what happens, and the earlier answer counts again', async () => {
+  await visit(`/reports/${practice}`);
+  await see('Your hand-in now uses answers from other practices');
+  await choose('Delete practice');
   await see('comments on it will be deleted', dialog());
+
+  await visit(`/reports/${retry}`);
+  await choose('Delete practice');
+  await see('that one counts again', dialog());
+  await see('The group keeps the receipt', dialog());
+  await button('Delete practice', dialog()).click();
+  await see('Practice deleted.');
+  assert.deepEqual(await coachReads(), [ANSWER, SECOND]);
 });
 
 test('a mock interview shows the comments in its lobby', async () => {
@@ -188,6 +284,22 @@ test('a mock interview shows the comments in its lobby', async () => {
   assert.equal(await page.getByText(ON_WHOLE).count(), 1);
 });
 
+test('the receipt stays when every answer is deleted', async () => {
+  const { id } = await assign({ title: 'Motivation', questions: [QUESTIONS[1]] });
+  await visit(`/assignments/${id}/work`);
+  await button('Start').click();
+  const only = await answer(SECOND);
+  await call(member, `/interviews/${only}/hand-in`, {}, 'PUT');
+
+  await visit(`/reports/${only}`);
+  await choose('Delete practice');
+  await button('Delete practice', dialog()).click();
+  await see('Practice deleted.');
+  await visit(`/assignments/${id}/work`);
+  await see('they still count as handed in');
+  await see('First handed in');
+});
+
 test('the comments and the list of readers stay after leaving the group', async () => {
   const { id } = await call(member, '/me', null, 'GET');
   await call(member, `/groups/${group.id}/members/${id}`, null, 'DELETE');
@@ -195,5 +307,27 @@ test('the comments and the list of readers stay after leaving the group', async 
   await see(ON_WHOLE);
   await see(ON_WORDS);
   await see(', first on ', page.getByRole('region', { name: 'Opened by' }));
+
+  await join();
+  await visitWork();
+  await see('You took your answers back');
+  await onlyPrimary('Hand in');
+});
+
+test('an archived group takes no hand-in, and a deleted one leaves its comments', async () => {
+  await button('Hand in').click();
+  await button('Hand in 2 answers').waitFor();
+  await call(coach, `/groups/${group.id}`, { archived: true }, 'PATCH');
+  await button('Hand in 2 answers').click();
+  await see('This group is archived', dialog());
+  await page.reload();
+  await see(ON_WORDS);
+  assert.equal(await page.getByRole('button', { name: /Hand in|Improve/ }).count(), 0);
+
+  await call(coach, `/groups/${group.id}`, null, 'DELETE');
+  await page.reload();
+  await see('This assignment is not available');
+  await visit(`/reports/${practice}`);
+  for (const text of ['you keep their comments', ON_WHOLE, ON_WORDS]) await see(text);
   assert.deepEqual(browser.trouble, []);
 });

@@ -139,6 +139,8 @@ step('a pasted list is reordered and published without typing a rating level', a
   await page.getByLabel('Title').fill('Porter');
   await button(page, 'Create kit').click();
   await page.getByLabel('Type a question').fill(LIST);
+  await page.getByRole('list', { name: 'Preview' }).getByText('Safety').waitFor();
+  await browser.look(page, 'kit-pasted');
   await button(page, 'Add 3 questions').click();
   await control(/^Drag.*stop a job/).press('ArrowDown');
   await page.keyboard.press('ArrowDown');

@@ -124,6 +124,21 @@ test('cue notes survive a lost network, a second tab and a reload, and are print
   await page.goBack();
 });
 
+test('pasted questions are previewed with what is left out, and every line can be kept', async () => {
+  const items = (name) => page.getByRole('list', { name }).getByRole('listitem').allTextContents();
+  const box = page.getByLabel('Questions, one per line');
+  await button('Add your own').click();
+  await box.fill('Care\n1. Why the\nnight shift?\n  - Since when?\n2. Why <b>us</b>?\nPage 1 of 2');
+  await page.getByText('2 questions found').waitFor();
+  assert.match((await items('Preview')).join(), /Why the night shift\?.*Why <b>us<\/b>\?/s);
+  assert.deepEqual(await items('Left out'), ['Page 1 of 2', 'Care', 'Since when?']);
+  await browser.look(page, 'pasted-questions');
+
+  await page.getByLabel('Keep every line as a question').check();
+  await page.getByText('6 questions found').waitFor();
+  await button('Cancel').click();
+});
+
 test('an own question is added, edited, taken out of the job and deleted', async () => {
   await button('Add your own').click();
   await page.getByLabel('Questions, one per line').fill('1. Why the night shift?');

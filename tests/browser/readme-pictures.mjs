@@ -232,9 +232,15 @@ test('report', async () => {
   await save(page, 'report');
 });
 
+test('term', async () => {
+  const page = await openAs('Coach', '/');
+  await page.getByRole('row', { name: 'Elif Kaya' }).waitFor();
+  await page.reload({ waitUntil: 'networkidle' });
+  await save(page, 'term');
+});
+
 test('class', async () => {
-  const page = await openAs('Coach', '/groups');
-  await page.getByRole('link', { name: 'Final year, business' }).click();
+  const page = await openAs('Coach', '/');
   await page.getByRole('link', { name: 'First interview' }).click();
   await button(page, 'Elif Kaya').click();
   await page.getByText('Add one figure. How much was it?').first().waitFor();

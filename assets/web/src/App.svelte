@@ -7,7 +7,7 @@
   import Lazy from './ui/Lazy.svelte';
   import Notice from './parts/Notice.svelte';
   import { checkLanguage } from './lib/pageLanguage.ts';
-  import { showsHiring } from './lib/roles.ts';
+  import { isCoach, showsHiring } from './lib/roles.ts';
   import { go, router } from './router.svelte.ts';
   import { isOpen, load, session, signOut } from './session.svelte.ts';
   import Shell from './app/shell/Shell.svelte';
@@ -30,7 +30,8 @@
   });
 
   let route = $derived(router.route);
-  let page = $derived(route.page === 'home' && !showsHiring(session.me) ? 'practise' : route.page);
+  let start = $derived<'groups' | 'practise'>(isCoach(session.me) ? 'groups' : 'practise');
+  let page = $derived(route.page === 'home' && !showsHiring(session.me) ? start : route.page);
   let reading = $derived(page === 'room' || page === 'report' || isOpen(router.path));
   let mayShow = $derived(isOpen(router.path) || session.me !== null);
   // Signed in or not, a room and a report are told apart by their id: another id is another page.

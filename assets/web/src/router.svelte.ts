@@ -2,7 +2,7 @@
 
 export type Route =
   | { page: 'home' | 'missing' | 'join' | (typeof PAGES)[number] }
-  | { page: (typeof OF_ONE)[keyof typeof OF_ONE] | 'review-applicants'; id: string };
+  | { page: (typeof OF_ONE)[keyof typeof OF_ONE] | 'review-applicants' | 'work'; id: string };
 
 // Pages about one thing, by the first part of their address.
 const OF_ONE = {
@@ -88,6 +88,9 @@ export function routeOf(pathname: string): Route {
   if (first === undefined) return { page: 'home' };
   if (first === 'positions' && second && parts.length === 3 && parts[2] === 'review') {
     return { page: 'review-applicants', id: second };
+  }
+  if (first === 'assignments' && second && parts.length === 3 && parts[2] === 'work') {
+    return { page: 'work', id: second };
   }
   if (parts.length === 2 && second !== undefined) {
     if (first === 'groups' && second === 'join') return { page: 'join' };

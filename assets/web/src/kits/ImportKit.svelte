@@ -114,7 +114,7 @@
   <DropZone
     label={s.import.file}
     about={s.import.fileAbout}
-    accept=".toml,.yaml,.yml,.json,.csv,.tsv,.txt,.md,.xlsx,.xls,.ods"
+    accept=".toml,.yaml,.yml,.json,.csv,.tsv,.txt,.md,.xlsx,.xls,.ods,.docx,.odt,.rtf,.pdf"
     {busy}
     onfile={choose}
   />

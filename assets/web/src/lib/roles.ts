@@ -17,3 +17,8 @@ export function serverHires(me: Me | null): boolean {
 export function showsHiring(me: Me | null): boolean {
   return hires(me?.role) && serverHires(me);
 }
+
+// Staff may coach by their role, so for them it also takes a group.
+export function isCoach(me: Me | null): boolean {
+  return !!me?.may_coach && (me.has_groups || me.role === 'candidate');
+}

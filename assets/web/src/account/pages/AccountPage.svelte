@@ -1,9 +1,10 @@
-<!-- A person's language, how they sign in, their sessions, and their tokens and links. -->
+<!-- A person's language and groups, how they sign in, their sessions, and their tokens and links. -->
 <script lang="ts">
   import ApiTokens from '../../shared/people/ApiTokens.svelte';
   import ChangePassword from '../settings/ChangePassword.svelte';
   import ConfirmEmail from '../settings/ConfirmEmail.svelte';
   import LinkedProviders from '../settings/LinkedProviders.svelte';
+  import Memberships from '../settings/Memberships.svelte';
   import Sessions from '../settings/Sessions.svelte';
   import TwoFactor from '../settings/TwoFactor.svelte';
   import { api } from '../../api/routes.ts';
@@ -35,6 +36,7 @@
 <div class="stack">
   <PageHead title={s.account.title} {about} />
   {#if me?.browser_language}<LanguageChoice />{/if}
+  {#if me?.has_groups}<Memberships person={me.id} />{/if}
   <Section title={s.account.signIn}>
     <ul>
       {#if me?.should_confirm_email}<ConfirmEmail email={me.email} />{/if}

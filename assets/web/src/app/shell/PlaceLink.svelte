@@ -1,4 +1,4 @@
-<!-- A link of the navigation, with its icon. Today also has the number of open tasks. -->
+<!-- A link of the navigation, with its icon. Today and Groups also count what is waiting. -->
 <script lang="ts">
   import { current, type Page, type Place } from './places.ts';
 
@@ -17,6 +17,10 @@
   {#if place.href === '/' || place.countsRequests}
     {#await import('./TaskCount.svelte') then count}
       <count.default onlyRequests={!!place.countsRequests} />
+    {:catch}<!-- The link works without the number. -->{/await}
+  {:else if place.countsReviews}
+    {#await import('./ReviewCount.svelte') then count}
+      <count.default />
     {:catch}<!-- The link works without the number. -->{/await}
   {/if}
 </a>

@@ -13,7 +13,7 @@ import TrendingUp from '@lucide/svelte/icons/trending-up';
 import Users from '@lucide/svelte/icons/users';
 import type { Me, Role } from '../../api/types.ts';
 import type { Command } from '../../commands.svelte.ts';
-import { decides, hires, showsHiring } from '../../lib/roles.ts';
+import { decides, hires, isCoach, showsHiring } from '../../lib/roles.ts';
 import { go, type Route } from '../../router.svelte.ts';
 import { navigation as s, t } from '#messages';
 import { inEnglish } from '../../lib/inEnglish.ts';
@@ -36,6 +36,7 @@ export interface Place extends Link {
   tabs?: readonly Link[];
   // Whether it shows the number of password requests, for an admin who has no Today page.
   countsRequests?: boolean;
+  countsReviews?: boolean;
 }
 
 export interface Places {
@@ -83,7 +84,7 @@ const practise = (): Place => ({
   href: '/practise',
   label: s.practise,
   icon: Mic,
-  pages: ['practise', 'jobs', 'job', 'facts'],
+  pages: ['practise', 'jobs', 'job', 'facts', 'work'],
 });
 const questions = (): Place => ({
   href: '/questions',
@@ -100,11 +101,12 @@ const progress = (): Place => ({
   icon: TrendingUp,
   pages: ['progress'],
 });
-const groups = (): Place => ({
+const groups = (countsReviews: boolean): Place => ({
   href: '/groups',
   label: s.groups,
   icon: Users,
   pages: ['groups', 'group', 'assignment'],
+  countsReviews,
 });
 const administration = (): Place & { tabs: Link[] } => ({
   href: '/people',
@@ -150,7 +152,9 @@ export function placesOf(me: Me): Places {
   );
   const countsRequests = !showsHiring(me);
   const support = role === 'admin' ? [{ ...administration(), tabs, countsRequests }, help] : [help];
-  const coaching = me.has_groups || (me.may_coach && me.purpose !== 'hiring') ? [groups()] : [];
+  const coaching =
+    isCoach(me) || (me.may_coach && me.purpose !== 'hiring') ? [groups(isCoach(me))] : [];
+  const own = [practise(), questions(), progress()];
   // On a server for hiring, staff rarely practise, so one link at the bottom is enough.
   if (hires(role) && me.purpose === 'hiring') {
     const link: Place = {
@@ -161,7 +165,7 @@ export function placesOf(me: Me): Places {
   }
   return {
     hiring: showsHiring(me) ? hiring : [],
-    practice: [practise(), questions(), progress(), ...coaching],
+    practice: isCoach(me) ? [...coaching, ...own] : [...own, ...coaching],
     support,
   };
 }

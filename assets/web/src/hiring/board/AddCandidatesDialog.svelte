@@ -1,15 +1,11 @@
 <!-- Adds candidates: one by name and email address, or many from pasted text or a spreadsheet. -->
 <script lang="ts">
-  import { onMount, tick } from 'svelte';
+  import { onMount } from 'svelte';
   import { wordError } from '../../lib/errorWording.ts';
   import { addCandidate, addList } from '../../shared/imports/api.ts';
-  import { isImportable, ListImport } from '../../shared/imports/list.svelte.ts';
-  import ListFields from '../../shared/imports/ListFields.svelte';
-  import ListFile from '../../shared/imports/ListFile.svelte';
+  import { ListImport } from '../../shared/imports/list.svelte.ts';
+  import ListDialog from '../../shared/imports/ListDialog.svelte';
   import { address, Form, needed } from '../../parts/form.svelte.ts';
-  import FormTrouble from '../../parts/FormTrouble.svelte';
-  import Modal from '../../parts/Modal.svelte';
-  import Notice from '../../parts/Notice.svelte';
   import { boardText, imports, positions } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Segmented from '../../ui/Segmented.svelte';
@@ -35,57 +31,31 @@
   let mode = $state<'one' | 'list'>('one');
   let name = $state('');
   let email = $state('');
-  let result = $state('');
-  let element = $state<HTMLElement>();
-  let isList = $derived(mode === 'list' || list.preview !== null);
-  let ready = $derived(list.preview?.rows.filter(isImportable).length ?? 0);
+  let dialog = $state<{ focusField: () => Promise<void> }>();
+  let checks = $derived({ name: needed(name), email: address(email) });
 
-  onMount(() => void (file ? list.choose(file) : focusField()));
+  onMount(() => {
+    if (file) void list.choose(file);
+  });
 
-  async function focusField(): Promise<void> {
-    await tick();
-    element?.querySelector<HTMLElement>('[name="name"], [name="csv"]')?.focus();
-  }
-  async function addOne(): Promise<void> {
+  async function addOne(): Promise<string> {
     const { added, wrong } = await addCandidate(position, name, email);
     if (wrong[0]) throw new Error(wordError({ ...wrong[0], ...wrong[0].reason }));
+
     const who = name.trim();
     name = email = '';
     await ondone();
-    result = added > 0 ? s.addedOne({ name: who }) : s.knownOne({ name: who });
+    return added > 0 ? s.addedOne({ name: who }) : s.knownOne({ name: who });
   }
-  async function addAll(): Promise<void> {
-    const read = await list.confirmed();
-    if (!read) return;
-    if (read.rows.some(isImportable)) {
-      const { added, known } = await addList(position, list.source, list.options);
-      await ondone();
-      result = [s.added({ n: added }), ...(known > 0 ? [s.known({ n: known })] : [])].join(' ');
-    } else if (list.preview) {
-      throw new Error(imports.nothingReady);
-    }
-    mode = 'list';
-    list.finish(
-      read,
-      read.rows.filter((row) => !isImportable(row)),
-    );
-  }
-  async function submit(event: SubmitEvent): Promise<void> {
-    result = '';
-    const isDone = isList
-      ? await form.submit(event, { csv: list.preview ? undefined : needed(list.text) }, addAll)
-      : await form.submit(event, { name: needed(name), email: address(email) }, addOne);
-    if (isDone) await focusField();
+  async function addAll(): Promise<string> {
+    const { added, known } = await addList(position, list.source, list.options);
+    await ondone();
+    return [s.added({ n: added }), ...(known > 0 ? [s.known({ n: known })] : [])].join(' ');
   }
   function switchTo(wanted: typeof mode): void {
     mode = wanted;
     form.errors = {};
     form.problem = null;
-  }
-  function leavePreview(): void {
-    list.back();
-    switchTo(mode);
-    void focusField();
   }
   // Text with more than an address in it, such as "Noor Haddad <noor@example.org>", is a list.
   function paste(event: ClipboardEvent): void {
@@ -94,63 +64,51 @@
     event.preventDefault();
     list.text = text;
     switchTo('list');
-    void focusField();
+    void dialog?.focusField();
   }
 </script>
 
-<Modal open title={s.title} {onclose}>
-  <form class="stack" novalidate onsubmit={submit} bind:this={element}>
-    {#if !list.preview}
-      <Segmented label={boardText.adding.how} options={MODES} bind:value={() => mode, switchTo} />
-      {#if result}<Notice kind="good" text={result} />{/if}
-    {/if}
-    <FormTrouble {form} />
-    {#if isList}
-      <ListFields
-        {list}
-        label={s.lines}
-        about={s.linesAbout}
-        error={form.errors['csv']}
-        busy={form.busy}
-        profiles
-      />
-    {:else}
-      <div class="pair" onpaste={paste}>
-        <TextField
-          name="name"
-          label={s.name}
-          autocomplete="off"
-          error={form.errors['name']}
-          bind:value={name}
-        />
-        <TextField
-          name="email"
-          type="email"
-          label={s.email}
-          autocomplete="off"
-          error={form.errors['email']}
-          bind:value={email}
-        />
-      </div>
-      <ListFile {list} />
-    {/if}
-    <div class="row apart">
-      {#if list.preview}
-        <Button busy={form.busy} onclick={leavePreview}>{imports.back}</Button>
-      {:else}
-        <Button variant="quiet" busy={form.busy} onclick={oncvs}>{boardText.adding.cvs}</Button>
-      {/if}
-      <div class="row">
-        {#if !list.preview}<Button onclick={onclose}>{s.done}</Button>{/if}
-        <Button variant="primary" submit busy={form.busy || list.reading}>
-          {#if form.busy}{s.busy}{:else}{list.preview
-              ? imports.importCandidates({ n: ready })
-              : s.add}{/if}
-        </Button>
-      </div>
-    </div>
-  </form>
-</Modal>
+{#snippet fields()}
+  <div class="pair" onpaste={paste}>
+    <TextField
+      name="name"
+      label={s.name}
+      autocomplete="off"
+      error={form.errors['name']}
+      bind:value={name}
+    />
+    <TextField
+      name="email"
+      type="email"
+      label={s.email}
+      autocomplete="off"
+      error={form.errors['email']}
+      bind:value={email}
+    />
+  </div>
+{/snippet}
+
+<ListDialog
+  bind:this={dialog}
+  title={s.title}
+  label={s.lines}
+  about={s.linesAbout}
+  {list}
+  {form}
+  profiles
+  action={imports.importCandidates({ n: list.ready.length })}
+  add={addAll}
+  single={mode === 'one' ? { fields, checks, add: addOne } : undefined}
+  onadded={() => (mode = 'list')}
+  {onclose}
+>
+  {#snippet top()}
+    <Segmented label={boardText.adding.how} options={MODES} bind:value={() => mode, switchTo} />
+  {/snippet}
+  {#snippet secondary()}
+    <Button variant="quiet" busy={form.busy} onclick={oncvs}>{boardText.adding.cvs}</Button>
+  {/snippet}
+</ListDialog>
 
 <style>
   .pair {

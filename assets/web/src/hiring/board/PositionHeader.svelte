@@ -9,6 +9,7 @@
   import { saying } from '../../api/client.ts';
   import type { Position } from '../../api/hiring.ts';
   import { pipeline } from '../../shared/api/pipeline.ts';
+  import { exportActions } from '../../shared/exports/spreadsheet.ts';
   import { date } from '../../formats.ts';
   import { pathOf } from '../../lib/api/http.ts';
   import Lazy from '../../ui/Lazy.svelte';
@@ -62,11 +63,9 @@
         ...opens(s.uploadCvs, 'cvs', isOpen),
         ...opens(positions.waiting.title, 'scorecards', position.cards_missing > 0),
       ],
-      (list.rows.length > 0 ? (['xlsx', 'csv'] as const) : []).map((format) => ({
-        label: s.exportAs[format],
-        href: pipeline.exportUrl(position.id, { ...list.query, format }),
-        download: true,
-      })),
+      list.rows.length > 0
+        ? exportActions((file) => pipeline.exportUrl(position.id, { ...list.query, ...file }))
+        : [],
       opens(s.close, 'close', isOpen),
     ]),
   );

@@ -1,13 +1,17 @@
 // The requests of a coach, and of an admin who manages a group.
 import { ApiError } from '../../api/client.ts';
-import { http, urlOf } from '../../lib/api/http.ts';
+import { http } from '../../lib/api/http.ts';
 import { allPages } from '../../lib/api/pages.ts';
 import type { Schemas } from '../../lib/api/schemas.ts';
 import { conflictText as s } from '#messages';
 import { type Precondition, saveOnLatest, saveUnchanged } from '../../lib/api/versions.ts';
+import type { joiningApi } from './joining/api.ts';
 
 export type Group = Schemas['GroupResponse'];
-export type Member = Schemas['GroupMember'];
+export type TableRow = Schemas['TableRow'];
+export type TableColumn = Schemas['TableColumn'];
+export type WorkStatus = Schemas['WorkStatus'];
+export type Invitations = Awaited<ReturnType<typeof joiningApi.invitations>>;
 export type Assignment = Schemas['AssignmentResponse'];
 export type RosterRow = Schemas['RosterRow'];
 export type HandIn = Schemas['HandInResponse'];
@@ -22,11 +26,11 @@ export interface RosterFilter {
 // The server's largest page.
 const limit = 200;
 const ROSTER_PAGE = 100;
-const LIBRARY_PAGE = 20;
+const EXTENSION = '/assignments/{id}/extensions/{person}';
 const DRAFT = '/interviews/{id}/hand-in/comments/{comment}';
 
 // These texts are not in `lib/errors.ts`, because every page loads that.
-function conflict(text: string): (error: unknown) => never {
+export function conflict(text: string): (error: unknown) => never {
   return (cause) => {
     throw cause instanceof ApiError && cause.code === 'conflict.state' ? new Error(text) : cause;
   };
@@ -47,43 +51,37 @@ export const groupsApi = {
   closeLink: (id: string) => http.delete('/groups/{id}/link', { path: { id } }),
   setCoaches: (id: string, person_ids: string[], headers: Precondition) =>
     http.put('/groups/{id}/coaches', { headers, path: { id }, body: { person_ids } }),
-  members: (id: string) =>
-    allPages((cursor) =>
-      http.get('/groups/{id}/members', { path: { id }, query: { cursor, limit } }),
+  delete: ({ id }: Group) =>
+    saveOnLatest(
+      () => http.get('/groups/{id}', { path: { id } }),
+      (headers) => http.delete('/groups/{id}', { headers, path: { id } }),
     ),
+  table: (id: string, query: { q?: string; cursor?: string | undefined; limit?: number }) =>
+    http.get('/groups/{id}/table', { path: { id }, query }),
+  restoreMember: (id: string, person: string) =>
+    http.put('/groups/{id}/members/{person}', { path: { id, person } }).catch(conflict(s.seat)),
   removeMember: (id: string, person: string) =>
     http.delete('/groups/{id}/members/{person}', { path: { id, person } }),
 
-  assignments: (id: string) =>
-    allPages((cursor) =>
-      http.get('/groups/{id}/assignments', { path: { id }, query: { cursor, limit } }),
-    ),
   assignment: (id: string) => http.get('/assignments/{id}', { path: { id } }),
-  assign: (id: string, body: Schemas['NewAssignment']) =>
-    http.post('/groups/{id}/assignments', { path: { id }, body }).catch(conflict(s.assignment)),
-  changeAssignment: (id: string, body: Schemas['AssignmentChange'], headers: Precondition) =>
-    http.put('/assignments/{id}', { headers, path: { id }, body }).catch(conflict(s.archived)),
   deleteAssignment: (seen: Assignment): Promise<void> =>
     saveUnchanged(
       seen,
       {
         read: () => groupsApi.assignment(seen.id),
-        valuesOf: ({ title, note, due_at }) => [title, note, due_at],
+        valuesOf: (one) => [one.title, one.note, one.due_at, one.questions, one.key_points, one.ad],
       },
       (headers) => http.delete('/assignments/{id}', { headers, path: { id: seen.id } }),
     ).catch(conflict(s.handedIn)),
-  library: (q: string, cursor?: string) =>
-    http.get('/me/questions', { query: { q, cursor, job: 'none', limit: LIBRARY_PAGE } }),
-  adQuestions: (id: string, ad: string) =>
-    http.post('/groups/{id}/ad-questions', { path: { id }, body: { ad } }),
   roster: (id: string, filter: RosterFilter, cursor?: string) =>
     http.get('/assignments/{id}/roster', {
       path: { id },
       query: { ...filter, cursor, limit: ROSTER_PAGE },
     }),
-  exportUrl: (id: string) => urlOf('/assignments/{id}/export', { path: { id } }),
-  remind: (id: string) =>
-    http.post('/assignments/{id}/reminder', { path: { id } }).catch(conflict(s.reminder)),
+  extend: (id: string, person: string, due_at: string | null) =>
+    due_at
+      ? http.put(EXTENSION, { path: { id, person }, body: { due_at } })
+      : http.delete(EXTENSION, { path: { id, person } }),
 
   handIn: (id: string) => http.get('/interviews/{id}/hand-in', { path: { id } }),
   addDraft: (id: string, body: Schemas['CommentDraft']) =>
@@ -99,10 +97,20 @@ export const groupsApi = {
       { read: () => groupsApi.draft(id, seen.id), valuesOf: ({ text, band }) => [text, band] },
       (headers) => http.delete(DRAFT, { headers, path: { id, comment: seen.id } }),
     ),
-  send: (id: string) =>
-    http.post('/interviews/{id}/hand-in/send', { path: { id } }).catch(conflict(s.archived)),
-  sendAll: (id: string) =>
-    http.post('/assignments/{id}/send', { path: { id } }).catch(conflict(s.archived)),
+  send: (id: string, seen: string[]) =>
+    http
+      .post('/interviews/{id}/hand-in/send', { path: { id }, body: { seen } })
+      .catch(conflict(s.archived)),
+  sendAll: (id: string, seen: string[]) =>
+    http
+      .post('/assignments/{id}/send', { path: { id }, body: { seen } })
+      .catch(conflict(s.archived)),
+  withdraw: (id: string, comment: string) =>
+    http.post('/interviews/{id}/hand-in/comments/{comment}/withdraw', { path: { id, comment } }),
+
+  saveReusable: (text: string) =>
+    http.post('/me/coach-comments', { body: { text } }).catch(conflict(s.reusable)),
+  removeReusable: (id: string) => http.delete('/me/coach-comments/{id}', { path: { id } }),
   reusable: () =>
     allPages((cursor) => http.get('/me/coach-comments', { query: { cursor, limit } })),
 };

@@ -3,7 +3,7 @@ import { onMount } from 'svelte';
 
 const REFRESH_MS = 10_000;
 
-export function keepFresh(load: () => Promise<unknown>): void {
+export function keepFresh(load: () => Promise<unknown>, everyMs = REFRESH_MS): void {
   let isLoading = false;
   function refresh(): void {
     if (document.hidden || isLoading) return;
@@ -11,7 +11,7 @@ export function keepFresh(load: () => Promise<unknown>): void {
     void load().finally(() => (isLoading = false));
   }
   onMount(() => {
-    const timer = setInterval(refresh, REFRESH_MS);
+    const timer = setInterval(refresh, everyMs);
     document.addEventListener('visibilitychange', refresh);
     return () => {
       clearInterval(timer);

@@ -106,7 +106,7 @@
           <PracticeTable
             label={s.recent}
             {practices}
-            ondeleted={() => Promise.all([history.load(), preparation.load()])}
+            ondeleted={() => Promise.all([history.load(), preparation.load(), assigned?.load()])}
           />
         </section>
       {:else}

@@ -4,11 +4,10 @@
   import { Form } from '../../parts/form.svelte.ts';
   import Checkbox from '../../ui/Checkbox.svelte';
   import FormDialog from '../../ui/FormDialog.svelte';
-  import TextField from '../../ui/TextField.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
   import { type PracticeQuestion, type Preparation, questionsApi } from '../api/questions.ts';
-  import { checkQuestions, typedQuestions } from '../start/typedQuestions.ts';
-  import { questionsText as s, startText } from '#messages';
+  import OwnQuestionsField from '../start/OwnQuestionsField.svelte';
+  import { questionsText as s } from '#messages';
 
   interface Props {
     job: Preparation['job'];
@@ -18,10 +17,13 @@
   let { job, onadded, onclose }: Props = $props();
   const form = new Form();
   const draft = new Draft('own-questions');
-  let texts = $derived(typedQuestions(draft.text));
+  let field = $state<OwnQuestionsField>();
   let addsToJob = $state(true);
 
   async function add(): Promise<void> {
+    const texts = await field?.read();
+    if (!texts) return;
+
     const { items } = await questionsApi.add(texts, addsToJob ? job?.id : undefined);
     draft.text = '';
     toast.show(s.added({ count: items.length }));
@@ -34,16 +36,10 @@
   title={s.addTitle}
   action={s.addAction}
   {form}
-  checks={{ texts: checkQuestions(texts) }}
+  checks={{}}
   run={add}
   {onclose}
 >
-  <TextField
-    name="texts"
-    label={startText.ownLabel}
-    rows={5}
-    error={form.errors.texts}
-    bind:value={draft.text}
-  />
+  <OwnQuestionsField bind:this={field} {form} name="texts" bind:text={draft.text} />
   {#if job}<Checkbox label={s.alsoToJob({ job: job.title })} bind:checked={addsToJob} />{/if}
 </FormDialog>

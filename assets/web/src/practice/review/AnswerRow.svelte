@@ -33,7 +33,7 @@
   );
   let hasComments = $derived(comments.length > 0);
   let open = $derived(hasComments);
-  // Until the first hand-in, a practice of one answer would not count for the assignment.
+  // Until the first hand-in, a harder question would lead away from the assignment.
   let awaitsHandIn = $derived(
     coaching?.assignment?.open && coaching.assignment.rounds.length === 0,
   );
@@ -111,7 +111,7 @@
     </summary>
     <div class="inside">
       {#if hasComments}
-        {@const retryFrom = awaitsHandIn ? undefined : own?.review?.interview_id}
+        {@const retryFrom = own?.review?.interview_id}
         <Lazy load={() => import('../groups/member/CommentedAnswer.svelte')}>
           {#snippet children(Commented)}<Commented
               {answer}

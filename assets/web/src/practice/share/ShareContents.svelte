@@ -1,4 +1,4 @@
-<!-- What a share link or a hand-in includes and leaves out, with the choices and a preview. -->
+<!-- What a share link includes and leaves out, with the choices and a preview. -->
 <script lang="ts">
   import Eye from '@lucide/svelte/icons/eye';
   import Lock from '@lucide/svelte/icons/lock';
@@ -16,16 +16,8 @@
     withName: boolean;
     // The link exists, so the choices no longer change it.
     fixed: boolean;
-    // The heading that says who sees it.
-    readers?: string;
   }
-  let {
-    preview,
-    withCv = $bindable(),
-    withName = $bindable(),
-    fixed,
-    readers = s.included,
-  }: Props = $props();
+  let { preview, withCv = $bindable(), withName = $bindable(), fixed }: Props = $props();
 
   let { review, report } = $derived((withCv && preview.with_cv) || preview.without_cv);
   let name = $derived(withName ? (review.owner_name ?? null) : null);
@@ -53,7 +45,7 @@
 {/snippet}
 
 <div class="lists">
-  {@render list(readers, Eye, included)}
+  {@render list(s.included, Eye, included)}
   {@render list(s.excluded, Lock, excluded)}
 </div>
 {#if !fixed}

@@ -6,37 +6,34 @@
   import { go } from '../../router.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import Segmented from '../../ui/Segmented.svelte';
-  import TextField from '../../ui/TextField.svelte';
   import { questionsApi } from '../api/questions.ts';
   import { startText as s } from '#messages';
   import { type StyleChoice, STYLES } from './style.svelte.ts';
-  import { checkQuestions, typedQuestions } from './typedQuestions.ts';
+  import OwnQuestionsField from './OwnQuestionsField.svelte';
 
   let { style }: { style: StyleChoice } = $props();
   const form = new Form();
   const draft = new Draft('own-questions');
-  let questions = $derived(typedQuestions(draft.text));
+  let field = $state<OwnQuestionsField>();
 
   async function start(): Promise<void> {
+    const questions = await field?.read();
+    if (!questions) return;
+
     const { id } = await questionsApi.practise({ style: style.value, questions });
     draft.text = '';
     go(`/rooms/${id}`);
   }
 </script>
 
-<form
-  class="stack"
-  novalidate
-  onsubmit={(event) => form.submit(event, { questions: checkQuestions(questions) }, start)}
->
+<form class="stack" novalidate onsubmit={(event) => form.submit(event, {}, start)}>
   <FormTrouble {form} />
-  <TextField
+  <OwnQuestionsField
+    bind:this={field}
+    {form}
     name="questions"
-    label={s.ownLabel}
     about={s.ownAbout}
-    rows={6}
-    error={form.errors.questions}
-    bind:value={draft.text}
+    bind:text={draft.text}
   />
   <div class="row apart">
     <Segmented label={s.style} options={STYLES} bind:value={style.value} />

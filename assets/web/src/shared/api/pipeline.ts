@@ -2,7 +2,6 @@
 import { http, urlOf } from '../../lib/api/http.ts';
 import type { Schemas } from '../../lib/api/schemas.ts';
 import { saveOnLatest } from '../../lib/api/versions.ts';
-import { locale } from '../../lib/locale.ts';
 import { freshId } from '../../api/id.ts';
 import { concerns } from './applications.ts';
 import type { Id, InviteLink, Person } from '../../api/types.ts';
@@ -134,11 +133,7 @@ export const pipeline = {
   closing: (id: Id) => http.get('/positions/{id}/closing', { path: { id } }),
   conclude: (id: Id, body: Schemas['ClosingBody']) =>
     http.post('/positions/{id}/closing', { path: { id }, body }),
-  exportUrl: (id: Id, query: Query) =>
-    urlOf('/positions/{id}/export', {
-      path: { id },
-      query: { ...query, language: locale.language as Schemas['Language'] },
-    }),
+  exportUrl: (id: Id, query: Query) => urlOf('/positions/{id}/export', { path: { id }, query }),
 
   inviteInterviewer: (display_name: string, email: string): Promise<Person & InviteLink> =>
     http.post('/people', { body: { display_name, email, role: 'interviewer' } }),

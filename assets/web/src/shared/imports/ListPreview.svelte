@@ -24,13 +24,19 @@
 
   let title = $state<HTMLElement>();
   let showsAll = $state(false);
-  let ready = $derived(preview.rows.filter(isImportable));
+  let ready = $derived(list.ready);
+  let known = $derived(list.preview?.known?.length ?? 0);
   let rejected = $derived(
     preview.rows.filter((row) => !isImportable(row) && !list.leftOut.includes(row.line)),
   );
   let total = $derived(ready.length + rejected.length);
   let rows = $derived(
-    showsAll ? [...rejected, ...ready] : [...rejected.slice(0, FIRST), ...ready.slice(0, FIRST)],
+    showsAll
+      ? [...rejected, ...ready]
+      : [
+          ...rejected.slice(0, FIRST),
+          ...(list.destination.invites ? ready : ready.slice(0, FIRST)),
+        ],
   );
   let details = $derived(
     (['phone', 'source'] as const).filter((key) => profiles && ready.some((row) => row[key])),
@@ -56,6 +62,7 @@
     </h3>
     <p role="status">
       {list.reading ? s.reading : s.summary({ ready: ready.length, rejected: rejected.length })}
+      {#if known > 0 && !list.reading}{s.known({ n: known })}{/if}
     </p>
     {#if preview.titles.length > 0}
       <p class="small soft">{s.titles({ titles: preview.titles.map(quotedTitle).join(', ') })}</p>
@@ -67,45 +74,47 @@
   {/if}
   {#each list.doubts as doubt, n (n)}<Notice kind="warn" text={wordError(doubt)} />{/each}
   <ListOptions {list} {preview} {profiles} />
-  <Wide label={s.rows}>
-    <table class="small">
-      <thead>
-        <tr>
-          <th scope="col">{s.line}</th>
-          <th scope="col">{s.fields.name}</th>
-          <th scope="col" class="email">{s.fields.email}</th>
-          {#each details as key (key)}<th scope="col">{s.fields[key]}</th>{/each}
-          {#if hasOther}<th scope="col">{s.other}</th>{/if}
-        </tr>
-      </thead>
-      <tbody>
-        {#each rows as row, n (n)}
+  {#if total > 0}
+    <Wide label={s.rows}>
+      <table class="small">
+        <thead>
           <tr>
-            <td class="number">{row.line}</td>
-            {#if row.problem === null}
-              <td class="value name">
-                {row.name || s.noName}
-                <span class="soft below">{row.email}</span>
-              </td>
-              <td class="value email">{row.email}</td>
-              {#each details as key (key)}<td class="value">{row[key] ?? ''}</td>{/each}
-              {#if hasOther}<td class="soft other">{otherValues(row.other)}</td>{/if}
-            {:else}
-              <td class="other" colspan={2 + details.length + Number(hasOther)}>
-                <span class="problem">
-                  <span aria-hidden="true">▲</span>
-                  {s.skipped({ reason: rowProblem(row) })}
-                </span>
-                <span class="soft">
-                  {shortened(row.name && !row.email ? row.name : row.text, 'row')}
-                </span>
-              </td>
-            {/if}
+            <th scope="col">{s.line}</th>
+            <th scope="col">{s.fields.name}</th>
+            <th scope="col" class="email">{s.fields.email}</th>
+            {#each details as key (key)}<th scope="col">{s.fields[key]}</th>{/each}
+            {#if hasOther}<th scope="col">{s.other}</th>{/if}
           </tr>
-        {/each}
-      </tbody>
-    </table>
-  </Wide>
+        </thead>
+        <tbody>
+          {#each rows as row, n (n)}
+            <tr>
+              <td class="number">{row.line}</td>
+              {#if row.problem === null}
+                <td class="value name">
+                  {row.name || s.noName}
+                  <span class="soft below">{row.email}</span>
+                </td>
+                <td class="value email">{row.email}</td>
+                {#each details as key (key)}<td class="value">{row[key] ?? ''}</td>{/each}
+                {#if hasOther}<td class="soft other">{otherValues(row.other)}</td>{/if}
+              {:else}
+                <td class="other" colspan={2 + details.length + Number(hasOther)}>
+                  <span class="problem">
+                    <span aria-hidden="true">▲</span>
+                    {s.skipped({ reason: rowProblem(row) })}
+                  </span>
+                  <span class="soft">
+                    {shortened(row.name && !row.email ? row.name : row.text, 'row')}
+                  </span>
+                </td>
+              {/if}
+            </tr>
+          {/each}
+        </tbody>
+      </table>
+    </Wide>
+  {/if}
   {#if showsAll || rows.length < total}
     <div>
       <button class="button quiet flush" type="button" onclick={() => (showsAll = !showsAll)}>

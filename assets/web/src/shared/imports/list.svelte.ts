@@ -9,12 +9,22 @@ import {
   readList,
 } from './api.ts';
 
+// A list as the server read it. `known` has the addresses that need not be added again.
+export type ReadList = PeopleList & { known?: string[] };
+
+interface Destination {
+  read: (source: File | string, options: ListOptions) => Promise<ReadList>;
+  // Adding can email the people, so the user always sees all of them first.
+  invites: boolean;
+}
+
 export class ListImport {
+  readonly destination: Destination;
   text = $state('');
   file = $state.raw<File | null>(null);
   options = $state.raw<ListOptions>({});
   // Set while the user reviews the list.
-  preview = $state.raw<PeopleList | null>(null);
+  preview = $state.raw<ReadList | null>(null);
   rejected = $state.raw<ListedPerson[]>([]);
   reading = $state(false);
   error = $state('');
@@ -22,9 +32,20 @@ export class ListImport {
   private requests = 0;
   // The corrected mapping also applies to the rejected rows when they are sent again.
   private columns: ListOptions['columns'] = null;
+  // The header that the mapping belongs to.
+  private header = '';
 
-  constructor(text = '') {
+  constructor(text = '', destination: Destination = { read: readList, invites: false }) {
     this.text = text;
+    this.destination = destination;
+  }
+
+  // The rows of the preview that would be added.
+  get ready(): ListedPerson[] {
+    const known = this.preview?.known ?? [];
+    return (
+      this.preview?.rows.filter((row) => isImportable(row) && !known.includes(row.email)) ?? []
+    );
   }
 
   get source(): File | string {
@@ -55,18 +76,21 @@ export class ListImport {
     if (this.preview) {
       // Importing accepts the suggested answer to any question.
       const columns = this.preview.columns.map(({ field }) => field);
-      const { sheet, encoding, questions } = this.preview;
+      const { sheet, encoding, questions, column_choice } = this.preview;
       if (questions.length > 0) this.options = { ...this.options, sheet, encoding };
-      if (questions.some(({ field }) => field === 'columns')) {
+      const needsChoice = this.destination.invites && column_choice;
+      if (needsChoice || questions.some(({ field }) => field === 'columns')) {
         this.options = { ...this.options, columns };
       }
       return this.preview;
     }
+
+    if (!this.text.startsWith(this.header)) this.columns = null;
     this.options = this.columns ? { columns: this.columns } : {};
-    const list = await readList(this.text, this.options);
+    const list = await this.destination.read(this.text, this.options);
     const hasMore = list.rows.some((row) => row.other.length > 0);
     const doubts = list.warnings.length + list.questions.length + list.titles.length;
-    if (!hasMore && doubts === 0 && !this.columns) return list;
+    if (!hasMore && doubts === 0 && !this.columns && !this.destination.invites) return list;
     this.preview = list;
     return null;
   }
@@ -81,7 +105,7 @@ export class ListImport {
     const request = (this.requests += 1);
     [this.options, this.reading, this.error] = [options, true, ''];
     try {
-      const list = await readList(this.source, options);
+      const list = await this.destination.read(this.source, options);
       if (request === this.requests) this.preview = list;
     } catch (error) {
       if (request === this.requests) this.error = saying(error);
@@ -101,12 +125,14 @@ export class ListImport {
     const rest = unimported.filter((row) => !leftOut.includes(row.line));
     // Without the other rows, a recruiter's address could be taken for the person's own.
     const hasOtherAddress = rest.some((row) => row.other.some(([, text]) => text?.includes('@')));
-    const columns = hasOtherAddress && this.fields.length > 0 ? this.fields : this.options.columns;
+    const keepsFields = hasOtherAddress || (this.destination.invites && list.header !== null);
+    const columns = keepsFields && this.fields.length > 0 ? this.fields : this.options.columns;
     this.back();
     this.rejected = rest.filter((row) => row.problem !== null);
     const lines = [...(list.header ? [list.header] : []), ...rest].map((row) => row.text);
     this.text = rest.length > 0 ? lines.join('\n') : '';
     if (rest.length > 0) this.columns = columns;
+    this.header = list.header?.text ?? '';
   }
 }
 

@@ -1,36 +1,56 @@
 <!-- Takes one typed question or a pasted list. Text that was not added yet survives a reload. -->
 <script lang="ts">
   import Plus from '@lucide/svelte/icons/plus';
+  import { tick } from 'svelte';
   import { editorText as s, kits } from '#messages';
   import type { Draft } from '../../../lib/draft.svelte.ts';
+  import PastedQuestions from '../../../shared/questions/PastedQuestions.svelte';
   import Button from '../../../ui/Button.svelte';
   import Select from '../../../ui/Select.svelte';
   import { type Editing, focusField } from './editing.svelte.ts';
-  import { readQuestions } from './questionList.ts';
   import { COMPETENCIES_MAX, competencyFrom, questionsOf } from './structure.ts';
 
   let { editing, typed }: { editing: Editing; typed: Draft } = $props();
   const ROWS_MAX = 12;
   let chosen = $state('');
+  let pasted = $state<PastedQuestions>();
+  // Enter may be pressed again before the server has responded.
+  let queue = Promise.resolve(true);
 
   let kit = $derived(editing.kit);
-  let found = $derived(readQuestions(typed.text));
+  let found = $derived(pasted?.shown().questions ?? []);
   let names = $derived(
     [...new Set([...kit.competencies.map(({ name }) => name), s.general])].filter(Boolean),
   );
   let unused = $derived(kit.competencies.filter(({ key }) => questionsOf(kit, key).length === 0));
   let target = $derived(names.includes(chosen) ? chosen : unused.at(-1)?.name || s.general);
 
-  // False if the questions do not fit.
-  export function submit(): boolean {
-    if (found.length === 0) return true;
+  // False if the questions cannot be read or do not fit.
+  export function submit(): Promise<boolean> {
+    queue = queue.then(add, add);
+    return queue;
+  }
+
+  async function add(): Promise<boolean> {
+    await tick();
+    const sent = typed.text;
+    if (sent.trim() === '') return true;
+
+    const list = await pasted?.read();
+    if (!list?.questions.length) {
+      void focusField('questions');
+      return false;
+    }
+
     chosen = target;
-    const additions = found.map(({ heading, ...question }) => ({
-      question,
+    const additions = list.questions.map(({ heading, text, probes }) => ({
+      question: { text, probes },
       competency: { name: heading || target },
     }));
     if (!editing.add(additions)) return false;
-    typed.text = '';
+
+    // Keep what was typed while the server was reading.
+    if (typed.text.startsWith(sent)) typed.text = typed.text.slice(sent.length);
     void focusField('questions');
     return true;
   }
@@ -38,7 +58,7 @@
   function onkeydown(event: KeyboardEvent): void {
     if (event.key !== 'Enter' || event.shiftKey || event.isComposing) return;
     event.preventDefault();
-    submit();
+    void submit();
   }
 
   function addCompetency(): void {
@@ -49,17 +69,21 @@
 </script>
 
 <div class="stack tight">
-  <div class="box">
-    <Plus />
-    <textarea
-      class="input"
-      name="questions"
-      rows={Math.min(ROWS_MAX, typed.text.split('\n').length)}
-      aria-label={s.type}
-      placeholder={s.type}
-      {onkeydown}
-      bind:value={() => typed.text, (text) => (typed.text = text)}></textarea>
-  </div>
+  <PastedQuestions bind:this={pasted} structured label={s.type} text={typed.text}>
+    {#snippet box()}
+      <div class="box">
+        <Plus />
+        <textarea
+          class="input"
+          name="questions"
+          rows={Math.min(ROWS_MAX, typed.text.split('\n').length)}
+          aria-label={s.type}
+          placeholder={s.type}
+          {onkeydown}
+          bind:value={() => typed.text, (text) => (typed.text = text)}></textarea>
+      </div>
+    {/snippet}
+  </PastedQuestions>
   <div class="row">
     {#if found.length > 0}
       {#if names.length > 1 && found.some(({ heading }) => !heading)}

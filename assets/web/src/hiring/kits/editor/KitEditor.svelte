@@ -52,7 +52,7 @@
 
   let version = $state(stored.published?.version ?? 0);
   let form = $state<HTMLFormElement>();
-  let input = $state<{ submit: () => boolean }>();
+  let input = $state<{ submit: () => Promise<boolean> }>();
   // Errors appear only after an attempt to publish.
   let showsErrors = $state(false);
   let showsDetails = $state(!initial.title);
@@ -116,7 +116,7 @@
   }
 
   async function review(): Promise<void> {
-    if (!input?.submit()) return;
+    if (!(await input?.submit())) return;
     await tick();
     if (!(await saver.save())) return;
     const [first] = wrong;

@@ -10,7 +10,9 @@
   import { toast } from '../../../ui/toast.svelte.ts';
   import { type Assignment, type Group, groupsApi } from '../api.ts';
   import { assignmentText as s, groupText } from '#messages';
-  import AssignmentDialog from './AssignmentDialog.svelte';
+  import AssignmentDialog from '../editor/AssignmentDialog.svelte';
+  import CopyDialog from '../editor/CopyDialog.svelte';
+  import PreviewDialog from '../editor/PreviewDialog.svelte';
   import { reachOf } from '../../../parts/reach.ts';
   import { dueLabel, progressLabel } from './summary.ts';
 
@@ -21,12 +23,13 @@
     onchanged: () => Promise<unknown>;
   }
   let { assignment, group, onshare, onchanged }: Props = $props();
-  let dialog = $state<'edit' | 'delete' | null>(null);
+  let dialog = $state<'preview' | 'copy' | 'edit' | 'delete' | null>(null);
   const onclose = (): void => void (dialog = null);
 
   function actions(): Action[] {
     const all: Action[] = [
-      { label: s.download, href: groupsApi.exportUrl(assignment.id), download: true },
+      { label: s.preview, run: () => (dialog = 'preview') },
+      { label: s.copy, run: () => (dialog = 'copy') },
     ];
     if (group.archived_at) return all;
     all.push(
@@ -73,6 +76,10 @@
 {#if group.archived_at}<Notice text={groupText.archivedAbout} />{/if}
 {#if dialog === 'edit'}
   <AssignmentDialog groupId={group.id} {assignment} onsaved={onchanged} {onclose} />
+{:else if dialog === 'preview'}
+  <PreviewDialog {assignment} {onclose} />
+{:else if dialog === 'copy'}
+  <CopyDialog {assignment} {onclose} />
 {:else if dialog === 'delete'}
   <Confirm danger title={s.delete} text={s.deleteAbout} action={s.delete} run={remove} {onclose} />
 {/if}

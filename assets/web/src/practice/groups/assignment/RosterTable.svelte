@@ -2,36 +2,21 @@
 <script lang="ts">
   import { recentWeekday } from '../../start/recentDay.ts';
   import Address from '../../../shared/people/Address.svelte';
-  import Badge from '../../../ui/Badge.svelte';
   import Button from '../../../ui/Button.svelte';
-  import type { RosterRow } from '../api.ts';
+  import { namesakes } from '../namesakes.ts';
+  import { entryId, rosterEntry } from '../review/queue.svelte.ts';
+  import WorkState from '../table/WorkState.svelte';
   import { assignmentText as s } from '#messages';
-  import { handInOf, type Roster } from './roster.svelte.ts';
+  import type { Roster } from './roster.svelte.ts';
 
   let { roster, total }: { roster: Roster; total: number } = $props();
-  const TONES = {
-    not_started: 'warn',
-    started: 'neutral',
-    handed_in: 'info',
-    reviewed: 'good',
-  } as const;
   // Enough for the two lines that a row shows.
   const EXCERPT_CHARS = 300;
   const excerpt = (text: string): string =>
     text.length > EXCERPT_CHARS ? `${text.slice(0, EXCERPT_CHARS).replace(/\s+\S*$/, '')}…` : text;
   let busy = $state(false);
+  let alike = $derived(namesakes(roster.rows));
 
-  function hasNamesake(name: string, index: number): boolean {
-    return [index - 1, index + 1].some((at) => roster.rows[at]?.display_name === name);
-  }
-  function when({ handed_in_at, late, rounds }: RosterRow): string {
-    const parts = [
-      handed_in_at && recentWeekday(handed_in_at),
-      late && s.late,
-      rounds > 1 && s.round({ round: rounds }),
-    ];
-    return parts.filter(Boolean).join(', ');
-  }
   async function more(): Promise<void> {
     busy = true;
     await roster.loadMore();
@@ -51,21 +36,23 @@
       </tr>
     </thead>
     <tbody>
-      {#each roster.rows as row, index (row.person_id)}
+      {#each roster.rows as row (row.person_id)}
+        {@const entry = rosterEntry(roster.assignment, row)}
+        {@const handedInAt = row.handed_in_at ?? row.status.first_handed_in_at}
         {@const opened = !!roster.opened && row.person_id === roster.person}
         <tr class:opened>
           <th scope="row">
-            {#if handInOf(row)}
+            {#if entry.interview}
               <button
                 type="button"
-                id="row-{row.person_id}"
+                id={entryId(entry)}
                 aria-current={opened || undefined}
-                onclick={() => roster.openRow(row)}
+                onclick={() => roster.open(entry)}
               >
                 <bdi>{row.display_name}</bdi>
               </button>
             {:else}<bdi>{row.display_name}</bdi>{/if}
-            {#if hasNamesake(row.display_name, index)}
+            {#if alike.has(row)}
               <p class="small"><Address person={row} /></p>
             {/if}
             {#if roster.byQuestion}<p class="soft">
@@ -73,12 +60,14 @@
               </p>{/if}
           </th>
           <td>
-            <Badge tone={TONES[row.state]}>{s.states[row.state]}</Badge>
+            <WorkState status={row.status} />
             {#if row.drafts > 0}<span class="small soft">
                 {s.drafts({ count: row.drafts })}
               </span>{/if}
           </td>
-          {#if !roster.byQuestion}<td class="soft">{when(row)}</td>{/if}
+          {#if !roster.byQuestion}<td class="soft">
+              {handedInAt && recentWeekday(handedInAt)}
+            </td>{/if}
         </tr>
       {/each}
     </tbody>
@@ -101,6 +90,10 @@
   .answers thead th:last-child {
     width: 6.5rem;
   }
+  /* Two answers side by side leave no room for the day. */
+  :global(main:has([data-compares])) tr > :nth-child(3) {
+    display: none;
+  }
   tr {
     position: relative;
   }
@@ -118,10 +111,6 @@
     -webkit-box-orient: vertical;
     -webkit-line-clamp: 2;
     line-clamp: 2;
-  }
-  td :global(.badge) {
-    white-space: normal;
-    overflow-wrap: anywhere;
   }
   span {
     white-space: nowrap;

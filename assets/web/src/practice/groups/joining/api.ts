@@ -1,5 +1,6 @@
 // Joining a group, and a coach's list of invited people.
 import { http } from '../../../lib/api/http.ts';
+import { fileForm, type ListOptions } from '../../../shared/imports/api.ts';
 
 interface NewAccount {
   token: string;
@@ -9,6 +10,10 @@ interface NewAccount {
   separate_account: boolean;
 }
 
+function listBody(source: File | string, options: ListOptions): object {
+  return typeof source === 'string' ? { ...options, text: source } : fileForm(source, options);
+}
+
 export const joiningApi = {
   check: (token: string) => http.post('/groups/join/check', { body: { token } }),
   createAccount: (body: NewAccount) => http.post('/groups/join/account', { body }),
@@ -16,8 +21,13 @@ export const joiningApi = {
   confirm: (token: string, combine: boolean) =>
     http.post('/me/email/confirm', { body: { token, combine } }),
   invitations: (id: string) => http.get('/groups/{id}/invitations', { path: { id } }),
-  invite: (id: string, text: string) =>
-    http.post('/groups/{id}/invitations', { path: { id }, body: { text } }),
+  preview: (id: string, source: File | string, options: ListOptions) =>
+    http.post('/groups/{id}/invitations/preview', {
+      path: { id },
+      body: listBody(source, options),
+    }),
+  invite: (id: string, source: File | string, options: ListOptions) =>
+    http.post('/groups/{id}/invitations', { path: { id }, body: listBody(source, options) }),
   remove: (id: string, invitation: string) =>
     http.delete('/groups/{id}/invitations/{invitation}', { path: { id, invitation } }),
 };

@@ -3,14 +3,14 @@
   import { date } from '../../../formats.ts';
   import Notice from '../../../parts/Notice.svelte';
   import { Starter } from '../../start/starter.svelte.ts';
-  import Badge from '../../../ui/Badge.svelte';
   import Button from '../../../ui/Button.svelte';
-  import Disclosure from '../../../ui/Disclosure.svelte';
-  import Lazy from '../../../ui/Lazy.svelte';
   import { memberApi, type OwnAssignment } from './api.ts';
+  import AssignmentBrief from './AssignmentBrief.svelte';
   import Due from './Due.svelte';
-  import { isFinished, isOverdue, nextStep } from './steps.ts';
-  import { memberText as s, t } from '#messages';
+  import HandInButton from './HandInButton.svelte';
+  import { isDone, nextStep, workUrl } from './steps.ts';
+  import WorkBadge from './WorkBadge.svelte';
+  import { memberText as s } from '#messages';
 
   interface Props {
     assignment: OwnAssignment;
@@ -18,36 +18,22 @@
     onhandedin: () => void;
   }
   let { assignment, isPrimary, onhandedin }: Props = $props();
-  // About six lines on a phone. A longer note is folded.
-  const NOTE_SHOWN_MAX = 280;
   const starter = new Starter();
   const uid = $props.id();
 
-  let handingIn = $state<string>();
-  let { id, title, note, practice, rounds, unread } = $derived(assignment);
+  let { id, title, note, ad, rounds } = $derived(assignment);
   let step = $derived(nextStep(assignment));
-  let report = $derived((practice?.finished ? practice : rounds.at(-1))?.interview_id);
+  let variant = $derived<'primary' | 'plain'>(isPrimary ? 'primary' : 'plain');
 
-  function act(): void {
-    if (step.kind === 'handIn') handingIn = practice?.interview_id;
-    else void starter.start(id, () => memberApi.start(id));
-  }
+  const start = () => starter.start(id, () => memberApi.start(id));
 </script>
 
 <li class="stack tight">
   <div class="top">
     <div>
       <div class="row">
-        <h3 id={uid}>
-          {#if report}<a href="/reports/{report}">{title}</a>{:else}{title}{/if}
-        </h3>
-        {#if unread}
-          <Badge tone="info">{s.states.unread}</Badge>
-        {:else if isOverdue(assignment)}
-          <Badge tone="warn">{s.states.overdue}</Badge>
-        {:else if step.kind === 'again'}
-          <Badge tone="good">{s.states.reviewed}</Badge>
-        {/if}
+        <h3 id={uid}><a href={workUrl(id)}>{title}</a></h3>
+        <WorkBadge {assignment} />
       </div>
       <p class="small soft">
         {assignment.group_name} · {s.size({
@@ -55,53 +41,36 @@
           isMock: assignment.style === 'mock',
         })}
       </p>
-      <Due {assignment} />
+      {#if !isDone(assignment)}
+        <Due {assignment} />
+      {:else if step.kind === 'handIn'}
+        <p class="small soft">{s.newerPractice}</p>
+      {/if}
     </div>
-    <Button
-      variant={isPrimary ? 'primary' : 'plain'}
-      aria-describedby={uid}
-      busy={starter.pending === id}
-      {...step.href ? { href: step.href } : { onclick: act }}
-    >
-      {s.steps[step.kind]}
-    </Button>
+    {#if step.kind === 'handIn'}
+      <HandInButton {assignment} {variant} describedBy={uid} ondone={onhandedin} />
+    {:else}
+      <Button
+        {variant}
+        aria-describedby={uid}
+        busy={starter.pending === id}
+        {...step.href ? { href: step.href } : { onclick: start }}
+      >
+        {s.steps[step.kind]}
+      </Button>
+    {/if}
   </div>
   {#if assignment.reminded_at && rounds.length === 0}
     <p class="small reminder">{s.reminded({ when: date(assignment.reminded_at) })}</p>
   {/if}
-  {#if note && !unread}
-    {#if note.length > NOTE_SHOWN_MAX || isFinished(assignment)}
-      <Disclosure title={s.note}><p class="note">{note}</p></Disclosure>
-    {:else}
-      <p class="note">
-        <span class="hidden-text">{t.labelled({ label: s.note, value: '' })}</span>{note}
-      </p>
-    {/if}
-  {/if}
+  {#if isPrimary && step.kind === 'start'}<AssignmentBrief {note} {ad} />{/if}
   {#if starter.problem}<Notice kind="bad" text={starter.problem} />{/if}
-  {#if handingIn}
-    {@const interview = handingIn}
-    <Lazy load={() => import('./HandInDialog.svelte')}>
-      {#snippet children(Dialog)}
-        <Dialog
-          {assignment}
-          {interview}
-          ondone={onhandedin}
-          onclose={() => (handingIn = undefined)}
-        />
-      {/snippet}
-    </Lazy>
-  {/if}
 </li>
 
 <style>
   li {
     padding-block: var(--s3);
     border-block-start: 1px solid var(--line);
-  }
-  li > :global(details) {
-    margin-block: calc(-1 * var(--s2));
-    border: 0;
   }
   .top {
     display: grid;
@@ -115,10 +84,5 @@
   }
   .reminder {
     color: var(--warn);
-  }
-  .note {
-    padding-inline-start: var(--s3);
-    border-inline-start: 2px solid var(--line);
-    white-space: pre-line;
   }
 </style>

@@ -1,7 +1,7 @@
 <!-- A member's assignments, at the top of the Practise page. -->
 <script lang="ts" module>
   import { memberApi, type OwnAssignment } from './api.ts';
-  import { isFinished, toDo } from './steps.ts';
+  import { isFinished, toDo, workUrl } from './steps.ts';
 
   export interface Work {
     open: OwnAssignment[];
@@ -16,13 +16,15 @@
       .filter(({ role, archived_at }) => role === 'member' && !archived_at)
       .filter(({ id }) => items.every(({ group_id }) => group_id !== id))
       .map(({ name }) => name);
-    return { open: toDo(items), finished: items.filter(isFinished).reverse(), joined };
+    const finished = items.filter((one) => isFinished(one)).reverse();
+    return { open: toDo(items), finished, joined };
   }
 </script>
 
 <script lang="ts">
   import Disclosure from '../../../ui/Disclosure.svelte';
   import AssignmentRow from './AssignmentRow.svelte';
+  import WorkBadge from './WorkBadge.svelte';
   import { memberText as s, t } from '#messages';
 
   let { work, onchanged }: { work: Work; onchanged: () => Promise<void> } = $props();
@@ -31,6 +33,7 @@
 
   let heading = $state<HTMLElement>();
   let { open, finished, joined } = $derived(work);
+  let groups = $derived(new Map(finished.map((one) => [one.group_id, one.group_name])));
 
   // The row with the focus folds away.
   async function handedIn(): Promise<void> {
@@ -61,7 +64,19 @@
     {/if}
     {#if finished.length > 0}
       <Disclosure title={s.finished({ count: finished.length })}>
-        {@render list(finished)}
+        {#each groups as [id, name] (id)}
+          <div>
+            <h3 class="eyebrow">{name}</h3>
+            <ul>
+              {#each finished.filter((one) => one.group_id === id) as assignment (assignment.id)}
+                <li>
+                  <a href={workUrl(assignment.id)}>{assignment.title}</a>
+                  <WorkBadge {assignment} />
+                </li>
+              {/each}
+            </ul>
+          </div>
+        {/each}
       </Disclosure>
     {/if}
   </section>
@@ -76,5 +91,20 @@
   p {
     margin-block-end: var(--s3);
     outline: none;
+  }
+  li {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    align-items: center;
+    gap: var(--s3);
+    min-height: var(--target);
+    padding-block: var(--s1);
+  }
+  li + li {
+    border-block-start: 1px solid var(--line);
+  }
+  a:not(:hover) {
+    color: inherit;
+    text-decoration: none;
   }
 </style>

@@ -5,12 +5,10 @@
   import { repeatApi } from '../../api/repeat.ts';
   import type { Coaching, ReviewedAnswer } from '../../api/review.ts';
   import { Starter } from '../../start/starter.svelte.ts';
-  import { memberText as s, reviewText, t } from '#messages';
+  import { memberText as s } from '#messages';
   import Button from '../../../ui/Button.svelte';
   import Disclosure from '../../../ui/Disclosure.svelte';
-  import CommentCard from './CommentCard.svelte';
-  import CommentedText from './CommentedText.svelte';
-  import { passages } from './passages.ts';
+  import AnswerWords from './AnswerWords.svelte';
 
   interface Props {
     answer: ReviewedAnswer;
@@ -22,33 +20,11 @@
   let { answer, comments, retryFrom, feedback }: Props = $props();
   const starter = new Starter();
 
-  let { answer_id, follow_up } = $derived(answer);
+  let { answer_id } = $derived(answer);
 </script>
 
-{#snippet words(text: string, id: string)}
-  {@const onIt = comments.filter((one) => one.answer_id === id)}
-  {#each passages(text, onIt) as passage, index (index)}
-    <div class="passage" data-passage>
-      <CommentedText {...passage} />
-      {#if passage.comments.length > 0}
-        <div class="stack tight">
-          {#each passage.comments as comment (comment.id)}
-            <!-- A later grade replaces an earlier one. -->
-            {@const band = comment.band === answer.feedback.band ? comment.band : null}
-            <CommentCard comment={{ ...comment, band }} />
-          {/each}
-        </div>
-      {/if}
-    </div>
-  {/each}
-{/snippet}
-
 <div class="stack">
-  {@render words(answer.text, answer_id)}
-  {#if follow_up?.text && follow_up.answer_id}
-    <p class="soft">{t.labelled({ label: reviewText.followUp, value: follow_up.question })}</p>
-    {@render words(follow_up.text, follow_up.answer_id)}
-  {/if}
+  <AnswerWords {answer} {comments} />
   {#if retryFrom}
     {@const retry = () => starter.start(answer_id, () => repeatApi.answer(retryFrom, answer_id))}
     <p class="no-print">
@@ -62,18 +38,8 @@
 </div>
 
 <style>
-  .passage {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--s2) 3.5rem;
-  }
   .folded > :global(details) {
     margin-block: calc(-1 * var(--s3));
     border: 0;
-  }
-  @media (min-width: 64rem) {
-    .passage {
-      grid-template-columns: minmax(0, 3fr) minmax(0, 2fr);
-    }
   }
 </style>

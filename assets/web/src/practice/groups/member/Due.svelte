@@ -1,14 +1,16 @@
-<!-- An assignment's due date, until its first hand-in. -->
+<!-- A member's own due date for an assignment. -->
 <script lang="ts">
   import { dateTime } from '../../../formats.ts';
   import type { OwnAssignment } from './api.ts';
-  import { isOverdue } from './steps.ts';
+  import { isDone, isPastDue } from './steps.ts';
   import { memberText as s } from '#messages';
 
   let { assignment }: { assignment: OwnAssignment } = $props();
-  let when = $derived(dateTime(assignment.due_at));
+  let text = $derived.by(() => {
+    const when = dateTime(assignment.due_at);
+    if (assignment.open && !isDone(assignment) && isPastDue(assignment)) return s.overdue({ when });
+    return assignment.status.extended_to ? s.extended({ when }) : s.due({ when });
+  });
 </script>
 
-{#if assignment.due_at && assignment.rounds.length === 0}
-  <p class="small soft">{isOverdue(assignment) ? s.overdue({ when }) : s.due({ when })}</p>
-{/if}
+{#if assignment.due_at}<p class="small soft">{text}</p>{/if}

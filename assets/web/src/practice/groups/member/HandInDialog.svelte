@@ -1,77 +1,119 @@
-<!-- Shows what the coaches will see of a practice, then hands it in. Mount it with `{#if}`. -->
+<!-- Shows what coaches will get for each question, then hands it in. Mount it with `{#if}`. -->
 <script lang="ts">
   import { ApiError, saying } from '../../../api/client.ts';
   import { dateTime } from '../../../formats.ts';
   import Modal from '../../../parts/Modal.svelte';
   import Notice from '../../../parts/Notice.svelte';
-  import { sharesApi } from '../../api/shares.ts';
-  import ShareContents from '../../share/ShareContents.svelte';
-  import { memberText, t } from '#messages';
   import Button from '../../../ui/Button.svelte';
   import Loaded from '../../../ui/Loaded.svelte';
   import { Resource } from '../../../ui/resource.svelte.ts';
   import { toast } from '../../../ui/toast.svelte.ts';
-  import { memberApi, type OwnAssignment } from './api.ts';
-  import { isOverdue } from './steps.ts';
   import { coachNames } from '../coachNames.ts';
+  import AnswerChoice from './AnswerChoice.svelte';
+  import { memberApi, type OwnAnswer, type OwnAssignment, type OwnQuestion } from './api.ts';
+  import { isOverdue } from './steps.ts';
+  import { shownAnswers, unanswered } from './work.ts';
+  import { handInText as s, memberText, t } from '#messages';
 
   interface Props {
     assignment: OwnAssignment;
-    interview: string;
     ondone: () => void;
     onclose: () => void;
   }
-  let { assignment, interview, ondone, onclose }: Props = $props();
-  const s = memberText.handIn;
-  const preview = new Resource(() => sharesApi.preview(interview));
+  let { assignment, ondone, onclose }: Props = $props();
+  const resource = new Resource(() => memberApi.work(assignment.id));
 
   let busy = $state(false);
   let problem = $state('');
+  // By position, the id of each answer that the member has picked.
+  let picked = $state<Record<number, string>>({});
+  let questions = $derived(resource.value?.questions ?? []);
+  let answers = $derived(questions.map(chosenAnswer));
+  let changes = $derived(
+    answers.flatMap((one, position) => (one && one !== questions[position]?.handed_in ? one : [])),
+  );
+
+  function chosenAnswer(question: OwnQuestion, position: number): OwnAnswer | undefined {
+    const all = [...shownAnswers(question), ...question.private];
+    return all.find(({ answer_id }) => answer_id === picked[position]) ?? all[0];
+  }
+
+  // After a refusal, the dialog shows the answers as they are now.
+  async function explain(error: unknown): Promise<string> {
+    if (!(error instanceof ApiError) || ![400, 409, 422].includes(error.status))
+      return saying(error);
+
+    await resource.load();
+    if (!resource.value?.assignment.open) return '';
+    return error.status === 409 ? s.refused : s.stale;
+  }
 
   async function handIn(): Promise<void> {
-    [busy, problem] = [true, ''];
+    const ids = changes.map(({ answer_id }) => answer_id);
+    busy = true;
+    problem = '';
+
     try {
-      await memberApi.handIn(interview);
+      await memberApi.handIn(assignment.id, ids);
       ondone();
       onclose();
       toast.show(s.done);
     } catch (error) {
-      const isRefused = error instanceof ApiError && error.code === 'conflict.state';
-      problem = isRefused ? s.refused : saying(error);
+      problem = await explain(error);
     }
     busy = false;
   }
 </script>
 
 <Modal open wide title={s.title({ assignment: assignment.title })} {onclose}>
-  <Loaded resource={preview}>
-    {#snippet children(loaded)}
-      {@const { unanswered, pending } = loaded.without_cv.review}
-      {@const readers = s.included(coachNames(assignment.coaches))}
-      {#if unanswered.length > 0 || isOverdue(assignment)}
+  <Loaded {resource}>
+    {#snippet children(work)}
+      {@const { coaches, due_at, open, practice, rounds, status } = work.assignment}
+      {@const count = status.complete ? 0 : unanswered(work).length}
+      {@const isLate = isOverdue(work.assignment)}
+      {@const running = practice?.finished ? null : practice?.interview_id}
+      {@const endsPractice = changes.some(({ interview_id }) => interview_id === running)}
+      {#if count > 0 || isLate || endsPractice}
         <Notice kind="warn">
           <div class="stack tight">
-            {#if isOverdue(assignment)}<p>{s.late({ when: dateTime(assignment.due_at) })}</p>{/if}
-            {#if unanswered.length > 0}
-              <p>{s.unanswered({ count: unanswered.length })}</p>
-              <ul class="bullets">
-                {#each unanswered as { question_id, text } (question_id)}<li>{text}</li>{/each}
-              </ul>
-            {/if}
+            {#if count > 0}<p>{s.unanswered({ count })}</p>{/if}
+            {#if isLate}<p>{s.late({ when: dateTime(due_at) })}</p>{/if}
+            {#if endsPractice}<p>{s.endsPractice}</p>{/if}
           </div>
         </Notice>
       {/if}
-      {#if assignment.rounds.length > 0}<p>
-          {s.round({ number: assignment.rounds.length + 1 })}
-        </p>{/if}
-      <ShareContents preview={loaded} {readers} withCv={false} withName fixed />
-      {#if pending > 0}<p class="small soft">{s.pending}</p>{/if}
-      <p class="small soft">{s.later}</p>
+      <!-- Above the answers, so that a long list cannot hide it. -->
+      <div class="terms">
+        <div>
+          <h3>{s.readers(coachNames(coaches))}</h3>
+          <p class="small soft">{s.included({ isAgain: rounds.length > 0 })}</p>
+        </div>
+        <div>
+          <h3>{s.receiptTitle}</h3>
+          <p class="small soft">{s.receipt}</p>
+        </div>
+      </div>
+      <div>
+        {#each questions as question, position (position)}
+          <AnswerChoice
+            {question}
+            answer={answers[position]}
+            onchoose={(id) => (picked[position] = id)}
+          />
+        {/each}
+      </div>
       <div class="stack tight pinned">
         {#if problem}<Notice kind="bad" text={problem} />{/if}
         <div class="row">
-          <Button onclick={onclose}>{t.cancel}</Button>
-          <Button variant="primary" {busy} onclick={handIn}>{memberText.steps.handIn}</Button>
+          {#if open && changes.length > 0}
+            <Button onclick={onclose}>{t.cancel}</Button>
+            <Button variant="primary" {busy} onclick={handIn}>
+              {s.action({ count: changes.length })}
+            </Button>
+          {:else}
+            <p role="status">{open ? s.nothingNew : memberText.archived}</p>
+            <Button onclick={onclose}>{t.cancel}</Button>
+          {/if}
         </div>
       </div>
     {/snippet}
@@ -94,7 +136,14 @@
   .row {
     justify-content: flex-end;
   }
-  li {
+  .terms {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(16rem, 100%), 1fr));
+    gap: var(--s3) var(--s5);
+  }
+  h3 {
+    margin-block-end: var(--s1);
+    font-size: inherit;
     overflow-wrap: anywhere;
   }
 </style>

@@ -1,39 +1,51 @@
-// The next step of each assignment, and the order in which a member sees them.
+// The next step of each assignment on the Practise page, and the order in which a member sees them.
 import type { OwnAssignment } from './api.ts';
 
-// Work that is overdue for longer goes last, so that it cannot hide this week's.
+// Older work goes last or is folded, so that it cannot hide this week's.
 const STALE_MS = 7 * 86_400_000;
 
-type Step =
-  | { kind: 'start' | 'again' | 'handIn'; href?: never }
-  | { kind: 'read' | 'resume' | 'view'; href: string };
+type Step = { kind: 'start' | 'handIn'; href?: never } | { kind: 'read' | 'resume'; href: string };
 
-export function nextStep({ unread, practice, rounds }: OwnAssignment): Step {
-  if (unread) return { kind: 'read', href: `/reports/${unread}` };
+export const workUrl = (id: string): string => `/assignments/${id}/work`;
+
+export function nextStep(assignment: OwnAssignment): Step {
+  const { id, unread, practice, rounds } = assignment;
+  if (unread) return { kind: 'read', href: workUrl(id) };
   if (practice?.finished) return { kind: 'handIn' };
   if (practice) return { kind: 'resume', href: `/rooms/${practice.interview_id}` };
-  const last = rounds.at(-1);
-  if (!last) return { kind: 'start' };
-  if (last.reviewed_at) return { kind: 'again' };
-  return { kind: 'view', href: `/reports/${last.interview_id}` };
+  return rounds.length > 0 ? { kind: 'resume', href: workUrl(id) } : { kind: 'start' };
 }
 
-export function isFinished(assignment: OwnAssignment): boolean {
-  return ['again', 'view'].includes(nextStep(assignment).kind);
+// Whether the group expects nothing more.
+export function isDone({ status }: OwnAssignment): boolean {
+  const isWithdrawn = status.gone === 'taken_back' || status.gone === 'left';
+  return status.complete && (!isWithdrawn || status.state === 'reviewed');
 }
 
-// Only the first round can be late.
-export function isOverdue({ due_at, rounds }: OwnAssignment, now = Date.now()): boolean {
-  return rounds.length === 0 && due_at !== null && Date.parse(due_at) < now;
+// A member need not hand in a retry, so it is listed for only a week after a hand-in or review.
+export function isFinished(assignment: OwnAssignment, now = Date.now()): boolean {
+  const { unread, practice, rounds, status } = assignment;
+  const times = [status.reviewed_at, rounds.at(-1)?.handed_in_at];
+  const isRecent = times.some((time) => time && Date.parse(time) > now - STALE_MS);
+  return isDone(assignment) && !unread && !(practice && isRecent);
+}
+
+export function isPastDue({ due_at }: OwnAssignment, now = Date.now()): boolean {
+  return due_at !== null && Date.parse(due_at) < now;
+}
+
+// Only the first hand-in can be late.
+export function isOverdue(assignment: OwnAssignment): boolean {
+  return !assignment.status.first_handed_in_at && isPastDue(assignment);
 }
 
 // Within a rank, the server's order by due date stays.
 export function toDo(all: readonly OwnAssignment[], now = Date.now()): OwnAssignment[] {
   const rank = (one: OwnAssignment): number => {
     if (one.unread) return 0;
-    if (one.rounds.length > 0) return 3;
+    if (isDone(one)) return 3;
     if (one.reminded_at && Date.parse(one.reminded_at) > now - STALE_MS) return 1;
-    return isOverdue(one, now - STALE_MS) ? 4 : 2;
+    return isPastDue(one, now - STALE_MS) ? 4 : 2;
   };
-  return all.filter((one) => !isFinished(one)).sort((a, b) => rank(a) - rank(b));
+  return all.filter((one) => !isFinished(one, now)).sort((a, b) => rank(a) - rank(b));
 }

@@ -8,19 +8,20 @@
   import Select from '../../../ui/Select.svelte';
   import type { Answer } from '../api.ts';
   import Reuse from './Reuse.svelte';
+  import type { SavedComments } from './saved.ts';
   import type { Unsaved } from './unsaved.svelte.ts';
 
   interface Props {
     // Without one, the comment is on the whole hand-in.
     answer: Answer | undefined;
     typed: Unsaved;
-    revision: number;
+    saved: SavedComments;
     onchange: (change: Partial<Unsaved>) => void;
     onsave: () => void;
     ondiscard: () => void;
     onpick: () => void;
   }
-  let { answer, typed, revision, onchange, onsave, ondiscard, onpick }: Props = $props();
+  let { answer, typed, saved, onchange, onsave, ondiscard, onpick }: Props = $props();
   const BANDS = ['', 'strong', 'good', 'developing', 'rethink'] as const;
   const options = BANDS.map((value) => ({
     value,
@@ -102,7 +103,7 @@
         </Button>{/if}
     {/if}
   </div>
-  <Reuse typed={typed.text} {revision} onchoose={(text) => change({ text })} />
+  <Reuse typed={typed.text} {saved} onchoose={(text) => change({ text })} />
 </div>
 
 <style>

@@ -18,7 +18,14 @@
     ondone: () => void;
   }
   let { id, text, comments, typed, picking, onselect, ondone }: Props = $props();
-  const UNSENT = { id: '', quote: null, author: null, author_id: null, sent_at: null };
+  const UNSENT = {
+    id: '',
+    interview_id: '',
+    quote: null,
+    author: null,
+    author_id: null,
+    sent_at: null,
+  };
   let box = $state<HTMLElement>();
   let isDragging = false;
   let marks = $derived(

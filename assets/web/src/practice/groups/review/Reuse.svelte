@@ -1,34 +1,33 @@
-<!-- Offers a coach's earlier comments: a few that match what is typed, and all in a dialog. -->
+<!-- Offers a coach's saved comments: a few that match what is typed, and all in a dialog. -->
 <script lang="ts">
+  import Trash from '@lucide/svelte/icons/trash';
   import { onMount, tick } from 'svelte';
+  import { saying } from '../../../api/client.ts';
   import { register } from '../../../commands.svelte.ts';
   import Modal from '../../../parts/Modal.svelte';
-  import { onChange } from '../../questions/onChange.svelte.ts';
+  import Notice from '../../../parts/Notice.svelte';
   import Button from '../../../ui/Button.svelte';
   import Loaded from '../../../ui/Loaded.svelte';
-  import { Resource } from '../../../ui/resource.svelte.ts';
   import SearchField from '../../../ui/SearchField.svelte';
-  import { groupsApi } from '../api.ts';
+  import type { SavedComments } from './saved.ts';
   import { panelText as s } from '#messages';
   import { matcher } from '../../../lib/search.ts';
 
   interface Props {
     typed: string;
-    revision: number;
+    saved: SavedComments;
     onchoose: (text: string) => void;
   }
-  let { typed, revision, onchoose }: Props = $props();
+  let { typed, saved, onchoose }: Props = $props();
   const SHOWN = 3;
-  const earlier = new Resource(groupsApi.reusable);
+  let field = $state<SearchField>();
+  let removed = $state('');
+  let problem = $state('');
   let open = $state(false);
   let search = $state('');
-  let all = $derived(earlier.value?.items.map(({ text }) => text) ?? []);
+  let all = $derived(saved.all.map(({ text }) => text));
   let suggested = $derived([...new Set([...matching(typed), ...all])].slice(0, SHOWN));
 
-  onChange(
-    () => revision,
-    () => void earlier.load(),
-  );
   onMount(() =>
     register([{ id: 'review-reuse', label: s.earlier, keys: ['r'], run: () => (open = true) }]),
   );
@@ -42,9 +41,14 @@
     await tick();
     onchoose(matching(typed).includes(text) ? text : `${typed.trimEnd()} ${text}`);
   }
+  async function change(request: Promise<void>, removedText: string): Promise<void> {
+    problem = await request.then(() => '', saying);
+    if (!problem) removed = removedText;
+    field?.focus();
+  }
 </script>
 
-{#if all.length > 0 || earlier.problem}
+{#if all.length > 0 || saved.problem}
   <div class="chips small soft" role="group" aria-label={s.reuse}>
     <span>{s.reuse}</span>
     {#each suggested as text (text)}
@@ -56,13 +60,28 @@
   </div>
 {/if}
 {#if open}
-  <Modal bind:open title={s.earlier}>
-    <SearchField label={s.searchEarlier} bind:value={search} />
-    <Loaded resource={earlier}>
+  <Modal bind:open title={s.earlier} onclose={() => (removed = '')}>
+    <SearchField bind:this={field} label={s.searchEarlier} bind:value={search} />
+    {#if problem}<Notice kind="bad" text={problem} />{/if}
+    {#if removed}
+      <Notice text={s.unsavedForReuse}>
+        <Button onclick={() => change(saved.add(removed), '')}>{s.saveAgain}</Button>
+      </Notice>
+    {/if}
+    <Loaded resource={saved}>
       <ul class="stack tight">
-        {#each matching(search) as text (text)}
-          <li><Button variant="quiet" onclick={() => choose(text)}>{text}</Button></li>
-        {:else}<li class="soft">{s.noEarlier}</li>{/each}
+        {#each saved.all.filter(({ text }) => matcher(search)(text)) as one (one.id)}
+          <li>
+            <Button variant="quiet" onclick={() => choose(one.text)}>{one.text}</Button>
+            <Button
+              variant="quiet"
+              aria-label={s.removeSaved({ text: one.text })}
+              onclick={() => change(saved.remove(one), one.text)}
+            >
+              <Trash />
+            </Button>
+          </li>
+        {:else}<li class="soft">{all.length > 0 ? s.noEarlier : s.noneSaved}</li>{/each}
       </ul>
     </Loaded>
   </Modal>
@@ -89,9 +108,13 @@
   .all {
     flex: none;
   }
-  li :global(.button) {
+  li {
+    display: flex;
+    align-items: start;
+  }
+  li :global(.button:first-child) {
     justify-content: start;
-    width: 100%;
+    flex: 1;
     text-align: start;
     overflow-wrap: anywhere;
   }

@@ -1,22 +1,22 @@
 <!-- One answer of a hand-in, or the whole of it, with its comments and the comment box. -->
 <script lang="ts">
-  import Pencil from '@lucide/svelte/icons/pencil';
-  import Trash from '@lucide/svelte/icons/trash';
-  import { onMount, untrack } from 'svelte';
+  import { onMount } from 'svelte';
   import { saying } from '../../../api/client.ts';
   import { register } from '../../../commands.svelte.ts';
   import { onChange } from '../../questions/onChange.svelte.ts';
-  import { session } from '../../../session.svelte.ts';
+  import { recentWeekday } from '../../start/recentDay.ts';
   import Badge from '../../../ui/Badge.svelte';
   import Button from '../../../ui/Button.svelte';
   import { toast } from '../../../ui/toast.svelte.ts';
-  import { type Comment, type HandIn, groupsApi } from '../api.ts';
-  import CommentCard from '../member/CommentCard.svelte';
+  import type { Answer, Comment, HandIn } from '../api.ts';
   import { panelText as s, t } from '#messages';
   import CommentBox from './CommentBox.svelte';
+  import EarlierAnswer from './EarlierAnswer.svelte';
   import ModelFeedback from './ModelFeedback.svelte';
   import Passage from './Passage.svelte';
-  import { commentsOn, type Step } from './steps.ts';
+  import ReviewComment from './ReviewComment.svelte';
+  import { SavedComments } from './saved.ts';
+  import { commentsOn, commentsOnReplaced, practiceOf, type Step } from './steps.ts';
   import {
     contentOf,
     keyOf,
@@ -27,28 +27,28 @@
 
   interface Props {
     handIn: HandIn;
-    steps: Step[];
+    // Without one, the whole hand-in is shown.
+    step: Step | undefined;
     at: number;
     unsaved: UnsavedComments;
     readonly: boolean;
   }
-  let { handIn, steps, at, unsaved, readonly }: Props = $props();
-  const interview = untrack(() => handIn.interview_id);
-  let step = $derived(steps[at]);
-  let answer = $derived(step?.answer);
+  let { handIn, step, at, unsaved, readonly }: Props = $props();
+  const saved = new SavedComments();
+  let answer = $derived(step?.latest?.answer);
   let answerId = $derived(answer?.answer_id ?? null);
-  let key = $derived(keyOf(interview, answerId));
+  let key = $derived(keyOf(practiceOf(step, handIn), answerId));
   let typed: Unsaved = $derived(
     unsaved.get(key) ?? { answer_id: answerId, from: null, to: null, text: '', band: null },
   );
   let comments = $derived(
     commentsOn(answer, handIn).filter(({ id }) => readonly || id !== typed.id),
   );
+  let outdated = $derived(commentsOnReplaced(handIn));
   // The answer or reply in which words are being chosen.
   let picking = $state<string | null>(null);
   let box = $state<CommentBox>();
   let reading = $state<HTMLElement>();
-  const report = (error: unknown): void => toast.fail(saying(error));
   const onchange = (change: Partial<Unsaved>): void => unsaved.set(key, { ...typed, ...change });
   const onpick = (): void => void (picking = readonly ? null : typed.answer_id);
 
@@ -58,7 +58,7 @@
     return () => void save(shown);
   });
   onChange(
-    () => at,
+    () => [at, answerId],
     () => {
       picking = null;
       reading?.scrollTo(0, 0);
@@ -67,7 +67,11 @@
   // Below a long answer, a new comment would be out of sight.
   let seen = { at: -1, count: 0 };
   $effect(() => {
-    if (seen.at === at && comments.length > seen.count) reading?.scrollTo(0, reading.scrollHeight);
+    if (seen.at === at && comments.length > seen.count) {
+      reading
+        ?.querySelector(`[data-comment="${comments.at(-1)?.id}"]`)
+        ?.scrollIntoView({ block: 'nearest' });
+    }
     seen = { at, count: comments.length };
   });
   onMount(() => {
@@ -118,22 +122,33 @@
   async function edit(comment: Comment): Promise<void> {
     const which = key;
     if (await save())
-      unsaved.set(which, { ...contentOf(comment), id: comment.id, seen: contentOf(comment) });
+      unsaved.set(which, {
+        ...contentOf(comment),
+        id: comment.id,
+        practice: comment.interview_id,
+        seen: contentOf(comment),
+      });
     focus();
   }
-  async function remove(comment: Comment): Promise<void> {
-    await groupsApi.deleteDraft(interview, comment);
+  function onchanged(): void {
     unsaved.revision += 1;
-    focus();
-    toast.show(s.deleted, async () => {
-      await groupsApi.addDraft(interview, contentOf(comment));
-      unsaved.revision += 1;
-    });
+    (box ?? reading)?.focus();
   }
 </script>
 
 {#snippet passage(id: string, text: string)}
   <Passage {id} {text} {comments} {typed} picking={picking === id} {onselect} ondone={focus} />
+{/snippet}
+
+{#snippet card(comment: Comment, about?: Answer)}
+  <ReviewComment
+    isOnReply={!!about && comment.answer_id !== about.answer_id}
+    onedit={comments.includes(comment) ? () => edit(comment) : null}
+    {comment}
+    {saved}
+    {readonly}
+    {onchanged}
+  />
 {/snippet}
 
 <!-- It scrolls, so the keyboard must reach it. -->
@@ -147,76 +162,64 @@
   bind:this={reading}
 >
   <h3 id="review-question" dir="auto">{step?.question ?? s.whole}</h3>
-  {#if answer}
-    {@render passage(answer.answer_id, answer.text)}
-    {#if answer.follow_up}
-      {@const { question, answer_id, text } = answer.follow_up}
-      <h4><span class="soft">{t.labelled({ label: s.followUp, value: '' })}</span> {question}</h4>
-      {#if answer_id && text}
-        {@render passage(answer_id, text)}
-        {#if !readonly}<div>
-            <Button variant="quiet" onclick={() => onReply(answer_id)}>{s.onReply}</Button>
-          </div>{/if}
-      {:else}<p class="soft">{s.noReply}</p>{/if}
-    {/if}
-    <ModelFeedback {answer} />
-  {:else if step}
-    <p class="soft">{s.unanswered}</p>
-    {#if comments.length > 0}<h4>{s.whole}</h4>{/if}
-  {:else}
-    <ol class="stack tight">
-      {#each steps as one, index (index)}
-        <li>
-          {one.question}
-          <p class="small soft">
-            {one.answer
-              ? s.comments({ count: commentsOn(one.answer, handIn).length })
-              : s.unanswered}
-          </p>
-        </li>
-      {/each}
-    </ol>
-  {/if}
-  {#each comments as comment (comment.id)}
-    <CommentCard {comment} isOwn={comment.author_id === session.me?.id}>
-      {#snippet actions()}
-        {#if comment.answer_id !== answerId}<Badge>{s.followUp}</Badge>{/if}
-        {#if !comment.sent_at}
-          <Badge>{s.draft}</Badge>
-          {#if !readonly}
-            <Button
-              variant="quiet"
-              aria-label={s.edit}
-              title={s.edit}
-              onclick={() => edit(comment)}
-            >
-              <Pencil />
-            </Button>
-            <Button
-              variant="quiet"
-              aria-label={s.delete}
-              title={s.delete}
-              onclick={() => remove(comment).catch(report)}
-            >
-              <Trash />
-            </Button>
-          {/if}
+  <div class="versions">
+    <div class="stack latest">
+      {#if step?.latest && step.earlier}
+        <h4 class="small">{s.latestAnswer({ day: recentWeekday(step.latest.handed_in_at) })}</h4>
+      {/if}
+      {#if answer && !step?.waiting && handIn.status.waiting > 0}<div>
+          <Badge tone="good">{s.reviewed}</Badge>
+        </div>{/if}
+      {#if answer}
+        {@render passage(answer.answer_id, answer.text)}
+        {#if answer.follow_up}
+          {@const { question, answer_id, text } = answer.follow_up}
+          <h4>
+            <span class="soft">{t.labelled({ label: s.followUp, value: '' })}</span>
+            {question}
+          </h4>
+          {#if answer_id && text}
+            {@render passage(answer_id, text)}
+            {#if !readonly}<div>
+                <Button variant="quiet" onclick={() => onReply(answer_id)}>{s.onReply}</Button>
+              </div>{/if}
+          {:else}<p class="soft">{s.noReply}</p>{/if}
         {/if}
-      {/snippet}
-    </CommentCard>
-  {/each}
+        <ModelFeedback {answer} />
+      {:else if step}
+        <p class="soft">{s.unanswered}</p>
+        {#if comments.length > 0}<h4>{s.whole}</h4>{/if}
+      {:else}
+        <ol class="stack tight">
+          {#each handIn.questions as one, index (index)}
+            <li>
+              {one.question}
+              <p class="small soft">
+                {one.latest
+                  ? s.comments({ count: commentsOn(one.latest.answer, handIn).length })
+                  : s.unanswered}
+              </p>
+            </li>
+          {/each}
+        </ol>
+      {/if}
+      {#each comments as comment (comment.id)}{@render card(comment, answer)}{/each}
+      {#if !step && outdated.length > 0}
+        <h4>{s.onReplaced}</h4>
+        {#each outdated as comment (comment.id)}{@render card(comment)}{/each}
+      {/if}
+    </div>
+    {#if step?.earlier}
+      <EarlierAnswer
+        earlier={step.earlier}
+        comments={commentsOn(step.earlier.answer, handIn)}
+        {card}
+      />
+    {/if}
+  </div>
 </div>
 {#if !readonly}
-  <CommentBox
-    bind:this={box}
-    revision={unsaved.revision}
-    {answer}
-    {typed}
-    {onchange}
-    {onsave}
-    {ondiscard}
-    {onpick}
-  />
+  <CommentBox bind:this={box} {saved} {answer} {typed} {onchange} {onsave} {ondiscard} {onpick} />
 {/if}
 
 <style>
@@ -224,6 +227,14 @@
     position: relative;
     gap: var(--s3);
     overflow-wrap: anywhere;
+  }
+  .versions {
+    display: grid;
+    grid-auto-columns: minmax(0, 1fr);
+    gap: var(--s3) var(--s5);
+  }
+  .latest {
+    gap: var(--s2);
   }
   h3,
   h4 {
@@ -241,6 +252,11 @@
       background:
         linear-gradient(var(--paper), var(--paper)) bottom / 100% 1rem no-repeat local,
         linear-gradient(transparent, var(--edge-soft)) bottom / 100% 0.75rem no-repeat;
+    }
+  }
+  @media (min-width: 78rem) {
+    .versions {
+      grid-auto-flow: column;
     }
   }
 </style>

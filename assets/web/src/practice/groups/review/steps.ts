@@ -1,24 +1,29 @@
-// Pairs an assignment's questions with the answers and comments of one hand-in.
+// Pairs the answers of a hand-in with their comments.
 import type { Answer, Comment, HandIn } from '../api.ts';
 
-export interface Step {
-  question: string;
-  answer: Answer | undefined;
+export type Step = HandIn['questions'][number];
+
+export function answerIdOf(step: Step | undefined): string | null {
+  return step?.latest?.answer.answer_id ?? null;
 }
 
-// Answers to questions that the practice added come last.
-export function stepsOf(questions: readonly string[], { review }: HandIn): Step[] {
-  const steps = questions.map((question) => ({
-    question,
-    answer: review.answers.find((one) => one.question === question),
-  }));
-  const others = review.answers.filter((one) => !steps.some(({ answer }) => answer === one));
-  return [...steps, ...others.map((answer) => ({ question: answer.question, answer }))];
+// The practice that stores a comment. One on the whole hand-in goes to the newest.
+export function practiceOf(step: Step | undefined, handIn: HandIn): string {
+  return (step?.latest ?? handIn.rounds.at(-1) ?? handIn).interview_id;
 }
 
 // Without an answer, the comments on the whole hand-in.
-export function commentsOn(answer: Answer | undefined, { comments }: HandIn): Comment[] {
-  return comments.filter(({ answer_id: id }) =>
+export function commentsOn(answer: Answer | undefined, { all_comments }: HandIn): Comment[] {
+  return all_comments.filter(({ answer_id: id }) =>
     id ? id === answer?.answer_id || id === answer?.follow_up?.answer_id : !answer,
   );
+}
+
+export function commentsOnReplaced(handIn: HandIn): Comment[] {
+  const current = handIn.questions.flatMap(({ latest }) => commentsOn(latest?.answer, handIn));
+  return handIn.all_comments.filter((one) => one.answer_id && !current.includes(one));
+}
+
+export function draftsOnReplaced(handIn: HandIn): Comment[] {
+  return commentsOnReplaced(handIn).filter(({ sent_at }) => !sent_at);
 }

@@ -5,13 +5,13 @@ import { ownDrafts } from '../../../lib/draft.svelte.ts';
 import type { Slot } from '../../../lib/storage.ts';
 import { unlessMissing } from '../../api/questions.ts';
 import { type Comment, groupsApi } from '../api.ts';
-import { panelText as s } from '#messages';
 import { trySave } from '../../../lib/api/versions.ts';
 import { isEqual } from '../../../lib/merge.ts';
 
 export type Target = Pick<Comment, 'answer_id' | 'from' | 'to'>;
-// With `id`, it replaces that draft, which read as `seen`.
-export type Unsaved = Target & Pick<Comment, 'text' | 'band'> & { id?: string; seen?: Unsaved };
+// With `id`, it replaces that draft of `practice`, which read as `seen`.
+export type Unsaved = Target &
+  Pick<Comment, 'text' | 'band'> & { id?: string; practice?: string; seen?: Unsaved };
 
 export function contentOf({ answer_id, from, to, text, band }: Unsaved): Unsaved {
   return { answer_id, from, to, text, band };
@@ -19,6 +19,11 @@ export function contentOf({ answer_id, from, to, text, band }: Unsaved): Unsaved
 
 export function keyOf(interview: string, answer: string | null): string {
   return `${interview}/${answer ?? ''}`;
+}
+
+// A phone's keyboard would cover the answer, and a narrow window would scroll past it.
+export function startsInBox(): boolean {
+  return !matchMedia('(pointer: coarse), (max-width: 69.99rem)').matches;
 }
 
 async function replace(interview: string, comment: Unsaved): Promise<Unsaved | null> {
@@ -42,8 +47,8 @@ async function replace(interview: string, comment: Unsaved): Promise<Unsaved | n
 export class UnsavedComments {
   // Counts changes to the server's drafts.
   revision = $state(0);
-  // Whether the next hand-in opens in the comment box. A phone's keyboard would cover the answer.
-  isTyping = !matchMedia('(pointer: coarse)').matches;
+  // Whether the next hand-in opens in the comment box.
+  isTyping = startsInBox();
   private all = $state.raw<Record<string, Unsaved>>({});
   private readonly slot: Slot<Record<string, Unsaved>>;
   private queue: Promise<unknown> = Promise.resolve();
@@ -79,11 +84,9 @@ export class UnsavedComments {
     return saving;
   }
 
-  // Saves all of one hand-in, or of the assignment. One that was taken back holds up no other.
-  async saveForSending(interview = ''): Promise<void> {
-    for (const key of this.keysOf(interview)) {
-      const comment = this.get(key);
-      if (interview && comment?.band && !comment.text.trim()) throw new Error(s.needsReason);
+  // A hand-in that was taken back holds up no other.
+  async saveForSending(keys = Object.keys(this.all)): Promise<void> {
+    for (const key of keys) {
       await this.save(key).catch((error: unknown) => {
         if (!(error instanceof ApiError && error.status === 404)) throw error;
       });
@@ -95,12 +98,16 @@ export class UnsavedComments {
     if (!comment?.text.trim()) return;
     const [interview = ''] = key.split('/');
     // If another tab has changed, sent or deleted the draft, this one is added beside it.
-    const edited = await unlessMissing(replace(interview, comment));
+    const edited = await unlessMissing(replace(comment.practice ?? interview, comment));
     const saved = edited || (await groupsApi.addDraft(interview, contentOf(comment)));
 
     // What was typed during the request continues the same draft.
     const now = this.get(key);
-    this.set(key, now && now !== comment ? { ...now, id: saved.id, seen: contentOf(saved) } : null);
+    const practice = edited ? (comment.practice ?? interview) : interview;
+    this.set(
+      key,
+      now && now !== comment ? { ...now, id: saved.id, practice, seen: contentOf(saved) } : null,
+    );
     this.revision += 1;
   }
 }

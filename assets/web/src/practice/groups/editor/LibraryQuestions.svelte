@@ -4,13 +4,14 @@
   import { PagedList } from '../../../ui/pagedList.svelte.ts';
   import SearchField from '../../../ui/SearchField.svelte';
   import ShowMore from '../../../ui/ShowMore.svelte';
-  import { groupsApi } from '../api.ts';
-  import { assignmentText as s } from '#messages';
+  import { editorApi } from './api.ts';
+  import type { Ticks } from './fields.ts';
+  import { assignmentEditorText as s } from '#messages';
   import QuestionChoices from './QuestionChoices.svelte';
 
-  let { lines = $bindable() }: { lines: string } = $props();
+  let { ticks }: { ticks: Ticks } = $props();
   let search = $state('');
-  const list = new PagedList((cursor) => groupsApi.library(search.trim(), cursor));
+  const list = new PagedList((cursor) => editorApi.library(search.trim(), cursor));
   let choices = $derived(
     (list.value?.items ?? []).filter((one) => !one.is_code).map(({ text }) => ({ text })),
   );
@@ -21,7 +22,7 @@
   <SearchField label={s.search} bind:value={search} onsearch={() => list.load()} />
 </div>
 <Loaded resource={list}>
-  <QuestionChoices {choices} bind:lines />
+  <QuestionChoices {choices} {ticks} />
   {#if choices.length === 0 && !list.value?.next}<p class="soft" role="status">{s.noMatch}</p>{/if}
   <ShowMore {list} />
 </Loaded>

@@ -1,11 +1,12 @@
-<!-- In the room, a coach's comments from last time. A mock interview has no help beside its
-     questions, so its lobby shows them all. -->
+<!-- In the room, the assignment's note and job ad, and a coach's comments from last time. A mock
+     interview has no help beside its questions, so its lobby shows them all. -->
 <script lang="ts">
   import { type Coaching, reviewApi } from '../../api/review.ts';
   import { memberText as s, t } from '#messages';
   import Button from '../../../ui/Button.svelte';
   import Disclosure from '../../../ui/Disclosure.svelte';
   import { Resource } from '../../../ui/resource.svelte.ts';
+  import BriefFold from './BriefFold.svelte';
   import CommentCard from './CommentCard.svelte';
 
   // Without `question`, it shows the comments on all questions.
@@ -24,7 +25,13 @@
       .filter((one, index, list) => list.findIndex(({ id }) => id === one.id) === index),
   );
   let onWhole = $derived(all.filter(({ answer_id }) => !answer_id));
-  let isOpen = $derived(all.length <= OPEN_MAX);
+  let assignment = $derived(coaching.value?.assignment);
+  let showsBrief = $derived.by(() => {
+    if (!assignment || assignment.status.first_handed_in_at) return false;
+    const isStart = !question || question === assignment.questions[0];
+    return isStart && Boolean(assignment.note || assignment.ad);
+  });
+  let isOpen = $derived(all.length <= OPEN_MAX && !showsBrief);
 </script>
 
 {#snippet cards(title: string, comments: Coaching['comments'])}
@@ -36,6 +43,7 @@
   {/if}
 {/snippet}
 
+{#if assignment}<BriefFold {assignment} open={showsBrief} />{/if}
 {#if all.length > 0}
   <Disclosure title={s.earlier({ count: all.length })} bind:open={isOpen}>
     {#each earlier as one (one.question)}

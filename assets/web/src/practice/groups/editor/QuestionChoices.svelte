@@ -1,18 +1,13 @@
 <!-- Questions to tick. A tick adds the question to the typed lines. -->
 <script lang="ts">
-  import { typedQuestions } from '../../start/typedQuestions.ts';
   import Checkbox from '../../../ui/Checkbox.svelte';
+  import type { Ticks } from './fields.ts';
 
   interface Props {
     choices: readonly { text: string; quote?: string }[];
-    lines: string;
+    ticks: Ticks;
   }
-  let { choices, lines = $bindable() }: Props = $props();
-  let chosen = $derived(typedQuestions(lines));
-
-  function toggle(line: string, isOn: boolean): void {
-    lines = (isOn ? [...chosen, line] : chosen.filter((one) => one !== line)).join('\n');
-  }
+  let { choices, ticks }: Props = $props();
 </script>
 
 <div>
@@ -21,7 +16,7 @@
     <Checkbox
       label={line}
       about={quote}
-      bind:checked={() => chosen.includes(line), (isOn) => toggle(line, isOn)}
+      bind:checked={() => ticks.has(line), (isOn) => ticks.set(line, isOn)}
     />
   {/each}
 </div>

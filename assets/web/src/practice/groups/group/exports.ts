@@ -1,0 +1,11 @@
+// The downloads of a group's table, with times in the browser's zone.
+import { dateFormat } from '../../../formats.ts';
+import { urlOf } from '../../../lib/api/http.ts';
+import { exportActions } from '../../../shared/exports/spreadsheet.ts';
+
+export function groupExports(id: string): ReturnType<typeof exportActions> {
+  const time_zone = dateFormat().resolvedOptions().timeZone;
+  return exportActions((file) =>
+    urlOf('/groups/{id}/export', { path: { id }, query: { ...file, time_zone } }),
+  );
+}

@@ -1,0 +1,37 @@
+<!-- A person in a group's table, with why they are not a member, if they are not. -->
+<script lang="ts">
+  import { termText as s } from '#messages';
+  import Address from '../../../shared/people/Address.svelte';
+  import Badge from '../../../ui/Badge.svelte';
+  import type { Invitations, TableRow } from '../api.ts';
+  import { shortDay } from './shortDay.ts';
+
+  interface Props {
+    row: TableRow;
+    hasNamesake: boolean;
+    invitations: Invitations | null;
+  }
+  let { row, hasNamesake, invitations }: Props = $props();
+  let invitation = $derived(invitations?.items.find(({ id }) => id === row.invitation_id));
+  let hasFailed = $derived(invitation?.email_state === 'failed');
+</script>
+
+<bdi class:soft={row.left_at}>{row.display_name}</bdi>
+{#if row.membership === 'invited'}
+  <span class="small soft">{invitation?.joined_unconfirmed ? s.typed : s.invited}</span>
+{:else if row.membership !== 'member' && row.left_at}
+  <span class="small soft">{s.former[row.membership]({ day: shortDay(row.left_at) })}</span>
+{/if}
+{#if hasFailed}
+  <Badge tone="bad">{s.notDelivered}</Badge>
+{:else if invitation?.email_state === 'skipped' && invitations?.sends_mail}
+  <Badge tone="warn">{s.notEmailed}</Badge>
+{/if}
+{#if hasNamesake || hasFailed}<p class="small"><Address person={row} /></p>{/if}
+
+<style>
+  span {
+    display: inline-block;
+    font-weight: 400;
+  }
+</style>

@@ -1,0 +1,173 @@
+<!-- A group as its coach sees it: the table, the next step, and the review beside them. -->
+<script lang="ts">
+  import Users from '@lucide/svelte/icons/users';
+  import { untrack } from 'svelte';
+  import { assignmentText, groupText, termText as s } from '#messages';
+  import { saying } from '../../../api/client.ts';
+  import Menu from '../../../parts/Menu.svelte';
+  import Notice from '../../../parts/Notice.svelte';
+  import { go } from '../../../router.svelte.ts';
+  import Button from '../../../ui/Button.svelte';
+  import EmptyState from '../../../ui/EmptyState.svelte';
+  import Loaded from '../../../ui/Loaded.svelte';
+  import { Resource } from '../../../ui/resource.svelte.ts';
+  import SearchField from '../../../ui/SearchField.svelte';
+  import { toast } from '../../../ui/toast.svelte.ts';
+  import { onChange } from '../../questions/onChange.svelte.ts';
+  import type { Group, TableRow } from '../api.ts';
+  import AssignmentDialog from '../editor/AssignmentDialog.svelte';
+  import { groupExports } from '../group/exports.ts';
+  import GroupHead from '../group/GroupHead.svelte';
+  import JoinLinkDialog from '../group/JoinLinkDialog.svelte';
+  import AddPeople from '../joining/AddPeople.svelte';
+  import { joiningApi } from '../joining/api.ts';
+  import { additions } from '../joining/changes.svelte.ts';
+  import { keepFresh } from '../refresh.ts';
+  import ReviewLayout from '../review/ReviewLayout.svelte';
+  import { UnsavedComments } from '../review/unsaved.svelte.ts';
+  import ExtendDialog from './ExtendDialog.svelte';
+  import { copyAddresses, personActions } from './personActions.ts';
+  import { phone, Term } from './term.svelte.ts';
+  import TermTable from './TermTable.svelte';
+
+  let { group, reload }: { group: Group; reload: () => Promise<void> } = $props();
+  // A shorter list fits on one screen.
+  const SEARCH_FROM_ROWS = 13;
+  const id = untrack(() => group.id);
+  const term = new Term(id);
+  const invitations = new Resource(() => joiningApi.invitations(id));
+
+  let dialog = $state<'link' | 'people' | 'assignment' | null>(null);
+  let extending = $state.raw<TableRow | null>(null);
+  let busy = $state(false);
+  let search = $state(term.search);
+  let isSearchable = $state(!!term.search);
+
+  let unsaved = $derived(new UnsavedComments(term.assignment));
+  let isActive = $derived(!group.archived_at);
+  let isEmpty = $derived(term.rows.length === 0 && !term.search && !group.members);
+  let needsAssignment = $derived(!!term.list.value && !!group.members && term.columns.length === 0);
+  let hasDueDates = $derived(term.columns.some(({ due_at }) => due_at));
+  let invited = $derived(invitations.value?.items ?? []);
+
+  const load = (): Promise<unknown> => Promise.all([term.list.load(), invitations.load()]);
+  const onchanged = (): Promise<unknown> => Promise.all([reload(), load()]);
+  const onclose = (): void => void (dialog = null);
+  const onshare = (): void => void (dialog = 'link');
+  const onadd = (): void => void (dialog = 'people');
+
+  let actions = $derived([
+    ...(phone.current ? groupExports(id) : []),
+    ...(phone.current && isActive ? [{ label: groupText.addPeople, run: onadd }] : []),
+    ...(isActive ? [{ label: groupText.link, run: onshare }] : []),
+    ...(invited.length > 0 ? [{ label: s.copyInvited, run: () => copyAddresses(invited) }] : []),
+  ]);
+
+  keepFresh(load);
+  onChange(
+    () => additions.count,
+    () => void onchanged(),
+  );
+  onChange(
+    () => term.search,
+    () => {
+      if (search.trim() !== term.search) search = term.search;
+      void term.list.load();
+    },
+  );
+  $effect(() => {
+    if (term.rows.length >= SEARCH_FROM_ROWS) isSearchable = true;
+  });
+
+  async function review(): Promise<void> {
+    busy = true;
+    try {
+      const first = await term.nextToReview();
+      if (first) term.open(first);
+      else await onchanged();
+    } catch (error) {
+      toast.fail(saying(error));
+    }
+    busy = false;
+  }
+</script>
+
+{#snippet share()}
+  {#if isActive}<Button variant="primary" onclick={onshare}>{groupText.share}</Button>{/if}
+{/snippet}
+
+<ReviewLayout fills queue={term} title={term.column?.title ?? ''} {group} {unsaved} {onchanged}>
+  <GroupHead {group} {actions} {onchanged}>
+    {#if !term.opened && !isEmpty && !phone.current}
+      <Menu quiet>
+        {#snippet label()}{s.export}{/snippet}
+        {#snippet children(close)}
+          {#each groupExports(id) as file (file.href)}
+            <a class="item" href={file.href} download onclick={close}>{file.label}</a>
+          {/each}
+        {/snippet}
+      </Menu>
+    {/if}
+    {#if !term.opened && isActive}
+      {#if !phone.current}<Button onclick={onadd}>{groupText.addPeople}</Button>{/if}
+      <Button
+        variant={needsAssignment ? 'primary' : 'plain'}
+        onclick={() => (dialog = 'assignment')}
+      >
+        {assignmentText.add}
+      </Button>
+      {#if group.to_review}
+        <Button variant="primary" {busy} onclick={review}>
+          {s.review({ count: group.to_review })}
+        </Button>
+      {:else if !group.members && !isEmpty}
+        {@render share()}
+      {/if}
+    {/if}
+  </GroupHead>
+  <Loaded resource={term.list}>
+    {#if invitations.problem && !term.list.problem}<Notice
+        kind="bad"
+        text={invitations.problem}
+      />{/if}
+    {#if needsAssignment && isActive}<p class="soft">{s.noAssignments}</p>{/if}
+    {#if isSearchable}
+      <SearchField
+        label={groupText.findMember}
+        bind:value={search}
+        onsearch={(text) => term.find(text)}
+      />
+    {/if}
+    {#if !isEmpty || term.columns.length > 0}
+      <TermTable
+        {term}
+        invitations={invitations.value}
+        actions={(row) =>
+          personActions(row, {
+            group,
+            onchanged,
+            onextend: hasDueDates ? () => (extending = row) : null,
+          })}
+      />
+    {/if}
+    {#if isEmpty}
+      <EmptyState
+        icon={Users}
+        title={groupText.noMembers}
+        text={groupText.noMembersAbout}
+        children={share}
+      />
+    {:else if term.rows.length === 0}
+      <p class="soft" role="status">{groupText.noMatch}</p>
+    {/if}
+  </Loaded>
+</ReviewLayout>
+{#if dialog === 'link'}
+  <JoinLinkDialog {group} {onchanged} {onclose} />
+{:else if dialog === 'people'}
+  <AddPeople groupId={id} {onclose} />
+{:else if dialog === 'assignment'}
+  <AssignmentDialog groupId={id} onsaved={(saved) => go(`/assignments/${saved.id}`)} {onclose} />
+{:else if extending}
+  <ExtendDialog {term} row={extending} onclose={() => (extending = null)} />
+{/if}
