@@ -26,8 +26,8 @@ impl Default for CsvWriter {
 }
 
 impl CsvWriter {
-    /// A writer for locales with a decimal comma. It also guards the text after a comma, where other
-    /// locales would split. [`unescape`] leaves that apostrophe.
+    /// A writer for locales with a decimal comma. It also guards the text after a comma, where
+    /// other locales would split. [`unescape`] leaves that apostrophe.
     pub fn with_semicolons() -> CsvWriter {
         CsvWriter { has_semicolons: true, ..CsvWriter::default() }
     }

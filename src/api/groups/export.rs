@@ -127,8 +127,8 @@ async fn locale(
     Ok(reported.and_then(in_zone).unwrap_or_else(|| Locale::in_utc(language)))
 }
 
-/// Members, then former members, then invited people. A lookup by address thus finds a person's work
-/// before their unused invitation.
+/// Members, then former members, then invited people. A lookup by address thus finds a person's
+/// work before their unused invitation.
 fn rows(
     db: &Connection,
     group: GroupId,

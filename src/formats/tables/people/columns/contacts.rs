@@ -252,8 +252,9 @@ impl<'a> Contacts<'a> {
         if other.owner != Owner::Listed || other.rank <= Some(Rank::Loose) {
             return false;
         }
-        let is_lesser = main.rank > other.rank && is_household(self.table.heading(other.index));
-        if is_lesser && !self.is_personal(other) {
+        // "Home email" is one's own beside "Work email", but maybe not beside "School email".
+        let is_lesser = main.rank > other.rank || !is_own_variant(self.table.heading(main.index));
+        if is_lesser && is_household(self.table.heading(other.index)) && !self.is_personal(other) {
             return false;
         }
 
