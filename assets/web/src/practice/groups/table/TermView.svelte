@@ -9,17 +9,16 @@
   import { go } from '../../../router.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import EmptyState from '../../../ui/EmptyState.svelte';
+  import Lazy from '../../../ui/Lazy.svelte';
   import Loaded from '../../../ui/Loaded.svelte';
   import { Resource } from '../../../ui/resource.svelte.ts';
   import SearchField from '../../../ui/SearchField.svelte';
   import { toast } from '../../../ui/toast.svelte.ts';
   import { onChange } from '../../questions/onChange.svelte.ts';
   import type { Group, TableRow } from '../api.ts';
-  import AssignmentDialog from '../editor/AssignmentDialog.svelte';
   import { groupExports } from '../group/exports.ts';
   import GroupHead from '../group/GroupHead.svelte';
   import JoinLinkDialog from '../group/JoinLinkDialog.svelte';
-  import AddPeople from '../joining/AddPeople.svelte';
   import { joiningApi } from '../joining/api.ts';
   import { additions } from '../joining/changes.svelte.ts';
   import { keepFresh } from '../refresh.ts';
@@ -165,9 +164,21 @@
 {#if dialog === 'link'}
   <JoinLinkDialog {group} {onchanged} {onclose} />
 {:else if dialog === 'people'}
-  <AddPeople groupId={id} {onclose} />
+  <Lazy quiet load={() => import('../joining/AddPeople.svelte')}>
+    {#snippet children(AddPeople)}
+      <AddPeople groupId={id} {onclose} />
+    {/snippet}
+  </Lazy>
 {:else if dialog === 'assignment'}
-  <AssignmentDialog groupId={id} onsaved={(saved) => go(`/assignments/${saved.id}`)} {onclose} />
+  <Lazy quiet load={() => import('../editor/AssignmentDialog.svelte')}>
+    {#snippet children(AssignmentDialog)}
+      <AssignmentDialog
+        groupId={id}
+        onsaved={(saved) => go(`/assignments/${saved.id}`)}
+        {onclose}
+      />
+    {/snippet}
+  </Lazy>
 {:else if extending}
   <ExtendDialog {term} row={extending} onclose={() => (extending = null)} />
 {/if}
