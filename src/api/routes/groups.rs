@@ -155,7 +155,7 @@ fn record() -> Vec<Route> {
     vec![
         get("/api/v1/groups/{id}/table", Person, table::show)
             .summary("List a group's people with their work on each assignment")
-            .query(&[text("q", "Part of a name"), LIMIT, CURSOR, STALE]),
+            .query(&[text("q", "Part of a name or email address"), LIMIT, CURSOR, STALE]),
         get("/api/v1/assignments/{id}/roster", Person, roster::show)
             .summary("List who has done an assignment")
             .query(&[

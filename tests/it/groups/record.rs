@@ -83,6 +83,9 @@ async fn the_table_lists_everyone_by_name_and_only_for_coaches() {
         ["member", "invited", "member", "left", "left"]
     );
     assert_eq!(column(&class.table("q=EMI").await["items"], "display_name"), ["Émile"]);
+    for row in items(&all) {
+        assert_eq!(items(&class.table(&format!("q={}", text(&row["email"]))).await), [row]);
+    }
 
     let mut page = class.table("limit=1").await;
     for row in &items(&all)[1..] {

@@ -63,7 +63,7 @@ pub fn assignments(db: &Connection, group: GroupId) -> Result<Vec<Assignment>, F
     Ok(all)
 }
 
-/// The rows after a place whose name contains `search`.
+/// The rows after a place whose name or address contains `search`.
 pub fn page(
     db: &Connection,
     group: GroupId,
@@ -88,7 +88,10 @@ pub fn page(
     for entry in &mut entries {
         let Some(person) = entry.person else { continue };
         for assignment in assignments {
-            entry.cells.push(hand_in::progress(db, assignment.id, person)?.status(assignment));
+            let mut progress = hand_in::progress(db, assignment.id, person)?;
+            // Coaches learn nothing about the private practices of a person who has left.
+            progress.has_started &= entry.membership == Membership::Member;
+            entry.cells.push(progress.status(assignment));
         }
     }
     Ok(entries)
@@ -108,7 +111,9 @@ impl Filter {
             "NULL AS left_at, NULL AS was_removed FROM group_member WHERE is_coach = 0 AND"
         };
         let sql = format!(
-            "SELECT person, sort_name, joined_at, {source} group_id = ?1 AND instr(sort_name, ?2)
+            "SELECT person, sort_name, joined_at, {source} group_id = ?1
+             AND (instr(sort_name, ?2) OR (SELECT instr(coalesce(sign_in_email, email), ?2)
+                                           FROM person AS p WHERE p.id = person))
              AND (sort_name, person) > (?3, ?4) ORDER BY sort_name, person LIMIT ?5"
         );
         let after = if self.after.is_former == is_former { &self.after } else { &Place::default() };
@@ -156,6 +161,10 @@ impl Filter {
             left_at: None,
             cells: Vec::new(),
         });
-        Ok(all.filter(|it| it.place > self.after && it.place.name.contains(&self.search)))
+
+        let is_found = |it: &Entry| {
+            it.place.name.contains(&self.search) || it.email.as_str().contains(&self.search)
+        };
+        Ok(all.filter(is_found).filter(|it| it.place > self.after))
     }
 }
