@@ -1,5 +1,7 @@
 //! A member's side of a group: their assignments, handing in, and the comments that they got.
 
+use std::collections::BTreeSet;
+
 use axum::Json;
 use axum::extract::{Path, Query, State};
 use greenroom_domain::group::assignment::{Assignment, AssignmentState};
@@ -20,6 +22,7 @@ use greenroom_http::write::{EmptyBody, WriteRequest};
 use greenroom_room::attempts::QuestionAttempts;
 use greenroom_services::app::SharedApp;
 use greenroom_store::Fault;
+use greenroom_store::query::group::wording::Wordings;
 use greenroom_store::query::{self, Connection, group as groups};
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -220,15 +223,24 @@ fn earlier(
     person: PersonId,
     interview: InterviewId,
 ) -> Result<Vec<EarlierComments>, Fault> {
+    let assignment = groups::assignment::of_practice(db, person, interview)?;
+    let wordings = assignment.map(|id| Wordings::load(db, id)).transpose()?.unwrap_or_default();
+    let asked = query::room::load(db, interview)?.into_iter().flat_map(|room| room.questions);
+    let questions: BTreeSet<String> = asked.map(|question| question.text).collect();
+
     let mut found = Vec::new();
-    for (question, practice) in groups::comment::earlier_practices(db, person, interview)? {
+    for question in questions {
+        let texts = wordings.variants(&question);
+        let practice = groups::comment::earlier_practice(db, person, interview, &texts)?;
+        let Some(practice) = practice else { continue };
+
         let Some(room) = query::room::load(db, practice)? else { continue };
         let attempts = QuestionAttempts::load(db, practice)?;
         let is_on_it = |answer: AnswerId| {
             let asked = room.questions.iter().find(|it| it.answer_id == Some(answer));
             let first =
                 asked.and_then(|it| room.question(attempts.follows(it.id).unwrap_or(it.id)));
-            first.is_some_and(|it| it.text == question)
+            first.is_some_and(|it| texts.contains(&it.text.as_str()))
         };
         let mut comments = groups::comment::of_practice(db, practice, None)?;
         comments.retain(|comment| comment.content.answer_id.is_none_or(is_on_it));

@@ -55,6 +55,8 @@ pub(crate) struct TableColumn {
     /// Their number.
     questions: usize,
     to_review: u32,
+    /// Your unsent comments, also on work that another coach has reviewed.
+    drafts: u32,
 }
 
 /// A member, a former member or an invited person.
@@ -88,6 +90,7 @@ pub(crate) async fn show(
 ) -> Result<Json<GroupTable>, ApiError> {
     let group = path_id("group", &id)?;
     group_for(&app, caller.person()?, group, GroupPermission::Coach).await?;
+    let coach = caller.person()?.id;
 
     let paging = Paging::of(asked.limit, asked.cursor);
     let after = paging.cursor::<Cursor>()?.map(|it| it.0);
@@ -99,6 +102,7 @@ pub(crate) async fn show(
         let last = (entries.len() > limit).then(|| serde_json::to_vec(&entries[limit - 1].place));
         entries.truncate(limit);
 
+        let drafts = groups::comment::drafts_by_assignment(db, coach)?;
         let mut columns = Vec::new();
         for assignment in assignments {
             columns.push(TableColumn {
@@ -107,6 +111,7 @@ pub(crate) async fn show(
                 due_at: assignment.due_at,
                 questions: assignment.questions.len(),
                 to_review: groups::roster::to_review(db, assignment.id)?,
+                drafts: drafts.get(&assignment.id).copied().unwrap_or(0),
             });
         }
 

@@ -47,6 +47,8 @@ pub struct WorkStatus {
     pub reviewed_at: Option<Time>,
     /// Whether the first hand-in came after the member's due date.
     pub late: bool,
+    /// Whether it was on time only in part, and became complete after that date.
+    pub completed_late: bool,
     /// The member's own due date, if it is later than the assignment's.
     #[schema(required)]
     pub extended_to: Option<Time>,
@@ -87,6 +89,10 @@ impl Progress {
         let complete = receipt.filter(|it| it.done().len() as usize == questions);
         let answered = |it: Receipt| if it.gone.is_some() { it.answered } else { it.done() };
 
+        let completed_at = complete.map(|it| it.answered_at);
+        let due_at = self.due_at(assignment);
+        let late = self.is_late(assignment);
+
         WorkStatus {
             state: self.recorded_state(),
             answered: receipt.map_or(0, |it| answered(it).len()),
@@ -96,10 +102,11 @@ impl Progress {
             changed: receipt.is_some_and(|it| it.waiting > (it.readable - it.reviewed).len()),
             missing: receipt.map_or(0, |it| (answered(it) - it.readable).len()),
             first_handed_in_at: receipt.map(|it| it.first_handed_in_at),
-            completed_at: complete.map(|it| it.answered_at),
+            completed_at,
             reviewed_at: receipt.and_then(|it| it.reviewed_at),
-            late: self.is_late(assignment),
-            extended_to: self.due_at(assignment).filter(|due| Some(*due) != assignment.due_at),
+            late,
+            completed_late: !late && due_at.is_some() && completed_at > due_at,
+            extended_to: due_at.filter(|due| Some(*due) != assignment.due_at),
             gone: receipt.and_then(|it| it.gone),
             interview_id: receipt.and_then(|it| it.practice),
         }

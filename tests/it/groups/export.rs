@@ -52,7 +52,8 @@ async fn record_says_what_happened_to_everyone() {
     assert_eq!(summary(&partial.email), "Member|0|Partly handed in|Not started");
     assert_eq!(summary(&deleted.email), "Member|1|Not started|Reviewed");
     assert_eq!(summary(&left.email), "Left|0|Not handed in|Taken back");
-    assert_eq!(summary(&removed.email), "Removed|1|Not handed in|Handed in");
+    assert_eq!(summary(&removed.email), "Removed|1|Not handed in|Handed in, removed before review");
+    assert_eq!([&deleted, &removed].map(|it| &row(&it.email)["Of those, reviewed"]), ["1", "0"]);
     assert_eq!(summary("ivy@example.org"), "Invited, has not joined|0||");
 
     assert_eq!(row(&partial.email)["Week 1: Questions answered"], "1");

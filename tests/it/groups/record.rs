@@ -141,3 +141,22 @@ async fn deleting_a_group_leaves_members_their_practices_and_comments() {
     assert_eq!(column(&coaching(&member, &practice).await["comments"], "text"), ["Clear"]);
     assert_eq!(other.table("").await["to_review"], 1);
 }
+
+#[tokio::test]
+async fn unreviewed_work_that_is_taken_back_counts_only_after_archiving() {
+    let (class, member, _) = with_hand_in(shared().await).await;
+    let due_at = &class.cell(&["first_handed_in_at"]).await[0];
+    let change = json!({"title": "Week 1", "due_at": due_at});
+    class.coach.api.put(&class.assignment_path(""), change).await.ok(200);
+    let whole = class.round(&member, &[(0, "I asked."), (1, "I waited.")]).await;
+    assert_eq!(class.cell(&["late", "completed_late"]).await, json!([false, true]));
+
+    member.api.delete(&class.group_path(&format!("/members/{}", member.id))).await.ok(204);
+    class.join(&member).await.ok(200);
+    assert_eq!(class.cell(&["complete", "gone"]).await, json!([false, "taken_back"]));
+
+    hand_in(&member, &whole).await.ok(200);
+    class.change(json!({"archived": true})).await.ok(200);
+    member.api.delete(&class.own_path("/hand-in")).await.ok(204);
+    assert_eq!(class.cell(&["complete", "gone"]).await, json!([true, "taken_back"]));
+}

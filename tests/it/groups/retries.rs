@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::{Class, PRACTICES, answer_first, answer_id, pick};
+use super::{Class, PRACTICES, answer_first, answer_id, coaching, pick, with_hand_in};
 use crate::fixtures::path;
 use crate::job_ads::column;
 use crate::org::{Person, shared};
@@ -65,6 +65,7 @@ async fn comments_on_one_question_leave_the_others_in_the_queue() {
 
     let comment = json!({"text": "Whom?", "answer_id": answer_id(&practice)});
     class.draft(&practice, comment).await.ok(201);
+    assert_eq!(class.table("").await["assignments"][0]["drafts"], 1);
     class.coach.api.post(&class.assignment_path("/send"), json!({"seen": []})).await.ok(204);
     assert_eq!(class.cell(&["state", "waiting", "changed"]).await, json!(["handed_in", 1, false]));
 
@@ -97,4 +98,16 @@ async fn an_answer_that_was_replaced_before_the_hand_in_stays_private() {
     assert!(!shown.to_string().contains("Vimill"), "{shown}");
     let quote = json!({"text": "Why?", "answer_id": answer_id(&first), "from": 0, "to": 20});
     assert_eq!(class.draft(&first, quote).await.wrong_fields("input.invalid"), ["answer_id"]);
+}
+
+#[tokio::test]
+async fn the_next_attempt_at_a_reworded_question_shows_its_comments() {
+    let (class, member, first) = with_hand_in(shared().await).await;
+    class.comment(&first, "Name the cost").await;
+    let change = json!({"title": "Week 1", "questions": ["What went wrong?", "What went well?"]});
+    class.coach.api.put(&class.assignment_path(""), change).await.ok(200);
+
+    let earlier = &coaching(&member, &class.plan(&member).await.ok(201)).await["earlier"];
+    assert_eq!(column(earlier, "question"), ["What went wrong?"]);
+    assert_eq!(column(&earlier[0]["comments"], "text"), ["Name the cost"]);
 }

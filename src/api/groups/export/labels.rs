@@ -34,6 +34,8 @@ pub(super) fn status(language: Language, work: &WorkStatus, membership: Membersh
         }
         _ if is_taken_back(work) => message!(language, "completion-taken-back"),
         HandedIn if !work.complete => message!(language, "completion-partly-handed-in"),
+        HandedIn if work.waiting > 0 => message!(language, "completion-to-review"),
+        HandedIn => message!(language, "completion-never-reviewed"),
         Reviewed if !work.complete => message!(language, "completion-partly-reviewed"),
         other => state(language, other),
     }
@@ -57,8 +59,7 @@ pub(super) fn notes(
         notes.push(message!(language, "completion-joined-late"));
     }
 
-    let due_at = work.extended_to.or(assignment.due_at);
-    if due_at.is_some() && work.completed_at > due_at && !work.late {
+    if work.completed_late {
         notes.push(message!(language, "completion-completed-late"));
     }
     if work.changed {

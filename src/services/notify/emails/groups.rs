@@ -90,7 +90,10 @@ fn to_do(
         return Ok(Err("the assignment was handed in, or the group was archived"));
     }
 
-    let zone = query::mail::zones::reported(db, to.id)?.unwrap_or_else(|| "UTC".to_owned());
+    let coachs_zone = queued.by.map_or(Ok(None), |id| query::mail::zones::reported(db, id))?;
+    let zone = query::mail::zones::reported(db, to.id)?
+        .or(coachs_zone)
+        .unwrap_or_else(|| "UTC".to_owned());
     let due_at = progress.due_at(&work);
     let due = due_at.map(|at| messages::time_in_zone(language, at, &zone)).unwrap_or_default();
 

@@ -145,11 +145,17 @@ fn resume(db: &Connection, group: GroupId, person: PersonId) -> Result<(), Fault
     let show = "UPDATE hand_in SET withdrawn_at = NULL, is_suspended = 0";
     db.execute(&format!("{show} WHERE {OWN_WORK} AND is_suspended"), key)?;
 
+    receipts::update_in_group(db, group, person, None)?;
+
     // What is still missing was taken back by leaving, or deleted meanwhile.
-    let explain = "UPDATE hand_in_receipt AS r SET gone = iif(EXISTS (SELECT 1 FROM hand_in
-        WHERE person = ?1 AND assignment = r.assignment), 'taken_back', 'deleted')";
-    db.execute(&format!("{explain} WHERE {OWN_WORK} AND gone = 'left'"), key)?;
-    receipts::update_in_group(db, group, person, None)
+    let missing = format!("{OWN_WORK} AND gone = 'left'");
+    let taken_back = format!(
+        "UPDATE hand_in_receipt SET gone = 'taken_back', taken_back = answered & ~reviewed
+         WHERE {missing} AND assignment IN (SELECT assignment FROM hand_in WHERE person = ?1)"
+    );
+    db.execute(&taken_back, key)?;
+    db.execute(&format!("UPDATE hand_in_receipt SET gone = 'deleted' WHERE {missing}"), key)?;
+    Ok(())
 }
 
 fn check_member(db: &Connection, group: GroupId, person: PersonId) -> ApplyResult<()> {

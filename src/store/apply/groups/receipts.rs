@@ -23,7 +23,16 @@ pub(super) fn update(
 
     let before = groups::receipt::find(db, assignment, person)?;
     let rounds = groups::hand_in::rounds(db, assignment, person)?;
-    let Some(receipt) = Receipt::updated(before, &rounds, cause) else { return Ok(()) };
+    let Some(mut receipt) = Receipt::updated(before, &rounds, cause) else { return Ok(()) };
+
+    // An archived group reviews nothing more, so taking work back there costs no credit.
+    let archived = "SELECT 1 FROM assignment AS a JOIN coaching_group AS g ON g.id = a.group_id
+                    WHERE a.id = ?1 AND g.archived_at IS NOT NULL";
+    if let Some(before) = before
+        && db.prepare_cached(archived)?.exists([assignment])?
+    {
+        receipt.taken_back = before.taken_back;
+    }
 
     db.prepare_cached(
         "INSERT OR REPLACE INTO hand_in_receipt

@@ -37,20 +37,35 @@ pub fn bands(db: &Connection, interview: InterviewId) -> Result<BTreeMap<AnswerI
     Ok(rows(db, sql, [interview], read)?.into_iter().collect())
 }
 
-/// For each question of a person's practice, their latest earlier practice with a comment on it.
-pub fn earlier_practices(
+/// A person's latest commented practice before this one that answers a question in any of these
+/// wordings.
+pub fn earlier_practice(
     db: &Connection,
     person: PersonId,
     interview: InterviewId,
-) -> Result<Vec<(String, InterviewId)>, Fault> {
+    wordings: &[&str],
+) -> Result<Option<InterviewId>, Fault> {
     // A comment on the reply to a follow-up is on another question, so any comment will do here.
-    let sql = "SELECT q.text, max(h.interview) FROM hand_in AS h
+    let sql = "SELECT h.interview FROM hand_in AS h
                JOIN question AS q ON q.interview = h.interview AND q.answer_id IS NOT NULL
                WHERE h.person = ?1 AND h.interview < ?2
                  AND EXISTS (SELECT 1 FROM coach_comment WHERE interview = h.interview)
-                 AND q.text IN (SELECT text FROM question WHERE interview = ?2)
-               GROUP BY q.text";
-    rows(db, sql, params![person, interview], |row| row.try_into())
+                 AND q.text IN (SELECT value FROM json_each(?3))
+               ORDER BY +h.interview DESC LIMIT 1";
+    let values = params![person, interview, serde_json::to_string(wordings)?];
+    Ok(rows(db, sql, values, |row| row.get(0))?.pop())
+}
+
+/// The number of a coach's drafts in each assignment that has any.
+pub fn drafts_by_assignment(
+    db: &Connection,
+    coach: PersonId,
+) -> Result<BTreeMap<AssignmentId, u32>, Fault> {
+    let sql = "SELECT h.assignment, count(*) FROM comment_draft AS d
+               CROSS JOIN hand_in AS h ON h.interview = d.interview
+               WHERE d.by = ?1 AND h.withdrawn_at IS NULL GROUP BY h.assignment";
+    let counts: Vec<(AssignmentId, u32)> = rows(db, sql, [coach], |row| row.try_into())?;
+    Ok(counts.into_iter().collect())
 }
 
 /// The number of a coach's drafts on each hand-in of an assignment that has any.

@@ -72,7 +72,12 @@ pub fn page(
     after: Option<Place>,
     items_max: usize,
 ) -> Result<Vec<Entry>, Fault> {
-    let filter = Filter { group, search: fold(search.trim()), after: after.unwrap_or_default() };
+    let filter = Filter {
+        group,
+        name: fold(search.trim()),
+        address: search.trim().to_lowercase(),
+        after: after.unwrap_or_default(),
+    };
 
     let mut entries = Vec::new();
     if !filter.after.is_former {
@@ -99,7 +104,8 @@ pub fn page(
 
 struct Filter {
     group: GroupId,
-    search: String,
+    name: String,
+    address: String,
     after: Place,
 }
 
@@ -112,12 +118,19 @@ impl Filter {
         };
         let sql = format!(
             "SELECT person, sort_name, joined_at, {source} group_id = ?1
-             AND (instr(sort_name, ?2) OR (SELECT instr(coalesce(sign_in_email, email), ?2)
+             AND (instr(sort_name, ?2) OR (SELECT instr(coalesce(sign_in_email, email), ?6)
                                            FROM person AS p WHERE p.id = person))
              AND (sort_name, person) > (?3, ?4) ORDER BY sort_name, person LIMIT ?5"
         );
         let after = if self.after.is_former == is_former { &self.after } else { &Place::default() };
-        let values = params![self.group, self.search, after.name, after.id.to_string(), max as i64];
+        let values = params![
+            self.group,
+            self.name,
+            after.name,
+            after.id.to_string(),
+            max as i64,
+            self.address
+        ];
 
         let read = |row: &Row<'_>| {
             let place = Place { is_former, name: row.get("sort_name")?, id: id(row, "person")? };
@@ -163,7 +176,7 @@ impl Filter {
         });
 
         let is_found = |it: &Entry| {
-            it.place.name.contains(&self.search) || it.email.as_str().contains(&self.search)
+            it.place.name.contains(&self.name) || it.email.as_str().contains(&self.address)
         };
         Ok(all.filter(is_found).filter(|it| it.place > self.after))
     }

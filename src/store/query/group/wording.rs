@@ -32,6 +32,12 @@ impl Wordings {
         self.0.get(text).copied()
     }
 
+    /// A text, with all other wordings of its question.
+    pub fn variants<'a>(&'a self, text: &'a str) -> Vec<&'a str> {
+        let Some(position) = self.position(text) else { return vec![text] };
+        self.0.iter().filter(|(_, it)| **it == position).map(|(text, _)| text.as_str()).collect()
+    }
+
     /// A practice's latest attempt at each of these questions, by position.
     pub fn answers(
         &self,

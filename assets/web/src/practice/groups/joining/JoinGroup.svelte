@@ -58,8 +58,9 @@
   async function join(): Promise<void> {
     const { token } = link;
     const account = { token, display_name: name, email, password };
+    let isCoach = false;
     try {
-      if (me) await joiningApi.join(token);
+      if (me) isCoach = (await joiningApi.join(token)).role === 'coach';
       else await joiningApi.createAccount({ ...account, separate_account: isKnown && isSeparate });
     } catch (cause) {
       if (cause instanceof ApiError && cause.status === 409) {
@@ -73,7 +74,7 @@
       explain(cause);
     }
     await enter();
-    const joined = s.joined({ group: group.value?.name ?? '' });
+    const joined = isCoach ? s.coachesIt : s.joined({ group: group.value?.name ?? '' });
     link.finish();
     toast.show(session.me?.should_confirm_email ? `${joined} ${s.checkInbox}` : joined);
   }

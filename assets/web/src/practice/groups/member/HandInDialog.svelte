@@ -11,7 +11,7 @@
   import { coachNames } from '../coachNames.ts';
   import AnswerChoice from './AnswerChoice.svelte';
   import { memberApi, type OwnAnswer, type OwnAssignment, type OwnQuestion } from './api.ts';
-  import { isOverdue } from './steps.ts';
+  import { isPastDue } from './steps.ts';
   import { shownAnswers, unanswered } from './work.ts';
   import { handInText as s, memberText, t } from '#messages';
 
@@ -70,7 +70,7 @@
     {#snippet children(work)}
       {@const { coaches, due_at, open, practice, rounds, status } = work.assignment}
       {@const count = status.complete ? 0 : unanswered(work).length}
-      {@const isLate = isOverdue(work.assignment)}
+      {@const isLate = status.answered < status.questions && isPastDue(work.assignment)}
       {@const running = practice?.finished ? null : practice?.interview_id}
       {@const endsPractice = changes.some(({ interview_id }) => interview_id === running)}
       {#if count > 0 || isLate || endsPractice}

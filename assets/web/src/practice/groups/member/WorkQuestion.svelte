@@ -6,6 +6,7 @@
   import { Starter } from '../../start/starter.svelte.ts';
   import AnswerWords from './AnswerWords.svelte';
   import { memberApi, type OwnQuestion } from './api.ts';
+  import AskedAs from './AskedAs.svelte';
   import Excerpt from './Excerpt.svelte';
   import ReplacedAnswers from './ReplacedAnswers.svelte';
   import {
@@ -69,6 +70,7 @@
           {isRunning ? s.toPractice : s.toReport}
         </a>
       </p>
+      <AskedAs asked={reviewed?.question} current={question.question} />
       {#if commentsOn(work, answer).length > 0}
         <AnswerWords answer={reviewed ?? answer} comments={work.comments} />
       {:else}

@@ -7,14 +7,16 @@
   import Disclosure from '../../../ui/Disclosure.svelte';
   import { recentWeekday } from '../../start/recentDay.ts';
   import type { Answer, Comment } from '../api.ts';
+  import AskedAs from '../member/AskedAs.svelte';
   import CommentedText from '../member/CommentedText.svelte';
 
   interface Props {
     earlier: Schemas['HandedInAnswer'];
+    question: string;
     comments: Comment[];
     card: Snippet<[Comment, Answer]>;
   }
-  let { earlier, comments, card }: Props = $props();
+  let { earlier, question, comments, card }: Props = $props();
   const uid = $props.id();
   // `ReviewStep` has two columns from the same width.
   const isBeside = new MediaQuery('min-width: 78rem');
@@ -36,6 +38,7 @@
   <h4 class="small soft" id={uid}>
     {s.earlierAnswer({ day: recentWeekday(earlier.handed_in_at) })}
   </h4>
+  <AskedAs asked={answer.question} current={question} />
   {#each comments as comment (comment.id)}{@render card(comment, answer)}{/each}
   {#if isBeside.current}
     {@render words()}

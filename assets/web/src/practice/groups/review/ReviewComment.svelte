@@ -10,6 +10,7 @@
   import { session } from '../../../session.svelte.ts';
   import Badge from '../../../ui/Badge.svelte';
   import Button from '../../../ui/Button.svelte';
+  import Checkbox from '../../../ui/Checkbox.svelte';
   import Confirm from '../../../ui/Confirm.svelte';
   import { toast } from '../../../ui/toast.svelte.ts';
   import { type Comment, groupsApi } from '../api.ts';
@@ -30,6 +31,7 @@
   let isOwn = $derived(comment.author_id === session.me?.id);
   let reusable = $derived(saved.all.find(({ text }) => text === comment.text.trim()));
   let isWithdrawing = $state(false);
+  let alsoUnsave = $state(true);
   const report = (error: unknown): void => toast.fail(saying(error));
 
   async function toggleSaved(): Promise<void> {
@@ -47,6 +49,7 @@
     });
   }
   async function withdraw(): Promise<void> {
+    if (reusable && alsoUnsave) await saved.remove(reusable);
     await groupsApi.withdraw(comment.interview_id, comment.id);
     isWithdrawing = false;
     await tick();
@@ -100,5 +103,6 @@
     onclose={() => (isWithdrawing = false)}
   >
     <CommentCard {comment} isOwn />
+    {#if reusable}<Checkbox label={s.alsoUnsave} bind:checked={alsoUnsave} />{/if}
   </Confirm>
 {/if}

@@ -10,6 +10,7 @@
   import { toast } from '../../../ui/toast.svelte.ts';
   import type { Answer, Comment, HandIn } from '../api.ts';
   import { panelText as s, t } from '#messages';
+  import AskedAs from '../member/AskedAs.svelte';
   import CommentBox from './CommentBox.svelte';
   import EarlierAnswer from './EarlierAnswer.svelte';
   import ModelFeedback from './ModelFeedback.svelte';
@@ -170,6 +171,7 @@
       {#if answer && !step?.waiting && handIn.status.waiting > 0}<div>
           <Badge tone="good">{s.reviewed}</Badge>
         </div>{/if}
+      {#if step}<AskedAs asked={answer?.question} current={step.question} />{/if}
       {#if answer}
         {@render passage(answer.answer_id, answer.text)}
         {#if answer.follow_up}
@@ -212,6 +214,7 @@
     {#if step?.earlier}
       <EarlierAnswer
         earlier={step.earlier}
+        question={step.question}
         comments={commentsOn(step.earlier.answer, handIn)}
         {card}
       />

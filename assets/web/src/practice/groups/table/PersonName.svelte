@@ -14,6 +14,8 @@
   let { row, hasNamesake, invitations }: Props = $props();
   let invitation = $derived(invitations?.items.find(({ id }) => id === row.invitation_id));
   let hasFailed = $derived(invitation?.email_state === 'failed');
+  // Without a mail server no address can be confirmed, and the mark would be on every row.
+  let shouldConfirm = $derived(row.email_unconfirmed && invitations?.sends_mail);
 </script>
 
 <bdi class:soft={row.left_at}>{row.display_name}</bdi>
@@ -27,7 +29,7 @@
 {:else if invitation?.email_state === 'skipped' && invitations?.sends_mail}
   <Badge tone="warn">{s.notEmailed}</Badge>
 {/if}
-{#if hasNamesake || hasFailed}<p class="small"><Address person={row} /></p>{/if}
+{#if hasNamesake || hasFailed || shouldConfirm}<p class="small"><Address person={row} /></p>{/if}
 
 <style>
   span {

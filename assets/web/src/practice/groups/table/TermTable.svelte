@@ -1,8 +1,9 @@
 <!-- People by assignments. A phone, or an open review, leaves room for one assignment only. -->
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { t, termText as s } from '#messages';
+  import { assignmentText, t, termText as s } from '#messages';
   import ActionMenu, { type Action } from '../../../ui/ActionMenu.svelte';
+  import Badge from '../../../ui/Badge.svelte';
   import Button from '../../../ui/Button.svelte';
   import Select from '../../../ui/Select.svelte';
   import type { Invitations, TableColumn, TableRow } from '../api.ts';
@@ -109,12 +110,15 @@
     <thead>
       <tr>
         <th scope="col" class="name">{s.member}</th>
-        {#each columns as { id, title, due_at } (id)}
+        {#each columns as { id, title, due_at, drafts } (id)}
           <th scope="col" id="column-{id}">
             <a href="/assignments/{id}" {title}>
               <bdi>{title}</bdi>
               {#if due_at}<span>{shortDay(due_at)}</span>{/if}
             </a>
+            {#if drafts > 0 && !term.opened}<Badge tone="warn">
+                {assignmentText.drafts({ count: drafts })}
+              </Badge>{/if}
           </th>
         {/each}
         {#if hasTotals}<th scope="col" class="total">{s.complete}</th>{/if}

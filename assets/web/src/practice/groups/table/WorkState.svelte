@@ -15,6 +15,7 @@
       gone === 'taken_back' && s.takenBack,
       !gone && missing > 0 && s.missing({ count: missing }),
       status.late && s.late,
+      status.completed_late && s.completedLate,
       extended_to && s.due({ day: shortDay(extended_to) }),
       joinedLate && !extended_to && s.joinedLate,
     ].filter(Boolean),
@@ -24,6 +25,8 @@
 <span class="state">
   {#if waiting > 0}
     <Badge tone="info">{s.toReview}</Badge>
+  {:else if stage === 'handed_in'}
+    <Badge tone="warn">{s.notReviewed}</Badge>
   {:else if stage === 'not_started'}
     <span class="soft">{s.states.not_started}</span>
   {:else}
