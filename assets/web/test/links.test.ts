@@ -3,7 +3,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { withLinks } from '../src/practice/groups/member/links.ts';
 
-const targets = (text: string): string[] => withLinks(text).flatMap(({ href }) => href ?? []);
+const PAGE = 'https://greenroom.test/practise';
+const targets = (text: string): string[] => withLinks(text, PAGE).flatMap(({ href }) => href ?? []);
 
 test('a link ends before the punctuation of its sentence', () => {
   for (const [text, href] of [
@@ -28,7 +29,7 @@ test('any text keeps every character, and links only to the web', () => {
 
   for (let run = 0; run < 2000; run += 1) {
     const text = Array.from({ length: 12 }, part).join('');
-    const shown = withLinks(text).map((piece) => piece.text);
+    const shown = withLinks(text, PAGE).map((piece) => piece.text);
     assert.equal(shown.join(''), text);
     for (const href of targets(text)) assert.match(href, /^https?:\/\//);
   }

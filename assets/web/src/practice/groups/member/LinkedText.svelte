@@ -6,7 +6,7 @@
 </script>
 
 <p dir="auto">
-  {#each withLinks(text) as { text: words, href }, index (index)}
+  {#each withLinks(text, location.href) as { text: words, href }, index (index)}
     {#if href}<a {href} target="_blank" rel="noreferrer">{words}</a>{:else}{words}{/if}
   {/each}
 </p>

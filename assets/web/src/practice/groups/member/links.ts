@@ -12,20 +12,25 @@ const OPENING: Record<string, string> = { ')': '(', ']': '[' };
 // Anything longer stays text.
 const ADDRESS_MAX = 2000;
 
-export function withLinks(text: string): Piece[] {
+// An address without a scheme gets that of the page at `base`.
+export function withLinks(text: string, base: string): Piece[] {
   const parts = text.split(ADDRESS);
-  const pieces = parts.flatMap((part, index) => (index % 3 === 2 ? link(part) : [{ text: part }]));
+  const pieces = parts.flatMap((part, index) =>
+    index % 3 === 2 ? link(part, base) : [{ text: part }],
+  );
   return pieces.filter((piece) => piece.text);
 }
 
-function link(found: string): Piece[] {
+function link(found: string, base: string): Piece[] {
   if (found.length > ADDRESS_MAX) return [{ text: found }];
 
   let text = found;
   while (endsInPunctuation(text)) text = text.slice(0, -1);
 
   try {
-    const { href, username, password } = new URL(/^www\./i.test(text) ? `https://${text}` : text);
+    const { href, username, password } = /^www\./i.test(text)
+      ? new URL(`//${text}`, base)
+      : new URL(text);
     if (username || password) return [{ text: found }];
     return [{ text, href }, { text: found.slice(text.length) }];
   } catch {
