@@ -8,6 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { after, afterEach, before, test } from 'node:test';
+import { apiOf } from './api.mjs';
 import { Browser, resize } from './browser.mjs';
 import { button, fakeDevices, inPhase, request } from './call.mjs';
 import { MailServer } from './mail-server.mjs';
@@ -84,6 +85,18 @@ Qualifications
 Counterbalance and reach truck licences
 First aid at work
 `;
+const ASSIGNMENTS = ['First interview', 'Teamwork stories', 'Mock for a job ad'];
+// What each member does for each assignment. A number hands in so many answers.
+const TERM = {
+  'Amira Haddad': [[2, 'review'], [2, 'review'], [2]],
+  'Ben Osei': [[2, 'review'], [2, 'review', 1], ['start']],
+  'Chloe Marsh': [[2, 'review'], [2, 'review'], [1]],
+  'Dev Patel': [[2, 'review', 'delete'], [2, 'review']],
+  'Elena Rossi': [[2, 'review'], [2, 'review'], [2]],
+  'Finn Walsh': [[2, 'review']],
+  'Isla Brown': [[2, 'review'], [2, 'review'], [2, 'review']],
+  'Jamal Wright': [[2, 'review'], [2], ['start']],
+};
 
 const mail = new MailServer();
 const folder = mkdtempSync(join(tmpdir(), 'greenroom-pictures-'));
@@ -116,8 +129,8 @@ function linkModels() {
   }
 }
 
-async function apiAs(role) {
-  const login = await request(browser.origin, 'POST', '/auth/login', accounts[role]);
+async function apiAs(role, account = accounts[role]) {
+  const login = await request(browser.origin, 'POST', '/auth/login', account);
   return (method, path, body) => request(browser.origin, method, path, body, login.access_token);
 }
 
@@ -180,6 +193,22 @@ async function codingPosition(api, name, email) {
   return { path, round: { round: 'one', candidate: (await api('GET', path)).people[0].person_id } };
 }
 
+async function playAssignment(coach, member, assignment_id, steps) {
+  let path;
+  for (const step of steps) {
+    if (step === 'review') await coach('POST', `${path}/hand-in/send`, {});
+    else if (step === 'delete') await member('DELETE', path);
+    else path = `/interviews/${(await member('POST', '/me/practices', { assignment_id })).id}`;
+    if (typeof step !== 'number') continue;
+
+    const { questions } = await member('POST', `${path}/start`, {});
+    for (const { question_id } of questions.slice(0, step)) {
+      await member('POST', `${path}/answers`, { question_id, text: ANSWER });
+    }
+    await member('PUT', `${path}/hand-in`, {});
+  }
+}
+
 before(async () => {
   const origin = await startDemo();
   linkModels();
@@ -230,13 +259,6 @@ test('report', async () => {
   await page.locator('[data-totals]').waitFor();
   await page.reload({ waitUntil: 'networkidle' });
   await save(page, 'report');
-});
-
-test('term', async () => {
-  const page = await openAs('Coach', '/');
-  await page.getByRole('row', { name: 'Elif Kaya' }).waitFor();
-  await page.reload({ waitUntil: 'networkidle' });
-  await save(page, 'term');
 });
 
 test('class', async () => {
@@ -364,4 +386,35 @@ test('screening', async () => {
   await page.getByText('Halved picking errors').waitFor();
   await page.getByText(APPLICATION.at(-1).answer).waitFor();
   await save(page, 'screening');
+});
+
+// It is last, because its answers keep the content model busy.
+test('term', async () => {
+  const page = await openAs('Coach', '/');
+  const coach = apiOf(page, browser.origin);
+  const admin = await apiAs('admin');
+  const [earlier] = (await coach('GET', '/groups')).items;
+  await coach('PATCH', `/groups/${earlier.id}`, { archived: true });
+  const group = await coach('POST', '/groups', { name: earlier.name });
+  const path = `/groups/${group.id}`;
+
+  const ids = [];
+  for (const [n, title] of ASSIGNMENTS.entries()) {
+    const due_at = new Date(Date.now() + (1 + 14 * n) * DAY_MS);
+    const questions = ['When did you help a customer?', 'When did you fix a mistake?'];
+    ids.push((await coach('POST', `${path}/assignments`, { title, due_at, questions })).id);
+  }
+
+  for (const [display_name, work] of Object.entries(TERM)) {
+    const account = { ...accounts.admin, email: `${display_name.split(' ')[0]}@uni.example` };
+    await admin('POST', '/people', { ...account, display_name, role: 'candidate' });
+    const member = await apiAs('candidate', account);
+    await member('POST', '/groups/join', { token: group.join_url.split('#')[1] });
+    for (const [n, steps] of work.entries()) await playAssignment(coach, member, ids[n], steps);
+  }
+  await coach('POST', `${path}/invitations`, { text: 'Hugo Meyer <hugo@uni.example>' });
+
+  await page.goto(browser.origin + path, { waitUntil: 'networkidle' });
+  await page.getByRole('row', { name: 'Hugo Meyer' }).waitFor();
+  await save(page, 'term');
 });
