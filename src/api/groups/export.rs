@@ -76,7 +76,7 @@ pub(crate) async fn assignment(
     let id = path_id("assignment", &id)?;
     let assignment = assignment_for(&app, caller.person()?, id, Coach).await?;
 
-    // Released programs send no parameter, and expect the same file whoever signs in.
+    // Released programs send no parameter, and expect the same file for every account.
     let is_plain = file.format.is_none() && file.language.is_none() && zone.time_zone.is_none();
     let locale = if is_plain {
         Locale::in_utc(Language::English)

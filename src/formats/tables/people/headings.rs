@@ -105,7 +105,7 @@ pub(super) fn is_household(heading: &str) -> bool {
     owner_words(heading).iter().any(|word| HOUSEHOLDS.has(word))
 }
 
-/// Whether a heading has a word for an email address, whoever has that address.
+/// Whether a heading has a word for an email address, of any person.
 pub(super) fn mentions_email(heading: &str) -> bool {
     heading.len() <= HEADING_BYTES_MAX && loose_field(heading) == Some(ColumnField::Email)
 }

@@ -112,7 +112,7 @@ fn leads_to_question(lines: &[Line]) -> bool {
     pairs.any(|pair| ends_question(&pair[1].text))
 }
 
-/// Whether a sentence ends before another line starts anew.
+/// Whether a sentence ends before another line starts a new one.
 fn reaches_full_stop(lines: &[Line]) -> bool {
     let goes_on = |line: &&Line| line.is_plain() && starts_lower_case(&line.text);
     let more = lines[1..].iter().take(SENTENCE_LINES_MAX).take_while(goes_on);
