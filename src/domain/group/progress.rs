@@ -30,6 +30,9 @@ pub struct WorkStatus {
     pub questions: usize,
     /// Whether all were answered, and none was taken back before its review.
     pub complete: bool,
+    /// Whether a coach has also reviewed an answer to each, whatever was changed since.
+    #[serde(skip)]
+    pub complete_and_reviewed: bool,
     /// The answers that wait for a coach.
     pub waiting: u32,
     /// Whether one of them replaces a reviewed answer.
@@ -98,6 +101,7 @@ impl Progress {
             answered: receipt.map_or(0, |it| answered(it).len()),
             questions,
             complete: complete.is_some(),
+            complete_and_reviewed: complete.is_some_and(|it| it.has_all_reviewed()),
             waiting: receipt.map_or(0, |it| it.waiting),
             changed: receipt.is_some_and(|it| it.waiting > (it.readable - it.reviewed).len()),
             missing: receipt.map_or(0, |it| (answered(it) - it.readable).len()),

@@ -26,7 +26,7 @@ pub enum Gone {
 pub struct Receipt {
     /// It never changes.
     pub first_handed_in_at: Time,
-    /// When `answered` last grew.
+    /// When the questions that count as done last grew.
     pub answered_at: Time,
     /// When a coach last sent a review.
     pub reviewed_at: Option<Time>,
@@ -56,10 +56,11 @@ impl Receipt {
         let was_readable = std::mem::take(&mut receipt.readable);
         for round in rounds {
             let questions = round.questions();
-            if !(questions - receipt.answered).is_empty() {
+            if !(questions - receipt.done()).is_empty() {
                 receipt.answered_at = round.hand_in.handed_in_at;
             }
             receipt.answered = receipt.answered | questions;
+            receipt.taken_back = receipt.taken_back - questions;
             receipt.readable = receipt.readable | questions;
             receipt.reviewed = receipt.reviewed | (questions - round.unreviewed());
             receipt.reviewed_at = receipt.reviewed_at.max(round.hand_in.reviewed_at);
@@ -82,9 +83,14 @@ impl Receipt {
         self.answered - self.taken_back
     }
 
-    /// Whether a coach has reviewed each of those, and every change since.
+    /// Whether a coach has reviewed an answer to each of those.
+    pub fn has_all_reviewed(&self) -> bool {
+        self.reviewed_at.is_some() && (self.done() - self.reviewed).is_empty()
+    }
+
+    /// Whether they have also reviewed every change since.
     pub fn is_reviewed(&self) -> bool {
-        self.reviewed_at.is_some() && self.waiting == 0 && (self.done() - self.reviewed).is_empty()
+        self.has_all_reviewed() && self.waiting == 0
     }
 
     fn new(at: Time) -> Self {

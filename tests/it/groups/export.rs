@@ -98,3 +98,17 @@ async fn file_follows_the_readers_language_and_time_zone() {
         assert_eq!(refused.wrong_fields("input.invalid"), [field]);
     }
 }
+
+#[tokio::test]
+async fn improving_a_reviewed_answer_keeps_the_credit() {
+    let org = shared().await;
+    let class = Class::new(org).await;
+    let member = class.member(org).await;
+    let first = class.round(&member, &[(0, "I asked."), (1, "I waited.")]).await;
+    class.comment(&first, "Whom?").await;
+    class.round(&member, &[(0, "I asked the chef.")]).await;
+
+    let rows = records(&class, &class.group_path("/export?format=csv"), ',').await;
+    assert_eq!(rows[0]["Week 1: Status"], "Handed in, to review");
+    assert_eq!(rows[0]["Of those, reviewed"], "1");
+}

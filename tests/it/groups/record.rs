@@ -160,3 +160,19 @@ async fn unreviewed_work_that_is_taken_back_counts_only_after_archiving() {
     member.api.delete(&class.own_path("/hand-in")).await.ok(204);
     assert_eq!(class.cell(&["complete", "gone"]).await, json!([true, "taken_back"]));
 }
+
+#[tokio::test]
+async fn work_that_was_taken_back_is_completed_when_it_is_handed_in_again() {
+    let org = shared().await;
+    let class = Class::new(org).await;
+    let member = class.member(org).await;
+    class.round(&member, &[(0, "xyz"), (1, "xyz")]).await;
+    member.api.delete(&class.own_path("/hand-in")).await.ok(204);
+    let due_at = &class.cell(&["first_handed_in_at"]).await[0];
+    let change = json!({"title": "Week 1", "due_at": due_at});
+    class.coach.api.put(&class.assignment_path(""), change).await.ok(200);
+
+    class.round(&member, &[(0, "I asked."), (1, "I waited.")]).await;
+    let cell = class.cell(&["complete", "late", "completed_late"]).await;
+    assert_eq!(cell, json!([true, false, true]));
+}

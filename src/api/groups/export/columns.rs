@@ -1,7 +1,7 @@
 //! The columns of a group's record. Each count has its own, because Excel reads "1/3" as a date.
 
 use greenroom_domain::availability::Zone;
-use greenroom_domain::group::assignment::{Assignment, AssignmentState};
+use greenroom_domain::group::assignment::Assignment;
 use greenroom_domain::language::Language;
 use greenroom_domain::time::Time;
 use greenroom_export::message;
@@ -63,8 +63,7 @@ pub(super) fn for_group<'a>(locale: &'a Locale, assignments: &'a [Assignment]) -
         person.membership,
         number(message!(language, "completion-complete"), |row| Some(row.entry.complete())),
         number(message!(language, "completion-complete-reviewed"), |row| {
-            let complete = row.entry.cells.iter().filter(|work| work.complete);
-            Some(complete.filter(|work| work.state == AssignmentState::Reviewed).count())
+            Some(row.entry.cells.iter().filter(|work| work.complete_and_reviewed).count())
         }),
         number(message!(language, "completion-assignments"), |_| Some(assignments.len())),
     ];
