@@ -101,9 +101,7 @@ fn checked(draft: &CommentDraft, review: &PracticeReview) -> Result<CommentConte
     let CommentDraft { answer_id, from, to, band, .. } = *draft;
     let text = text_validation::prose("text", draft.text.trim(), COMMENT_BYTES_MAX)?;
     let answer = review.answers.iter().find(|it| Some(it.answer_id) == answer_id);
-    let mut follow_ups = review.answers.iter().filter_map(|it| it.follow_up.as_ref());
-    let reply = follow_ups.find(|it| it.answer_id == answer_id).and_then(|it| it.text.as_ref());
-    let words = answer.map(|it| &it.text).or(reply);
+    let words = answer_id.and_then(|id| words_of(review, id));
     if answer_id.is_some() && words.is_none() {
         let detail = "this answer is not in the hand-in; reload it";
         return Err(Refusal::field("answer_id", detail).with_key(ErrorKey::Stale));
@@ -122,6 +120,21 @@ fn checked(draft: &CommentDraft, review: &PracticeReview) -> Result<CommentConte
     Ok(CommentContent { answer_id, from, to, text, band })
 }
 
+/// The text of an answer or a reply, if it is in this review.
+fn words_of(review: &PracticeReview, id: AnswerId) -> Option<&str> {
+    let answer = review.answers.iter().find(|it| it.answer_id == id);
+    let mut follow_ups = review.answers.iter().filter_map(|it| it.follow_up.as_ref());
+    let reply = follow_ups.find(|it| it.answer_id == Some(id)).and_then(|it| it.text.as_deref());
+    answer.map(|it| it.text.as_str()).or(reply)
+}
+
+/// A comment outlasts the hand-in of its answer, but coaches may then not read its quote.
+pub(super) fn hide_private_quote(comment: &mut CoachComment, review: &PracticeReview) {
+    if comment.content.answer_id.is_some_and(|id| words_of(review, id).is_none()) {
+        comment.quote = None;
+    }
+}
+
 pub(crate) async fn show(
     State(app): State<SharedApp>,
     caller: Caller,
@@ -130,8 +143,11 @@ pub(crate) async fn show(
 ) -> Result<Json<CoachComment>, ApiError> {
     let coach = caller.person()?;
     let interview = path_id("interview", &id)?;
-    hand_ins::open(&app, &caller, (&extensions).into(), interview).await?;
-    stored(&app, coach.id, interview, path_id("draft", &comment)?).await
+    let (_, review) = hand_ins::open(&app, &caller, (&extensions).into(), interview).await?;
+
+    let mut comment = stored(&app, coach.id, interview, path_id("draft", &comment)?).await?;
+    hide_private_quote(&mut comment, &review);
+    Ok(comment)
 }
 
 async fn stored(

@@ -23,6 +23,7 @@ use greenroom_store::query::{Connection, group as groups};
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use super::comments::hide_private_quote;
 use super::path_id;
 use crate::interviews::share_links::view::SharedView;
 
@@ -92,14 +93,19 @@ pub(crate) async fn show(
     let coach = caller.person()?.clone();
     let interview = path_id("interview", &id)?;
     let read = move |db: &Connection| Stored::read(db, &coach, interview);
-    let Stored { assignment, hand_in, rounds, status, comments } = app.replica.read(read).await??;
+    let Stored { assignment, hand_in, rounds, status, mut comments } =
+        app.replica.read(read).await??;
 
     let shown = rounds.iter().map(|round| round.hand_in.interview).collect();
     record_opening(&app, &caller, (&extensions).into(), assignment.id, shown).await?;
 
     let mut reviewed = Vec::new();
     for round in &rounds {
-        reviewed.push((round, readable(&app, &round.hand_in).await?));
+        let review = readable(&app, &round.hand_in).await?;
+        for comment in comments.iter_mut().filter(|it| it.interview_id == round.hand_in.interview) {
+            hide_private_quote(comment, &review);
+        }
+        reviewed.push((round, review));
     }
     let questions = by_question(assignment.questions, &reviewed);
     let own = reviewed.into_iter().find(|(round, _)| round.hand_in.interview == interview);

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::{Class, PRACTICES, answer_first, answer_id, coaching, pick, with_hand_in};
+use super::{Class, PRACTICES, answer_first, answer_id, coaching, draft_path, pick, with_hand_in};
 use crate::fixtures::path;
 use crate::job_ads::column;
 use crate::org::{Person, shared};
@@ -110,4 +110,27 @@ async fn the_next_attempt_at_a_reworded_question_shows_its_comments() {
     let earlier = &coaching(&member, &class.plan(&member).await.ok(201)).await["earlier"];
     assert_eq!(column(earlier, "question"), ["What went wrong?"]);
     assert_eq!(column(&earlier[0]["comments"], "text"), ["Name the cost"]);
+}
+
+#[tokio::test]
+async fn a_comment_does_not_quote_an_answer_that_was_taken_back() {
+    let org = shared().await;
+    let class = Class::new(org).await;
+    let member = class.member(org).await;
+    let first = class.round(&member, &[(0, "I forgot it at Vimill."), (1, "I waited.")]).await;
+    let quote = json!({"text": "Why?", "answer_id": answer_id(&first), "from": 0, "to": 22});
+    let comment = class.draft(&first, quote).await.ok(201);
+    class.send(&first).await.ok(204);
+
+    let route = class.own_path("/hand-in");
+    member.api.delete(&route).await.ok(204);
+    member
+        .api
+        .put(&route, json!({"answer_ids": [first["questions"][1]["answer_id"]]}))
+        .await
+        .ok(200);
+
+    let by_id = class.coach.api.get(&draft_path(&first, &comment)).await.ok(200);
+    let shown = json!([class.open(&first).await.ok(200), by_id]).to_string();
+    assert!(shown.contains("Why?") && !shown.contains("Vimill"), "{shown}");
 }
