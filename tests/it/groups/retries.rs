@@ -3,6 +3,7 @@
 use serde_json::{Value, json};
 
 use super::{Class, PRACTICES, answer_first, answer_id, coaching, draft_path, pick, with_hand_in};
+use crate::api::text;
 use crate::fixtures::path;
 use crate::job_ads::column;
 use crate::org::{Person, shared};
@@ -133,4 +134,23 @@ async fn a_comment_does_not_quote_an_answer_that_was_taken_back() {
     let by_id = class.coach.api.get(&draft_path(&first, &comment)).await.ok(200);
     let shown = json!([class.open(&first).await.ok(200), by_id]).to_string();
     assert!(shown.contains("Why?") && !shown.contains("Vimill"), "{shown}");
+}
+
+#[tokio::test]
+async fn deleting_an_attempt_that_was_left_out_takes_nothing_back() {
+    let org = shared().await;
+    let class = Class::new(org).await;
+    let member = class.member(org).await;
+    let practice = class.answer(&member, &[(0, "I forgot it at Vimill."), (1, "I waited.")]).await;
+    let (api, answers) = (&member.api, path(&practice, "/answers"));
+    let retry = format!("{answers}/{}/retry", answer_id(&practice));
+    let asked = api.post(&retry, json!({})).await.ok(201);
+    let body = json!({"question_id": asked["question_id"], "text": "I asked."});
+    let attempt = text(&api.post(&answers, body).await.ok(201)["answer_id"]);
+    let chosen = json!({"answer_ids": [practice["questions"][1]["answer_id"]]});
+    api.put(&class.own_path("/hand-in"), chosen).await.ok(200);
+
+    api.delete(&format!("{answers}/{attempt}")).await.ok(204);
+    let shown = class.open(&practice).await.ok(200);
+    assert_eq!(column(&shown["review"]["answers"], "text"), ["I waited."]);
 }

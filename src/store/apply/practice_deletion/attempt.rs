@@ -58,7 +58,9 @@ impl Attempt {
     ) -> ApplyResult<Event> {
         // Coaches and the readers of a link were never meant to see the earlier attempt.
         if self.uncovers_earlier(db, &room)? {
-            hand_ins::withdraw(db, envelope.at, room.plan.id)?;
+            if !query::group::hand_in::leaves_out(db, room.plan.id, self.answer)? {
+                hand_ins::withdraw(db, envelope.at, room.plan.id)?;
+            }
             db.execute(
                 "UPDATE share SET revoked_at = ?2
                  WHERE interview = ?1 AND revoked_at IS NULL AND expires_at > ?2",

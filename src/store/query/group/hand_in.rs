@@ -26,6 +26,20 @@ pub fn of_practice(db: &Connection, interview: InterviewId) -> Result<Option<Han
     Ok(rows(db, "SELECT * FROM hand_in WHERE interview = ?1", [interview], read)?.pop())
 }
 
+/// Whether a practice was handed in without the question that this is its latest answer to.
+pub(crate) fn leaves_out(
+    db: &Connection,
+    interview: InterviewId,
+    answer: AnswerId,
+) -> Result<bool, Fault> {
+    let Some(HandIn { assignment, chosen: Some(chosen), .. }) = of_practice(db, interview)? else {
+        return Ok(false);
+    };
+
+    let latest = Wordings::load(db, assignment)?.answers(db, interview)?;
+    Ok(latest.into_iter().any(|(position, id)| id == answer && !chosen.contains(position)))
+}
+
 /// A hand-in that this person may review. Every refusal is that of an unknown interview.
 pub fn to_review(
     db: &Connection,
