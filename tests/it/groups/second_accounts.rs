@@ -197,3 +197,23 @@ async fn earlier_invitation_takes_in_the_confirmed_account_and_keeps_its_second_
     let login = json!({"email": ZOE, "password": PASSWORD});
     visitor.post("/api/v1/auth/login", login).await.refused(401, "auth.second_factor");
 }
+
+#[tokio::test]
+async fn a_coach_who_tried_their_own_link_leaves_nothing_in_the_queue() {
+    let (org, smtp) = with_mail().await;
+    let admin = &org.admin.api;
+    let class = Class::of(&org).await;
+    let second = class.join(&org.admin.email).await;
+    let body = json!({"title": "Week one", "questions": ["Why this job?"]});
+    let work = admin.post(&format!("{}/assignments", class.path), body).await.ok(201);
+
+    let api = &second.api;
+    let new = api.post("/api/v1/me/practices", json!({"assignment_id": work["id"]})).await;
+    let practice = api.post(&fixtures::path(&new.ok(201), "/start"), json!({})).await.ok(200);
+    fixtures::answer(api, &practice, 0, "I like helping people find their way.").await;
+    api.put(&fixtures::path(&practice, "/hand-in"), json!({})).await.ok(200);
+    assert_eq!(admin.get("/api/v1/me/reviews").await.ok(200)["to_review"], 1);
+
+    confirm(&smtp, &second).await;
+    assert_eq!(admin.get("/api/v1/me/reviews").await.ok(200)["to_review"], 0);
+}

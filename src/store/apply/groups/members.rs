@@ -39,7 +39,6 @@ pub(super) fn leave(
     groups::permitted(db, &by, group, if is_removed { Coach } else { Practise })??;
     check_member(db, group, person)?;
 
-    let handed_in = format!("{OWN_WORK} AND withdrawn_at IS NULL");
     if groups::has_terms(db)? {
         db.execute(
             "INSERT OR REPLACE INTO former_member
@@ -47,15 +46,23 @@ pub(super) fn leave(
              WHERE person = ?1 AND group_id = ?2",
             params![person, group, envelope.at.0, is_removed],
         )?;
-        let suspend = format!("UPDATE hand_in SET is_suspended = ?3 WHERE {handed_in}");
+        let suspend = format!(
+            "UPDATE hand_in SET is_suspended = ?3 WHERE {OWN_WORK} AND withdrawn_at IS NULL"
+        );
         db.execute(&suspend, params![person, group, is_removed])?;
     }
 
     let remove = "DELETE FROM group_member WHERE person = ?1 AND group_id = ?2";
     db.execute(remove, params![person, group])?;
-    let withdraw = format!("UPDATE hand_in SET withdrawn_at = ?3 WHERE {handed_in}");
-    db.execute(&withdraw, params![person, group, envelope.at.0])?;
-    Ok(receipts::update_in_group(db, group, person, Some(Gone::Left))?)
+    Ok(withdraw_all(db, envelope.at, group, person)?)
+}
+
+/// Takes back the hand-ins of a person who is no longer a member.
+fn withdraw_all(db: &Connection, at: Time, group: GroupId, person: PersonId) -> Result<(), Fault> {
+    let sql =
+        format!("UPDATE hand_in SET withdrawn_at = ?3 WHERE {OWN_WORK} AND withdrawn_at IS NULL");
+    db.execute(&sql, params![person, group, at.0])?;
+    receipts::update_in_group(db, group, person, Some(Gone::Left))
 }
 
 /// Only a removal can be undone by a coach: a person who left has withdrawn their consent.
@@ -105,6 +112,7 @@ pub(super) fn extend(
 /// Moves the record of a second account to the main one, after its practices and memberships.
 pub(in crate::apply) fn combine(
     db: &Connection,
+    at: Time,
     from: PersonId,
     into: PersonId,
 ) -> ApplyResult<()> {
@@ -119,13 +127,18 @@ pub(in crate::apply) fn combine(
     }
     receipts::combine(db, from, into)?;
 
-    let joined: Vec<GroupId> = db
-        .prepare_cached("SELECT group_id FROM group_member WHERE person = ?1 AND NOT is_coach")?
-        .query_map([into], |row| row.get(0))?
+    let joined: Vec<(GroupId, bool)> = db
+        .prepare_cached("SELECT group_id, is_coach FROM group_member WHERE person = ?1")?
+        .query_map([into], |row| row.try_into())?
         .collect::<Result<_, _>>()?;
-    for group in joined {
-        resume(db, group, into)?;
-        receipts::update_in_group(db, group, into, None)?;
+    for (group, is_coach) in joined {
+        if is_coach {
+            // A coach has no row in the table, so their hand-ins would wait for ever.
+            withdraw_all(db, at, group, into)?;
+        } else {
+            resume(db, group, into)?;
+            receipts::update_in_group(db, group, into, None)?;
+        }
     }
     Ok(())
 }

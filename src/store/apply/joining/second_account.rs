@@ -34,7 +34,7 @@ pub(super) fn combine(
     move_preparation(db, ids)?;
 
     db.execute("UPDATE OR IGNORE group_member SET person = ?2 WHERE person = ?1", ids)?;
-    groups::members::combine(db, from, into)?;
+    groups::members::combine(db, envelope.at, from, into)?;
     groups::renamed(db, &main)?;
     invitations::settle(db, into)?;
 
