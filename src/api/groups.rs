@@ -17,7 +17,7 @@ pub(crate) mod table;
 use std::str::FromStr;
 
 use greenroom_auth::cluster_secrets::group_link;
-use greenroom_domain::command::CommandOutcome;
+use greenroom_domain::command::{Command, CommandOutcome};
 use greenroom_domain::group::assignment::Assignment;
 use greenroom_domain::group::{Group, invalid_link};
 use greenroom_domain::id::{AssignmentId, GroupId, SessionId};
@@ -26,6 +26,7 @@ use greenroom_domain::person::Person;
 use greenroom_domain::refusal::Refusal;
 use greenroom_http::auth::caller::login;
 use greenroom_http::error::ApiError;
+use greenroom_http::write::WriteRequest;
 use greenroom_services::app::SharedApp;
 use greenroom_store::query;
 use uuid::Uuid;
@@ -97,4 +98,12 @@ fn created(outcome: &CommandOutcome) -> Result<Uuid, Refusal> {
         CommandOutcome::Created { id } => Ok(*id),
         _ => Err(Refusal::not_found("record")),
     }
+}
+
+/// Returns the first command, and has the others applied with it.
+fn stage<T>(write: &WriteRequest<T>, commands: Vec<Command>) -> Option<Command> {
+    let mut commands = commands.into_iter();
+    let first = commands.next();
+    write.staged.after(commands);
+    first
 }

@@ -5,7 +5,6 @@ use std::collections::BTreeMap;
 
 use axum::Json;
 use axum::extract::{Path, State};
-use greenroom_domain::command::Command;
 use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::group::Group;
 use greenroom_domain::group::assignment::Assignment;
@@ -31,7 +30,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::own_work::{OwnAssignment, own_assignment};
-use super::{assignment_for, group_for, path_id};
+use super::{assignment_for, group_for, path_id, stage};
 use crate::interview_context::room_of;
 use crate::interviews::room_commands;
 
@@ -143,14 +142,6 @@ pub(crate) async fn take_back(
         Ok(stage(&write, commands.collect()).ok_or_else(|| Refusal::not_found("hand-in"))?)
     };
     Ok(write.run(&app, command).await?.no_content())
-}
-
-/// Returns the first command, and has the others applied with it.
-fn stage<T>(write: &WriteRequest<T>, commands: Vec<Command>) -> Option<Command> {
-    let mut commands = commands.into_iter();
-    let first = commands.next();
-    write.staged.after(commands);
-    first
 }
 
 async fn load(app: &SharedApp, person: &Person, id: AssignmentId) -> Result<OwnWork, ApiError> {

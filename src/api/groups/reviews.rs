@@ -4,8 +4,8 @@ use axum::Json;
 use axum::extract::{Path, State};
 use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::group::GroupRole;
-use greenroom_domain::group::hand_in::{HandInCommand, SEEN_MAX};
-use greenroom_domain::id::{AnswerId, InterviewId};
+use greenroom_domain::group::hand_in::{HandInCommand, Round, SEEN_MAX};
+use greenroom_domain::id::{AnswerId, InterviewId, PersonId};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::TERMS;
 use greenroom_http::auth::caller::Caller;
@@ -18,7 +18,7 @@ use greenroom_store::query::{Connection, group as groups};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::path_id;
+use super::{path_id, stage};
 
 /// What a review covers.
 #[derive(Deserialize, ToSchema)]
@@ -74,9 +74,12 @@ pub(crate) async fn send(
         }
 
         // Until the upgrade is finalized, only whole rounds can be marked.
-        let rounds = all_rounds(&app, interview).await?.into_iter();
-        write.staged.after(rounds.map(|interview| HandInCommand::Send { interview }.into()));
-        Ok(HandInCommand::Send { interview }.into())
+        let rounds =
+            covered_rounds(&app, write.caller.person()?.id, interview, seen.clone()).await?;
+        let commands = rounds.into_iter().map(|interview| HandInCommand::Send { interview }.into());
+        // If there is none, the refusal of the newer command says what to do.
+        let newer = HandInCommand::SendSeen { interview, seen };
+        Ok(stage(&write, commands.collect()).unwrap_or(newer.into()))
     };
     Ok(write.run(&app, command).await?.no_content())
 }
@@ -98,12 +101,28 @@ pub(crate) async fn send_all(
     Ok(write.run(&app, async || Ok(send.into())).await?.no_content())
 }
 
-async fn all_rounds(app: &SharedApp, interview: InterviewId) -> Result<Vec<InterviewId>, ApiError> {
-    let read = move |db: &Connection| match groups::hand_in::of_practice(db, interview)? {
-        Some(round) => groups::hand_in::current(db, round.assignment, round.person),
-        None => Ok(Vec::new()),
+/// A member's rounds with a draft of this coach, or whose waiting answers were all seen.
+async fn covered_rounds(
+    app: &SharedApp,
+    coach: PersonId,
+    interview: InterviewId,
+    seen: Vec<AnswerId>,
+) -> Result<Vec<InterviewId>, ApiError> {
+    let is_seen = move |round: &Round| {
+        let mut waiting = round.answers.iter().filter(|(at, _)| round.waiting().contains(**at));
+        round.waiting_count() > 0 && waiting.all(|(_, answer)| seen.contains(answer))
     };
-    Ok(app.replica.read(read).await?.iter().map(|round| round.interview).collect())
+
+    let read = move |db: &Connection| {
+        let Some(opened) = groups::hand_in::of_practice(db, interview)? else {
+            return Ok(Vec::new());
+        };
+        let drafts = groups::comment::draft_counts(db, coach, opened.assignment)?;
+        let mut rounds = groups::hand_in::rounds(db, opened.assignment, opened.person)?;
+        rounds.retain(|round| drafts.contains_key(&round.hand_in.interview) || is_seen(round));
+        Ok(rounds)
+    };
+    Ok(app.replica.read(read).await?.iter().map(|round| round.hand_in.interview).collect())
 }
 
 impl ReviewScope {

@@ -8,6 +8,7 @@ use greenroom_domain::group::Membership;
 use greenroom_domain::group::progress::WorkStatus;
 use greenroom_domain::id::{AssignmentId, PersonId};
 use greenroom_domain::permission::GroupPermission;
+use greenroom_domain::schema_version::TERMS;
 use greenroom_domain::text_validation::Email;
 use greenroom_domain::time::Time;
 use greenroom_http::auth::caller::Caller;
@@ -43,6 +44,8 @@ pub(crate) struct GroupTable {
     members: u32,
     /// Its hand-ins that wait for a coach.
     to_review: u32,
+    /// Whether a removal can be undone. It cannot until the upgrade to 0.5.0 is finalized.
+    can_restore: bool,
 }
 
 /// One assignment.
@@ -91,6 +94,7 @@ pub(crate) async fn show(
     let group = path_id("group", &id)?;
     group_for(&app, caller.person()?, group, GroupPermission::Coach).await?;
     let coach = caller.person()?.id;
+    let can_restore = app.has_schema(TERMS).await?;
 
     let paging = Paging::of(asked.limit, asked.cursor);
     let after = paging.cursor::<Cursor>()?.map(|it| it.0);
@@ -121,6 +125,7 @@ pub(crate) async fn show(
             items: entries.into_iter().map(TableRow::from).collect(),
             next: last.transpose()?.map(|place| URL_SAFE_NO_PAD.encode(place)),
             members: groups::member_count(db, group)?,
+            can_restore,
         })
     };
     Ok(Json(app.replica.read(read).await?))

@@ -4,7 +4,7 @@ use greenroom_domain::schema_version;
 use greenroom_store::schema::NEWEST;
 use serde_json::json;
 
-use super::{GROUPS, OWN_ASSIGNMENTS, answer_id, coaching, hand_in, list, with_hand_in};
+use super::{Class, GROUPS, OWN_ASSIGNMENTS, answer_id, coaching, hand_in, list, with_hand_in};
 use crate::fixtures::{ANSWER, path};
 use crate::org::Org;
 
@@ -48,16 +48,35 @@ async fn stored_rounds_get_the_receipts_that_they_would_have_had() {
     class.send(&class.handed_in(&class.member(&org).await, ANSWER).await).await.ok(204);
     let before = class.table("").await;
 
-    for _ in schema_version::TERMS..=NEWEST {
-        org.admin
-            .api
-            .post("/api/v1/admin/upgrade/undo", json!({"accept_loss": true}))
-            .await
-            .ok(200);
-    }
-    assert_eq!(class.table("").await, before);
+    undo_terms(&org).await;
+    let mut downgraded = class.table("").await;
+    assert_eq!(downgraded["can_restore"], false);
+    downgraded["can_restore"] = json!(true);
+    assert_eq!(downgraded, before);
 
     org.admin.api.post("/api/v1/admin/upgrade/finalize", json!({})).await.ok(200);
     assert_eq!(class.table("").await, before);
     assert_eq!(class.roster("view=to_review").await["items"][0]["interview_id"], hidden["id"]);
+}
+
+#[tokio::test]
+async fn an_unseen_round_keeps_waiting_before_the_upgrade_is_finalized() {
+    let org = Org::start().await;
+    let class = Class::new(&org).await;
+    let member = class.member(&org).await;
+    let unseen = class.round(&member, &[(0, "I asked.")]).await;
+    let seen = class.round(&member, &[(1, "I waited.")]).await;
+    undo_terms(&org).await;
+
+    let body = json!({"seen": [answer_id(&seen)]});
+    class.coach.api.post(&path(&seen, "/hand-in/send"), body).await.ok(204);
+    assert_eq!(class.cell(&["waiting", "interview_id"]).await, json!([1, unseen["id"]]));
+}
+
+/// Goes back to the last schema version without receipts.
+async fn undo_terms(org: &Org) {
+    for _ in schema_version::TERMS..=NEWEST {
+        let body = json!({"accept_loss": true});
+        org.admin.api.post("/api/v1/admin/upgrade/undo", body).await.ok(200);
+    }
 }

@@ -8,6 +8,7 @@
   import Notice from '../../../parts/Notice.svelte';
   import { go } from '../../../router.svelte.ts';
   import Button from '../../../ui/Button.svelte';
+  import Confirm from '../../../ui/Confirm.svelte';
   import EmptyState from '../../../ui/EmptyState.svelte';
   import Lazy from '../../../ui/Lazy.svelte';
   import Loaded from '../../../ui/Loaded.svelte';
@@ -15,7 +16,7 @@
   import SearchField from '../../../ui/SearchField.svelte';
   import { toast } from '../../../ui/toast.svelte.ts';
   import { onChange } from '../../questions/onChange.svelte.ts';
-  import type { Group, TableRow } from '../api.ts';
+  import { type Group, groupsApi, type TableRow } from '../api.ts';
   import { groupExports } from '../group/exports.ts';
   import GroupHead from '../group/GroupHead.svelte';
   import JoinLinkDialog from '../group/JoinLinkDialog.svelte';
@@ -38,6 +39,7 @@
 
   let dialog = $state<'link' | 'people' | 'assignment' | null>(null);
   let extending = $state.raw<TableRow | null>(null);
+  let removing = $state.raw<TableRow | null>(null);
   let busy = $state(false);
   let search = $state(term.search);
   let isSearchable = $state(!!term.search);
@@ -88,6 +90,11 @@
       toast.fail(saying(error));
     }
     busy = false;
+  }
+
+  async function remove({ person_id }: TableRow): Promise<void> {
+    await groupsApi.removeMember(id, person_id ?? '');
+    await onchanged();
   }
 </script>
 
@@ -146,6 +153,7 @@
             group,
             onchanged,
             onextend: hasDueDates ? () => (extending = row) : null,
+            onremove: term.list.value?.can_restore ? null : () => (removing = row),
           })}
       />
     {/if}
@@ -181,4 +189,14 @@
   </Lazy>
 {:else if extending}
   <ExtendDialog {term} row={extending} onclose={() => (extending = null)} />
+{:else if removing}
+  {@const row = removing}
+  <Confirm
+    danger
+    title={s.removeNamed({ name: row.display_name })}
+    text={s.removeFinal}
+    action={s.remove}
+    run={() => remove(row)}
+    onclose={() => (removing = null)}
+  />
 {/if}

@@ -11,6 +11,8 @@ interface Context {
   onchanged: () => Promise<unknown>;
   // Null if no assignment has a due date.
   onextend: (() => void) | null;
+  // Asks before a removal. Null if that can be undone.
+  onremove: (() => void) | null;
 }
 
 export async function copyAddresses(people: readonly { email: string }[]): Promise<void> {
@@ -28,7 +30,8 @@ function changeRow(change: () => Promise<void>): void {
   change().catch((error: unknown) => toast.fail(saying(error)));
 }
 
-export function personActions(row: TableRow, { group, onchanged, onextend }: Context): Action[] {
+export function personActions(row: TableRow, context: Context): Action[] {
+  const { group, onchanged, onextend, onremove } = context;
   const name = row.display_name;
   const person = row.person_id ?? '';
 
@@ -55,9 +58,10 @@ export function personActions(row: TableRow, { group, onchanged, onextend }: Con
   };
   const extend = onextend && !group.archived_at ? [{ label: s.extend, run: onextend }] : [];
   const danger = { danger: true, divided: true };
+  const removal = { ...danger, label: s.remove, run: onremove ?? (() => changeRow(remove)) };
 
   return {
-    member: [...extend, copy, { ...danger, label: s.remove, run: () => changeRow(remove) }],
+    member: [...extend, copy, removal],
     invited: [copy, { ...danger, label: s.uninvite, run: () => changeRow(uninvite) }],
     removed: [{ label: s.restore, run: () => changeRow(restore) }, copy],
     left: [copy],
