@@ -7,14 +7,15 @@ use crate::api::text;
 use crate::org::shared;
 
 /// The cells of two students: name, first and last name, and address; then a parent's name and
-/// address, and that of a member of staff.
-const CELLS: [(char, [&str; 2]); 7] = [
+/// address, how they are related, and the address of a member of staff.
+const CELLS: [(char, [&str; 2]); 8] = [
     ('N', ["Ida Marsh", "Tom Vidal"]),
     ('F', ["Ida", "Tom"]),
     ('L', ["Marsh", "Vidal"]),
     ('e', ["s41@uni.example", "s72@uni.example"]),
     ('P', ["Ruth Marsh", "Paco Vidal"]),
     ('p', ["r.marsh@home.example", "vidal@home.example"]),
+    ('R', ["Mother", "Father"]),
     ('x', ["wc1@uni.example", "wc2@uni.example"]),
 ];
 const STUDENTS: [&str; 2] = ["Ida Marsh s41@uni.example", "Tom Vidal s72@uni.example"];
@@ -43,10 +44,13 @@ async fn students_are_invited_at_their_own_addresses() {
         ("Pupil,Contact 1 Name,Contact 1 Email,Email", "NPpe"),
         ("Student,Guardian email,SIS Login ID", "Npe"),
         ("Last Name,First Name,Username", "LFe"),
+        ("Name,Email,Relationship,Parent email", "NeRp"),
         ("Name,Work email,Personal email", "Nex"),
         ("Schüler/in,E-Mail Erziehungsberechtigte/r,Schul-E-Mail", "Npe"),
         ("Nom de l’élève,Prénom de l’élève,Courriel mère,Courriel de l’élève", "LFpe"),
         ("Alumno/a,Correo del padre,Dirección de correo", "Npe"),
+        ("Naam,E-mail ouder,E-mail leerling", "Npe"),
+        ("Nome,Email genitore,Email studente", "Npe"),
     ] {
         let (response, invited) = invite(&class, json!({"text": table(header, columns)})).await;
         assert_eq!(response["skipped"], json!([]), "{header}");
@@ -61,13 +65,17 @@ async fn doubtful_addresses_are_skipped_until_the_column_is_named() {
         ("Name,Parent Email", "Np", "third_party_column"),
         ("Name,Probation officer email", "Nx", "third_party_column"),
         ("Student,Guardian,Email", "NPp", "third_party_column"),
+        ("Student,Contact,Relationship,Email", "NPRp", "third_party_column"),
         ("Student,Contact name,Contact email", "NPp", "third_party_column"),
         ("Student,Student email,Home email", "N-p", "third_party_column"),
         ("Name,Home email,School email", "Npe", "choose_email_column"),
         ("Parent Email", "p", "third_party_column"),
         ("Name,Grandma email", "Np", "third_party_column"),
+        ("Name,Primary Contact Email", "Np", "third_party_column"),
+        ("Name,Home email", "Np", "third_party_column"),
         ("Name,Email 1,Email 2", "Npe", "choose_email_column"),
         ("Name,Email,Email", "Npe", "choose_email_column"),
+        ("Namn,E-post vårdnadshavare", "Np", "third_party_column"),
         ("", "Npe", "choose_email_column"),
     ] {
         let (response, invited) = invite(&class, json!({"text": table(header, columns)})).await;
@@ -77,6 +85,16 @@ async fn doubtful_addresses_are_skipped_until_the_column_is_named() {
 
     let body = json!({"text": table("", "Npe"), "columns": ["name", "ignore", "email"]});
     assert_eq!(invite(&class, body).await.1, STUDENTS);
+}
+
+#[tokio::test]
+async fn a_parents_address_in_a_typed_line_is_skipped() {
+    let class = Class::new(shared().await).await;
+    let lines = "Ida Marsh s41@uni.example (parent: r@home.example)\nTom Vidal s72@uni.example";
+
+    let (response, invited) = invite(&class, json!({"text": lines})).await;
+    assert_eq!(invited, STUDENTS);
+    assert_eq!(response["skipped"][0]["reason"]["key"], "row_third_party");
 }
 
 #[tokio::test]

@@ -5,9 +5,10 @@ use greenroom_domain::error_key::{ErrorKey, Explanation};
 
 use super::addresses::{Mailbox, has_address, has_brackets, is_bare_address, mailboxes};
 use super::columns;
+use super::headings::{is_third_party, mentions_email};
 use super::list::ListPurpose;
 use super::person::{self, ListedPerson};
-use super::values::is_phone;
+use super::values::{is_full_name, is_phone};
 use crate::tables::delimited::{self, SEPARATORS};
 use crate::tables::{COLUMNS_MAX, Row};
 
@@ -85,6 +86,11 @@ fn cells(text: &str) -> Vec<String> {
     splits.iter().find(isolates).or(splits.first()).cloned().unwrap_or_else(|| vec![text.into()])
 }
 
+/// Whether the words before an address give it to another person, as in `(parent: r@example.org)`.
+fn labels_other(words: &str) -> bool {
+    is_third_party(words) && (!is_full_name(words) || mentions_email(words))
+}
+
 /// Turns mailboxes into people. A lone name belongs to an unnamed address after it, and a phone
 /// number to the person before it.
 fn listed(
@@ -95,6 +101,7 @@ fn listed(
 ) -> Vec<ListedPerson> {
     let mut people: Vec<ListedPerson> = Vec::new();
     let mut has_lone_name = false;
+    let checks_labels = purpose != ListPurpose::Import && whole.contains(':');
     for Mailbox { mut name, address } in mailboxes {
         if let Some(last) = people.last_mut().filter(|_| address.is_empty() && is_phone(&name)) {
             last.phone.get_or_insert(name);
@@ -109,6 +116,11 @@ fn listed(
             _ => format!("\"{}\" <{address}>", name.replace('"', "\\\"")),
         };
         let person = ListedPerson::from_mailbox(line, &text, &name, &address);
+        if checks_labels && !people.is_empty() && !address.is_empty() && labels_other(&name) {
+            let detail = format!("the address matches “{name}”; enter the person’s own");
+            people.push(person.rejected(ErrorKey::RowThirdParty { column: name }.explain(detail)));
+            continue;
+        }
         if !has_lone_name || !name.is_empty() {
             people.push(person);
             continue;

@@ -104,7 +104,8 @@ pub(super) static SUBJECTS: WordList = WordList::new(
      studentin studenten studierende studierender studierenden teilnehmer teilnehmers \
      teilnehmerin teilnehmende teilnehmenden lernende azubi auszubildende auszubildender élève \
      élèves étudiant étudiante étudiants apprenant apprenante apprenti stagiaire participante \
-     bénéficiaire alumno alumna alumnos alumnado estudiante estudiantes aprendiz",
+     bénéficiaire alumno alumna alumnos alumnado estudiante estudiantes aprendiz leerling studente \
+     studentessa aluno aluna uczeń ucznia",
 );
 
 /// Words that add nothing to a heading.
@@ -143,7 +144,9 @@ pub(super) static RELATIVES: WordList = WordList::new(
      vaters vormund erziehungsberechtigte erziehungsberechtigter erziehungsberechtigten \
      sorgeberechtigte sorgeberechtigter sorgeberechtigten vertreter notfall notfallkontakt père \
      mère tuteur tutrice responsable responsables représentant urgence padre padres madre tutor \
-     tutors tutora tutores apoderado acudiente representante progenitor emergencia",
+     tutors tutora tutores apoderado acudiente representante progenitor emergencia \
+     ouder ouders verzorger voogd genitore genitori encarregado vårdnadshavare förälder foresatt \
+     foresatte forælder huoltaja huoltajan rodzic rodzica opiekuna",
 );
 
 /// Words that mean relatives only in the heading of an address: a "Family name" is one's own.

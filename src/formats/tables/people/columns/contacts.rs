@@ -192,8 +192,22 @@ impl<'a> Contacts<'a> {
             (_, Some(Rank::Explicit)) => false,
             // Under a plain heading, that is more likely a slip in one row.
             (Owner::Shared, rank) => rank != Some(Rank::Plain) || self.table.repeats(email.index),
-            (Owner::Listed, _) => self.has_unknown_owner(email) || self.follows_relative(email),
+            (Owner::Listed, _) => {
+                self.has_unknown_owner(email)
+                    || self.follows_relative(email)
+                    || self.follows_relationship(email)
+                    || self.may_be_household(email)
+            }
         }
+    }
+
+    /// Whether nothing shows that a "Home email" or "Contact email" is the person's own.
+    fn may_be_household(&self, email: &EmailColumn) -> bool {
+        let heading = self.table.heading(email.index);
+        is_household(heading)
+            && self.has_names()
+            && !is_about_subject(heading)
+            && !self.is_personal(email)
     }
 
     /// Whether an unknown word of the heading may name the owner: "Probation officer email".
@@ -224,9 +238,7 @@ impl<'a> Contacts<'a> {
             return false;
         }
 
-        // The relative's address may have a column of its own.
-        let is_taken = |n: usize| is_relative(table.heading(n)) && table.mostly(n, has_address);
-        if table.columns().any(is_taken) {
+        if self.has_relatives_addresses() {
             return false;
         }
 
@@ -239,6 +251,26 @@ impl<'a> Contacts<'a> {
         };
         // A name that recurs is a member of staff, who would have one address.
         !table.repeats(before) && !is_majority(table.sample(email.index).map(is_own))
+    }
+
+    /// Whether the addresses come after a column with values such as "Mother" and "Father".
+    fn follows_relationship(&self, email: &EmailColumn) -> bool {
+        let table = self.table;
+        let is_relationship = |column: usize| {
+            let cells = table.sample(column).map(|row| row.cell(column));
+            is_majority(cells.map(|cell| is_name(cell) && is_relative(cell)))
+        };
+        let mut before = (0..email.index).rev().take(COMPARED_COLUMNS_MAX);
+
+        before.any(|column| !self.own.contains(&column) && is_relationship(column))
+            && !self.has_relatives_addresses()
+            && !self.is_personal(email)
+    }
+
+    /// Whether relatives' addresses have a column of their own.
+    fn has_relatives_addresses(&self) -> bool {
+        let table = self.table;
+        table.columns().any(|n| is_relative(table.heading(n)) && table.mostly(n, has_address))
     }
 
     /// Whether any row has different addresses in two columns.
