@@ -45,7 +45,8 @@ pub(super) fn split(line: &str) -> Option<(Marker, &str)> {
     };
 
     let found = bullet(line).or_else(|| labelled(line)).or_else(section).or_else(other_script);
-    let (marker, rest) = found.or_else(|| number(line, false)).or_else(|| letter(line))?;
+    let found = found.or_else(|| number(line, false)).or_else(|| keycaps(line));
+    let (marker, rest) = found.or_else(|| letter(line))?;
     Some((marker, rest.trim_start()))
 }
 
@@ -126,6 +127,14 @@ pub(super) fn number(line: &str, takes_bare: bool) -> Option<(Marker, &str)> {
         || takes_bare && text.starts_with(char::is_uppercase);
     let parts = digits.split('.').count() + usize::from(digits != core);
     is_marker.then_some((Marker::Number(parts), text))
+}
+
+/// The emoji numbers from ten on: one sign for ten, and then one for each digit.
+fn keycaps(line: &str) -> Option<(Marker, &str)> {
+    let (word, rest) = first_word(line);
+    let is_part = |c: char| c.is_ascii_digit() || matches!(c, '\u{fe0f}' | '\u{20e3}');
+    let is_number = word == "🔟" || word.ends_with('\u{20e3}') && word.chars().all(is_part);
+    is_number.then_some((Marker::Number(1), rest))
 }
 
 fn letter(line: &str) -> Option<(Marker, &str)> {

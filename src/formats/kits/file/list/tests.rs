@@ -42,6 +42,7 @@ const LAYOUTS: &[&str] = &[
     "● {a}\n○ What then?\n● {b}\n● {c}",
     "☐ {a}\n- [x] {b}\n[ ] {c}",
     "1️⃣ {a}\n2️⃣ {b}\n3️⃣ {c}",
+    "9️⃣ {a}\n🔟 {b}\n1️⃣1️⃣ {c}",
     "1. {a}\n- What then?\n2. {b}\nFollow-up: Why?\n3. {c}\nProbes:\nSince when?",
     "{a}\nAnswer: I listened.\n{b}\nNotes: ______\n{c} ______\nScore: 1 2 3 4 5",
     "Name:\t\tDate:\n1.\t{a}\nLook for:\n•\tCalm\n2.\t{b}\t/5\n3.\t{c}",
