@@ -90,7 +90,7 @@ pub(crate) struct EarlierComments {
     comments: Vec<CoachComment>,
 }
 
-/// By due date, and then oldest first.
+/// By due date, and then oldest first. An archived one is listed until its review is read.
 pub(crate) async fn list(
     State(app): State<SharedApp>,
     caller: Caller,
@@ -98,12 +98,17 @@ pub(crate) async fn list(
 ) -> Result<Json<Page<OwnAssignment>>, ApiError> {
     let person = caller.person()?.id;
     let read = move |db: &Connection| {
+        let mut listed = groups::active(db, person, GroupRole::Member)?;
+        listed.extend(groups::archived_with_unread(db, person)?);
+
         let mut all = Vec::new();
-        for group in groups::active(db, person, GroupRole::Member)? {
+        for group in listed {
             for assignment in groups::assignment::of_group(db, group.id)? {
                 all.push(own_assignment(db, person, &group, assignment)?);
             }
         }
+
+        all.retain(|it| it.open || it.unread.is_some());
         all.sort_by_key(|it| (it.assignment.due_at.unwrap_or(Time(i64::MAX)), it.assignment.id));
         Ok(all)
     };

@@ -100,6 +100,14 @@ pub fn active(db: &Connection, person: PersonId, role: GroupRole) -> Result<Vec<
     rows(db, sql, params![person, role == GroupRole::Coach], read)
 }
 
+/// A member's archived groups with a review that they have not opened.
+pub fn archived_with_unread(db: &Connection, person: PersonId) -> Result<Vec<Group>, Fault> {
+    let sql = "SELECT * FROM coaching_group WHERE archived_at IS NOT NULL AND id IN (
+                   SELECT a.group_id FROM hand_in AS h JOIN assignment AS a ON a.id = h.assignment
+                   WHERE h.person = ?1 AND h.unread AND h.withdrawn_at IS NULL)";
+    rows(db, sql, [person], read)
+}
+
 /// The number of seats that are taken.
 pub fn member_count(db: &Connection, group: GroupId) -> Result<u32, Fault> {
     let sql = "SELECT count(*) FROM group_member WHERE group_id = ?1 AND is_coach = 0";

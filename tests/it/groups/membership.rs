@@ -52,6 +52,19 @@ async fn an_archived_group_is_read_only_but_work_can_be_taken_back() {
 }
 
 #[tokio::test]
+async fn an_unread_review_is_still_announced_after_archiving() {
+    let (class, member, practice) = with_hand_in(shared().await).await;
+    class.assign(json!({"title": "Week 2", "questions": ["Why?"]})).await.ok(201);
+    class.comment(&practice, "Clear").await;
+    class.change(json!({"archived": true})).await.ok(200);
+
+    let listed = list(&member, OWN_ASSIGNMENTS).await;
+    assert_eq!((listed.len(), &listed[0]["unread"]), (1, &practice["id"]));
+    member.api.put(&path(&practice, "/hand-in/read"), json!({})).await.ok(204);
+    assert!(list(&member, OWN_ASSIGNMENTS).await.is_empty());
+}
+
+#[tokio::test]
 async fn a_new_coach_gets_the_hand_ins_and_sent_comments_and_the_former_loses_them() {
     let org = shared().await;
     let (class, member, practice) = with_hand_in(org).await;

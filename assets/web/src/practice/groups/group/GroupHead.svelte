@@ -19,15 +19,22 @@
     group: Group;
     // They come first in the menu.
     actions?: Action[];
+    // The reader's unsent comments.
+    drafts?: number;
     onchanged: () => Promise<unknown>;
     children?: Snippet;
   }
-  let { group, actions = [], onchanged, children }: Props = $props();
+  let { group, actions = [], drafts = 0, onchanged, children }: Props = $props();
   let dialog = $state<'settings' | 'coaches' | 'turn-off' | 'archive' | 'delete' | null>(null);
   let isCoach = $derived(group.role === 'coach');
   let about = $derived([
     ...(isCoach ? [s.memberCount({ count: group.members ?? 0 })] : []),
     ...(isCoach && group.coaches.length === 1 ? [] : [s.coachedBy(coachNames(group.coaches))]),
+  ]);
+  // What archiving would leave undone.
+  let undone = $derived([
+    ...(group.to_review ? [s.waiting({ count: group.to_review })] : []),
+    ...(drafts > 0 ? [s.unsent({ count: drafts })] : []),
   ]);
   let menu: Action[] = $derived([
     ...actions,
@@ -47,7 +54,7 @@
   }
   async function askToArchive(): Promise<void> {
     await onchanged();
-    if (group.to_review) dialog = 'archive';
+    if (undone.length > 0) dialog = 'archive';
     else await archive(true).catch(report);
   }
   async function turnOff(): Promise<void> {
@@ -81,7 +88,7 @@
 {:else if dialog === 'archive'}
   <Confirm
     title={s.archive}
-    text="{s.waiting({ count: group.to_review ?? 0 })} {s.archiveAbout}"
+    text={[...undone, s.archiveAbout].join(' ')}
     action={s.archive}
     run={() => archive(true)}
     {onclose}

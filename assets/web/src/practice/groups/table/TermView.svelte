@@ -49,6 +49,7 @@
   let isEmpty = $derived(term.rows.length === 0 && !term.search && !group.members);
   let needsAssignment = $derived(!!term.list.value && !!group.members && term.columns.length === 0);
   let hasDueDates = $derived(term.columns.some(({ due_at }) => due_at));
+  let drafts = $derived(term.columns.reduce((sum, column) => sum + column.drafts, 0));
   let invited = $derived(invitations.value?.items ?? []);
 
   const load = (): Promise<unknown> => Promise.all([term.list.load(), invitations.load()]);
@@ -103,7 +104,7 @@
 {/snippet}
 
 <ReviewLayout fills queue={term} title={term.column?.title ?? ''} {group} {unsaved} {onchanged}>
-  <GroupHead {group} {actions} {onchanged}>
+  <GroupHead {group} {actions} {drafts} {onchanged}>
     {#if !term.opened && !isEmpty && !phone.current}
       <Menu quiet>
         {#snippet label()}{s.export}{/snippet}
