@@ -86,6 +86,8 @@ pub(crate) struct PracticeCoaching {
 #[derive(Serialize, ToSchema)]
 pub(crate) struct EarlierComments {
     question: String,
+    /// Its wording at that time.
+    asked_as: String,
     /// Those on its answer and follow-up, and on that whole hand-in.
     comments: Vec<CoachComment>,
 }
@@ -249,7 +251,13 @@ fn earlier(
         };
         let mut comments = groups::comment::of_practice(db, practice, None)?;
         comments.retain(|comment| comment.content.answer_id.is_none_or(is_on_it));
-        found.extend((!comments.is_empty()).then_some(EarlierComments { question, comments }));
+        if comments.is_empty() {
+            continue;
+        }
+
+        let asked = room.questions.iter().find(|it| texts.contains(&it.text.as_str()));
+        let asked_as = asked.map_or(&question, |it| &it.text).clone();
+        found.push(EarlierComments { question, asked_as, comments });
     }
     Ok(found)
 }

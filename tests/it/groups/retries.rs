@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use super::{Class, PRACTICES, answer_first, answer_id, coaching, draft_path, pick, with_hand_in};
 use crate::api::text;
-use crate::fixtures::path;
+use crate::fixtures::{QUESTIONS, path};
 use crate::job_ads::column;
 use crate::org::{Person, shared};
 
@@ -110,6 +110,7 @@ async fn the_next_attempt_at_a_reworded_question_shows_its_comments() {
 
     let earlier = &coaching(&member, &class.plan(&member).await.ok(201)).await["earlier"];
     assert_eq!(column(earlier, "question"), ["What went wrong?"]);
+    assert_eq!(earlier[0]["asked_as"], QUESTIONS[0]);
     assert_eq!(column(&earlier[0]["comments"], "text"), ["Name the cost"]);
 }
 

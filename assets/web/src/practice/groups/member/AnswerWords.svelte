@@ -3,6 +3,7 @@
   import type { Coaching, ReviewedAnswer } from '../../api/review.ts';
   import CommentCard from './CommentCard.svelte';
   import CommentedText from './CommentedText.svelte';
+  import { withCurrentGrade } from './grades.ts';
   import { passages } from './passages.ts';
   import { reviewText, t } from '#messages';
 
@@ -22,9 +23,7 @@
       {#if passage.comments.length > 0}
         <div class="stack tight">
           {#each passage.comments as comment (comment.id)}
-            <!-- A later grade replaces an earlier one. -->
-            {@const band = comment.band === answer.feedback?.band ? comment.band : null}
-            <CommentCard comment={{ ...comment, band }} />
+            <CommentCard comment={withCurrentGrade(comment, onIt)} />
           {/each}
         </div>
       {/if}

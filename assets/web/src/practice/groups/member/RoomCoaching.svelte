@@ -6,8 +6,10 @@
   import Button from '../../../ui/Button.svelte';
   import Disclosure from '../../../ui/Disclosure.svelte';
   import { Resource } from '../../../ui/resource.svelte.ts';
+  import AskedAs from './AskedAs.svelte';
   import BriefFold from './BriefFold.svelte';
   import CommentCard from './CommentCard.svelte';
+  import { withCurrentGrade } from './grades.ts';
 
   // Without `question`, it shows the comments on all questions.
   let { interview, question }: { interview: string; question: string | undefined } = $props();
@@ -38,7 +40,9 @@
   {#if comments.length > 0}
     <div class="stack tight">
       {#if title}<h3 class="eyebrow">{title}</h3>{/if}
-      {#each comments as comment (comment.id)}<CommentCard {comment} />{/each}
+      {#each comments as comment (comment.id)}
+        <CommentCard comment={withCurrentGrade(comment, comments)} />
+      {/each}
     </div>
   {/if}
 {/snippet}
@@ -49,6 +53,7 @@
     {#each earlier as one (one.question)}
       {@const onAnswer = one.comments.filter(({ answer_id }) => answer_id)}
       {@render cards(question ? '' : one.question, onAnswer)}
+      {#if onAnswer.length > 0}<AskedAs asked={one.asked_as} current={one.question} />{/if}
     {/each}
     {@render cards(s.onWhole, onWhole)}
   </Disclosure>

@@ -11,6 +11,7 @@
   import type { Answer, Comment, HandIn } from '../api.ts';
   import { panelText as s, t } from '#messages';
   import AskedAs from '../member/AskedAs.svelte';
+  import { withCurrentGrade } from '../member/grades.ts';
   import CommentBox from './CommentBox.svelte';
   import EarlierAnswer from './EarlierAnswer.svelte';
   import ModelFeedback from './ModelFeedback.svelte';
@@ -145,7 +146,7 @@
   <ReviewComment
     isOnReply={!!about && comment.answer_id !== about.answer_id}
     onedit={comments.includes(comment) ? () => edit(comment) : null}
-    {comment}
+    comment={withCurrentGrade(comment, handIn.all_comments)}
     {saved}
     {readonly}
     {onchanged}
