@@ -180,6 +180,17 @@
   h2 {
     font-size: 1.0625rem;
   }
+  @media (max-width: 30rem) {
+    header {
+      flex-wrap: wrap;
+    }
+    header div {
+      flex-basis: 100%;
+    }
+    header span {
+      margin-inline: 0 auto;
+    }
+  }
   @media screen and (min-width: 70rem) {
     /* The header's arrows stay in view. */
     .onward {

@@ -10,12 +10,14 @@
     row: TableRow;
     hasNamesake: boolean;
     invitations: Invitations | null;
+    // Beside a review, there is room only for what tells people apart.
+    isNarrow: boolean;
   }
-  let { row, hasNamesake, invitations }: Props = $props();
+  let { row, hasNamesake, invitations, isNarrow }: Props = $props();
   let invitation = $derived(invitations?.items.find(({ id }) => id === row.invitation_id));
   let hasFailed = $derived(invitation?.email_state === 'failed');
   // Without a mail server no address can be confirmed, and the mark would be on every row.
-  let shouldConfirm = $derived(row.email_unconfirmed && invitations?.sends_mail);
+  let shouldConfirm = $derived(!isNarrow && row.email_unconfirmed && invitations?.sends_mail);
 </script>
 
 <bdi class:soft={row.left_at}>{row.display_name}</bdi>

@@ -131,7 +131,7 @@
         {@const done = { count: row.complete, total }}
         <tr class:opened={term.opened && row.person_id === term.person}>
           <th scope="row" class="name">
-            <PersonName {row} {invitations} hasNamesake={alike.has(row)} />
+            <PersonName {row} {invitations} hasNamesake={alike.has(row)} isNarrow={!!term.opened} />
             {#if phone.current && total > 1 && row.person_id}<p class="small soft">
                 {s.completed(done)}
               </p>{/if}
