@@ -72,3 +72,4 @@ macro_rules! calls {
 include!("../golden/releases/1bb0385-shapes.in");
 include!("../golden/releases/ab7f547-methods.in");
 include!("../golden/releases/7ccacb4-methods.in");
+include!("../golden/releases/c755813-methods.in");

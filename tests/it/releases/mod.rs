@@ -20,7 +20,8 @@ use script::Step;
 use crate::node::binary;
 
 /// The commits of the releases, oldest first.
-const RELEASES: [&str; 6] = ["bdee38c", "5666f39", "ff91c03", "1bb0385", "ab7f547", "7ccacb4"];
+const RELEASES: [&str; 7] =
+    ["bdee38c", "5666f39", "ff91c03", "1bb0385", "ab7f547", "7ccacb4", "c755813"];
 
 /// The recorder keeps only what this many runs agree on, so that no fact depends on timing.
 const RECORDING_RUNS: usize = 3;

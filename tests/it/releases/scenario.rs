@@ -18,6 +18,8 @@ use crate::api::{Api, Reply};
 use crate::calls::client::Offer;
 use crate::deadline::until;
 use crate::http::delivery::smtp_server::SmtpServer;
+use crate::http::issuers::Key;
+use crate::http::oidc::Provider;
 use crate::node::{Node, greenroom, run};
 use crate::openapi;
 use crate::operations::stored_files;
@@ -34,6 +36,8 @@ struct Scenario<'a> {
     operator: Api,
     mock: Mock,
     smtp: SmtpServer,
+    provider: Provider,
+    provider_key: Key,
     sockets: BTreeMap<String, Socket>,
     variables: Variables,
     facts: Facts,
@@ -43,6 +47,7 @@ struct Scenario<'a> {
 /// The facts of a binary, and a message for each step that failed.
 pub(super) async fn observe(binary: &Path, steps: &[Step]) -> (Facts, Vec<String>) {
     let node = Node::on(|_| {});
+    let provider_key = Key::rs256("one");
     let mut scenario = Scenario {
         binary,
         operator: operator(&node).await,
@@ -50,12 +55,15 @@ pub(super) async fn observe(binary: &Path, steps: &[Step]) -> (Facts, Vec<String
         environment: Vec::new(),
         mock: Mock::start().await,
         smtp: SmtpServer::open().await,
+        provider: Provider::start(&provider_key).await,
+        provider_key,
         sockets: BTreeMap::new(),
         variables: Variables::default(),
         facts: Facts::default(),
         failures: Vec::new(),
     };
     scenario.variables.set("mock", json!(scenario.mock.url));
+    scenario.variables.set("provider", json!(scenario.provider.issuer));
     let next_week = jiff::Timestamp::now() + jiff::SignedDuration::from_hours(7 * 24);
     scenario.variables.set("next_week", json!(format!("{next_week:.0}")));
     scenario.variables.set("smtp_port", json!(scenario.smtp.port));
@@ -99,6 +107,7 @@ impl Scenario<'_> {
             "LINK" => return Ok(until(&rest, async || self.emailed_link(first, more)).await),
             "NEW" => self.replace_node().await,
             "START" => return Ok(self.start()),
+            "STOP" => self.stop().await,
             "UNREACHED" => {}
             "RUN" => return self.run(&subject, first, more),
             "RECEIVED" => {
@@ -111,6 +120,7 @@ impl Scenario<'_> {
                 self.facts.add_shape(&subject, ".frame", &socket.welcome);
                 self.sockets.insert(first.to_owned(), socket);
             }
+            "SIGN_ON" => return self.sign_on(step, &subject, first, more).await,
             "SEND" | "SPEAK" | "WAIT" => return self.frame(step, &subject, &rest).await,
             _ => return self.request(step, &subject, first, more).await,
         }
@@ -128,11 +138,16 @@ impl Scenario<'_> {
         json!({"url": url, "setup_token": token.as_deref().map(str::trim)})
     }
 
-    /// Continues with an empty directory and no settings. Metrics appear on first use, so those of
-    /// the old node are kept.
-    async fn replace_node(&mut self) {
+    /// Metrics appear on first use, so they are read before the node stops.
+    async fn stop(&mut self) {
         declared::metrics(&mut self.facts, &self.operator.get("/metrics").await.text());
         self.sockets.clear();
+        self.node.terminate();
+    }
+
+    /// Continues with an empty directory and no settings.
+    async fn replace_node(&mut self) {
+        self.stop().await;
         self.environment.clear();
         self.node = Node::on(|_| {});
         self.operator = operator(&self.node).await;
@@ -190,6 +205,25 @@ impl Scenario<'_> {
             }
         }
         Ok(serde_json::from_slice(&reply.body).unwrap_or_default())
+    }
+
+    /// Signs on at the provider with these claims. The callback must redirect to `page`.
+    async fn sign_on(
+        &mut self,
+        step: &Step,
+        subject: &str,
+        page: &str,
+        claims: &str,
+    ) -> Result<Value, String> {
+        let api = self.api(&step.actor)?;
+        let claims = serde_json::from_str(claims).unwrap();
+        let reply = self.provider.sign_on(&self.provider_key, &api, claims).await;
+        if reply.header("location") != page {
+            return Err(format!("{subject}: redirected to {}", reply.header("location")));
+        }
+
+        response::describe(&mut self.facts, subject, &reply);
+        Ok(json!({"cookies": reply.cookies().pair}))
     }
 
     /// `file` is `FILE TYPE`, optionally followed by other fields: `NAME VALUE ;; NAME VALUE`.
@@ -270,6 +304,9 @@ impl Scenario<'_> {
             "anon" => return Ok(self.node.api()),
             "operator" => return Ok(self.operator.clone()),
             _ => {}
+        }
+        if let Some(Value::String(cookies)) = self.variables.get(&format!("{actor}.cookies")) {
+            return Ok(self.node.api().with("cookie", cookies));
         }
         let token = ["access_token", "token"]
             .iter()

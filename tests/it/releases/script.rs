@@ -14,8 +14,8 @@ pub(super) struct Step {
     pub(super) line: usize,
     /// The positions in [`RELEASES`] of the releases that can run it.
     pub(super) releases: Range<usize>,
-    /// Who acts: a saved response with a token, a socket, `anon`, `operator`, `cli`, `mock` or
-    /// `node`.
+    /// Who acts: a saved response with a token or cookies, a socket, `anon`, `operator`, `cli`,
+    /// `mock` or `node`.
     pub(super) actor: String,
     pub(super) verb: String,
     /// The rest, with its variables.
@@ -34,7 +34,7 @@ impl Step {
         let words = match self.verb.as_str() {
             "RUN" => usize::MAX,
             "GET" | "POST" | "PUT" | "PATCH" | "DELETE" | "AWAIT" | "UPLOAD" | "UPLOAD_PUT" => 2,
-            "WAIT" | "RECEIVED" | "OPEN" => 1,
+            "WAIT" | "RECEIVED" | "OPEN" | "SIGN_ON" => 1,
             _ => return None,
         };
         let head: Vec<&str> = self.rest.split(' ').take(words).collect();
