@@ -30,7 +30,6 @@ const WITH_DRAFT: &str = "one condition covers a kit and its draft, and If-None-
 const BOUND: &str = "gets a link or ticket that ends when the token does";
 const NO_LINKS: &str = "gets no guest link or invitation link";
 const ONLY_ADDS: &str = "cannot replace a stored CV";
-const NO_CLEARING: &str = "cannot clear a stored note or kept answer";
 
 /// All routes.
 pub(crate) fn table() -> Vec<Route> {

@@ -6,7 +6,7 @@ use greenroom_http::router::access::{Audit, Tokens};
 use greenroom_http::router::query::{CURSOR, LIMIT, PAGED, Parameter, STALE, text};
 use greenroom_http::router::{Route, delete, get, patch, post, put};
 
-use super::{NO_BODY, NO_CLEARING};
+use super::NO_BODY;
 use crate::job_ads::{practices, requirements};
 use crate::practice::questions::{detail, job_list, job_role, kept, list, preparation, saved};
 use crate::practice::{
@@ -97,7 +97,7 @@ fn practices() -> Vec<Route> {
             .access(Tokens::Allowed, Audit::None),
         delete("/api/v1/me/job-ads/{id}", Person, job_ads::remove)
             .summary("Delete a job ad")
-            .access(Tokens::Refused, Audit::None),
+            .access(Tokens::Allowed, Audit::None),
         get("/api/v1/me/job-ads/{id}/requirements", Person, requirements::show)
             .summary("List the lines of a job ad that can be asked about"),
         post("/api/v1/me/job-ads/{id}/practices", Person, practices::create)
@@ -227,7 +227,7 @@ fn questions() -> Vec<Route> {
             .access(Tokens::Allowed, Audit::None),
         delete(QUESTION, Person, saved::remove)
             .summary("Delete your own question")
-            .access(Tokens::Refused, Audit::None),
+            .access(Tokens::Allowed, Audit::None),
         get("/api/v1/me/questions/{id}/attempts", Person, detail::attempts)
             .summary("List your attempts at a question")
             .query(&[
@@ -239,14 +239,14 @@ fn questions() -> Vec<Route> {
         put("/api/v1/me/questions/{id}/kept-answer", Person, kept::keep)
             .record(RecordKind::Question)
             .summary("Choose or edit the answer that you keep")
-            .access(Tokens::Limited(NO_CLEARING), Audit::None),
+            .access(Tokens::Allowed, Audit::None),
         get(NOTES, Person, saved::notes)
             .record(RecordKind::CueNotes)
             .summary("Get your cue notes on a question"),
         put(NOTES, Person, saved::set_notes)
             .record(RecordKind::CueNotes)
             .summary("Save your cue notes on a question")
-            .access(Tokens::Limited(NO_CLEARING), Audit::None),
+            .access(Tokens::Allowed, Audit::None),
     ]
 }
 

@@ -1,6 +1,7 @@
 //! The commands that an API token must not send, on the routes that it may use.
 //!
-//! A token adds and edits. It does not clear a person's preparation, or replace an applicant's CV.
+//! A token adds and edits. It does not replace an applicant's CV, or have applications deleted
+//! sooner.
 
 use greenroom_domain::command::{
     AccountCommand, ApplicationCommand, Command, PositionCommand, ProfileCommand,
@@ -9,12 +10,10 @@ use greenroom_domain::command::{
 use greenroom_domain::id::PersonId;
 use greenroom_domain::person::{Role, Session};
 use greenroom_domain::position::Position;
-use greenroom_domain::questions::{KeptAnswer, QuestionChange, QuestionCommand};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
-use super::{Fault, application_retention, candidate_profile, person, position};
-use super::{saved_question, transcript_import};
+use super::{Fault, application_retention, candidate_profile, person, position, transcript_import};
 
 /// Whether a command needs a signed-in person: by its policy, or because of what is stored.
 pub fn forbids(db: &Connection, token: &Session, command: &Command) -> Result<bool, Fault> {
@@ -31,7 +30,6 @@ pub fn forbids(db: &Connection, token: &Session, command: &Command) -> Result<bo
 
 fn destroys(db: &Connection, by: PersonId, command: &Command) -> Result<bool, Fault> {
     Ok(match command {
-        Command::Question(command) => clears_preparation(db, command)?,
         Command::Profile(ProfileCommand::SetCv { person, .. }) => {
             candidate_profile::cv(db, *person)?.is_some()
         }
@@ -49,24 +47,6 @@ fn destroys(db: &Connection, by: PersonId, command: &Command) -> Result<bool, Fa
         Command::TranscriptFile(TranscriptFileCommand::Remove { interview, first_seq }) => {
             let imports = transcript_import::all(db, *interview)?;
             imports.iter().any(|import| import.first_seq == *first_seq && import.by != Some(by))
-        }
-        _ => false,
-    })
-}
-
-fn clears_preparation(db: &Connection, command: &QuestionCommand) -> Result<bool, Fault> {
-    let stored = |question| saved_question::find(db, command.person, question);
-    Ok(match &command.change {
-        QuestionChange::SetNotes { question, notes, .. } => {
-            notes.trim().is_empty() && stored(*question)?.is_some_and(|old| !old.notes.is_empty())
-        }
-        QuestionChange::KeepAnswer { question, job_ad, answer, .. } => {
-            let kept = stored(*question)?.map(|old| old.kept).unwrap_or_default();
-            let old = kept.iter().find(|(job, _)| job == job_ad).map(|(_, old)| old);
-            matches!(
-                (old, answer),
-                (Some(_), None) | (Some(KeptAnswer::Edited(_)), Some(KeptAnswer::Attempt(_)))
-            )
         }
         _ => false,
     })

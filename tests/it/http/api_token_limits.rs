@@ -1,4 +1,4 @@
-//! An API token gets no credential that outlives it, and destroys no data.
+//! An API token gets no credential that outlives it, and destroys no one else's data.
 
 use hyper::Method;
 use serde_json::{Value, json};
@@ -6,17 +6,19 @@ use serde_json::{Value, json};
 use super::api_tokens::token;
 use crate::api::{Api, text};
 use crate::fixtures::{self, id, path};
+use crate::job_ads::AD;
 use crate::org::{PASSWORD, fresh_email, shared, token_of};
 
 const TOKENS: &str = "/api/v1/me/tokens";
 
 /// The DELETE routes that a token may use. They end access, undo a step, or remove one entry of a
-/// list or a draft. Kits, the logo and holds are exceptions that `threats.md` states.
+/// list or a draft. Kits, the logo, holds, and the owner's job ads and questions are exceptions
+/// that `threats.md` states.
 const DELETABLE: &str = "/nodes/{id} /ended-links /link /members/{person} /coach /hand-in
     /invitations/{invitation} /start /shares/{share} /imports/{import} /recording /quotes/{quote}
     /claims/{point} /denials/{point} /dismissals/{conflict} /questions/{question_id} /calendar
     /kits/{id} /kits/{id}/draft /logo /holds/{id} /hand-in/comments/{comment}
-    /extensions/{person} /coach-comments/{id}";
+    /extensions/{person} /coach-comments/{id} /me/job-ads/{id} /me/questions/{id}";
 
 #[tokio::test]
 async fn every_route_treats_a_token_as_it_declares() {
@@ -42,7 +44,7 @@ async fn every_route_treats_a_token_as_it_declares() {
 }
 
 #[tokio::test]
-async fn a_token_edits_preparation_but_does_not_delete_or_clear_it() {
+async fn a_token_edits_clears_and_deletes_its_owners_preparation() {
     let person = shared().await.person("candidate").await;
     let (client, _) = token(&person.api, TOKENS, json!({})).await;
     let saved = client.post("/api/v1/me/questions", json!({"texts": ["Why rye?"]})).await.ok(201);
@@ -65,13 +67,21 @@ async fn a_token_edits_preparation_but_does_not_delete_or_clear_it() {
     upload().await.ok(200);
     client.put("/api/v1/me/context", json!({"cv_text": ""})).await.ok(200);
 
-    for (method, route, body) in [
-        (Method::PUT, notes.as_str(), json!({"text": " ", "revision": noted["revision"]})),
-        (Method::PUT, kept.as_str(), json!({})),
-        (Method::DELETE, question.as_str(), json!({})),
-    ] {
-        client.call(method.clone(), route).json(&body).send().await.refused(403, "access.denied");
-        assert!(person.api.call(method, route).json(&body).send().await.status < 300, "{route}");
+    client.put(&notes, json!({"text": "", "revision": noted["revision"]})).await.ok(200);
+    assert_eq!(person.api.get(&notes).await.ok(200)["text"], "");
+    client.put(&kept, json!({})).await.ok(204);
+    assert_eq!(person.api.get(&question).await.ok(200)["kept"], Value::Null);
+
+    let job_ad = client.post("/api/v1/me/job-ads", json!({"text": AD})).await.ok(201);
+    let job_ad = format!("/api/v1/me/job-ads/{}", id(&job_ad));
+    let stranger = shared().await.person("admin").await;
+    let (strangers_client, _) = token(&stranger.api, TOKENS, json!({})).await;
+    let (reader, _) = token(&person.api, TOKENS, json!({"read_only": true})).await;
+    for route in [&question, &job_ad] {
+        strangers_client.delete(route).await.refused(404, "not_found");
+        reader.delete(route).await.refused(403, "access.denied");
+        client.delete(route).await.ok(204);
+        person.api.get(route).await.refused(404, "not_found");
     }
 }
 

@@ -365,6 +365,20 @@ async fn the_preview_says_that_it_leaves_out_a_position_that_the_admin_applied_f
 }
 
 #[tokio::test]
+async fn an_api_token_sets_a_first_period_only_where_it_deletes_no_application() {
+    let employer = Employer::new().await;
+    let created = employer.org.admin.api.post("/api/v1/me/tokens", json!({"name": "ATS"})).await;
+    let client = employer.org.node.api().bearer(&text(&created.ok(201)["token"]));
+    let plan = json!({"title": "Baker", "retention_days": 1});
+
+    let empty = position(&employer.org.admin, None, &[]).await;
+    client.put(&at(&empty, ""), plan.clone()).await.ok(200);
+
+    employer.apply("mira").await;
+    client.put(&at(&employer.job, ""), plan).await.refused(403, "access.denied");
+}
+
+#[tokio::test]
 async fn an_api_token_cannot_shorten_the_period_that_applies() {
     let employer = Employer::new().await;
     let created = employer.org.admin.api.post("/api/v1/me/tokens", json!({"name": "ATS"})).await;
