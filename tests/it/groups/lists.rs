@@ -71,8 +71,9 @@ async fn doubtful_addresses_are_skipped_until_the_column_is_named() {
         ("Name,Home email,School email", "Npe", "choose_email_column"),
         ("Parent Email", "p", "third_party_column"),
         ("Name,Grandma email", "Np", "third_party_column"),
-        ("Name,Primary Contact Email", "Np", "third_party_column"),
-        ("Name,Home email", "Np", "third_party_column"),
+        ("Student,Guardian,Contact email", "NPp", "third_party_column"),
+        ("Name,Relationship,Contact email", "NRp", "third_party_column"),
+        ("Name,Email,Home email", "N-p", "third_party_column"),
         ("Name,Email 1,Email 2", "Npe", "choose_email_column"),
         ("Name,Email,Email", "Npe", "choose_email_column"),
         ("Namn,E-post vårdnadshavare", "Np", "third_party_column"),
@@ -85,6 +86,22 @@ async fn doubtful_addresses_are_skipped_until_the_column_is_named() {
 
     let body = json!({"text": table("", "Npe"), "columns": ["name", "ignore", "email"]});
     assert_eq!(invite(&class, body).await.1, STUDENTS);
+}
+
+#[tokio::test]
+async fn a_lone_contact_column_is_invited_and_only_the_preview_asks() {
+    let org = shared().await;
+    for heading in ["Contact email", "Primary Contact Email", "Home email", "Kontakt-E-Mail"] {
+        let class = Class::new(org).await;
+        let body = json!({"text": table(&format!("Name,{heading}"), "Ne")});
+        let path = class.group_path("/invitations/preview");
+        let preview = class.coach.api.post(&path, body.clone()).await.ok(200);
+        assert_eq!(preview["list"]["rows"][0]["reason"]["key"], "third_party_column", "{heading}");
+
+        let (response, invited) = invite(&class, body).await;
+        assert_eq!(response["skipped"], json!([]), "{heading}");
+        assert_eq!(invited, STUDENTS, "{heading}");
+    }
 }
 
 #[tokio::test]

@@ -36,8 +36,11 @@ pub(super) struct Mapping {
     pub(super) choice: Option<ColumnChoice>,
     /// The readings of a name that was guessed.
     pub(super) name_choice: Option<ColumnChoice>,
-    /// Why the addresses may be other people's. Such a guess is never emailed.
+    /// Why the addresses may be other people's. Such a guess is not emailed.
     pub(super) owner_doubt: Option<Explanation>,
+    /// The doubt is only that the one email column is headed like "Contact email". A preview asks
+    /// about that, and an invitation accepts it.
+    pub(super) is_doubt_weak: bool,
 }
 
 impl Mapping {
@@ -46,6 +49,7 @@ impl Mapping {
         match purpose {
             ListPurpose::Import => self.owner_doubt = None,
             ListPurpose::InvitationPreview if self.choice.is_some() => self.owner_doubt = None,
+            ListPurpose::Invitation if self.is_doubt_weak => self.owner_doubt = None,
             _ => self.question = None,
         }
         let Some(doubt) = &self.owner_doubt else { return };
@@ -115,6 +119,7 @@ pub(super) fn map(header: Option<&Row>, rows: &[Row]) -> Mapping {
             || rivals[1..].iter().any(|column| is_role(table.heading(*column)));
         if let Some(column) = chosen.filter(|_| is_open) {
             mapping.owner_doubt = Some(table.third_party_doubt(column));
+            mapping.is_doubt_weak = false;
         }
 
         mapping.name_choice = None;
@@ -152,6 +157,9 @@ impl Table<'_> {
         let mut best = with_email(rivals.first());
         best.owner_doubt =
             mapping.owner_doubt.clone().or_else(|| self.owner_doubt(&contacts, &rivals));
+        best.is_doubt_weak = emails.len() == 1
+            && self.headed(Email).len() == 1
+            && rivals.first().is_some_and(|only| contacts.is_only_household(only));
         if rivals.len() > 1 {
             let columns: Vec<usize> = rivals.iter().map(|one| one.index).collect();
             let mut detail = self.first_is_used(&columns, "addresses");

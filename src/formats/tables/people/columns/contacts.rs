@@ -201,6 +201,15 @@ impl<'a> Contacts<'a> {
         }
     }
 
+    /// Whether a heading such as "Contact email" is the only reason for doubt.
+    pub(super) fn is_only_household(&self, email: &EmailColumn) -> bool {
+        email.owner == Owner::Listed
+            && self.may_be_household(email)
+            && !self.has_unknown_owner(email)
+            && !self.follows_relative(email)
+            && !self.follows_relationship(email)
+    }
+
     /// Whether nothing shows that a "Home email" or "Contact email" is the person's own.
     fn may_be_household(&self, email: &EmailColumn) -> bool {
         let heading = self.table.heading(email.index);
