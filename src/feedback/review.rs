@@ -156,7 +156,7 @@ pub struct ReviewedAnswer {
     pub last_attempt: Option<LastAttempt>,
     /// Whether `feedback.next.question` can be asked in this practice.
     pub can_ask_harder: bool,
-    /// Whether the owner can choose its key points, because no kit gives any.
+    /// Whether to offer the owner a choice of key points, because no kit or coach gives any.
     pub can_choose_points: bool,
     /// Null unless its key points were chosen.
     #[schema(required)]

@@ -103,7 +103,6 @@ struct TypedQuestion {
     question: Question,
     chosen: Option<ChosenRubric>,
     latest: Option<StoredAnswer>,
-    is_assigned: bool,
 }
 
 pub(crate) async fn offer(
@@ -144,15 +143,8 @@ pub(crate) async fn choose(
     write: WriteRequest<KeyPointChoice>,
 ) -> Result<Reply<PracticeReview>, ApiError> {
     let (interview, person) = (interview_id(&id)?, write.caller.person()?.id);
-    let TypedQuestion { question, latest, is_assigned, .. } =
-        load(&app, person, interview, &question).await?;
+    let TypedQuestion { question, latest, .. } = load(&app, person, interview, &question).await?;
     let command = async || {
-        if is_assigned {
-            let detail = "your coach sets the key points of an assignment; to use your own, \
-                practise the question by itself";
-            return Err(Refusal::conflict(detail).into());
-        }
-
         let rubric = rubric_of(&app, person, &question.text, question.asks, &write.body).await?;
         let points = &rubric.question;
         let answer = match latest.clone() {
@@ -220,9 +212,7 @@ async fn load(
             let detail = "this question has key points; type it in your own words to choose others";
             return Ok(Err(Refusal::conflict(detail)));
         }
-
-        let is_assigned = query::group::assignment::is_assigned(db, &room, question.id)?;
-        Ok(Ok(TypedQuestion { question, chosen, latest, is_assigned }))
+        Ok(Ok(TypedQuestion { question, chosen, latest }))
     };
     Ok(app.replica.read(read).await??)
 }

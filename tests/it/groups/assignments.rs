@@ -170,7 +170,7 @@ async fn only_a_shared_ad_is_stored_and_it_stays_until_it_is_removed() {
 }
 
 #[tokio::test]
-async fn the_coach_decides_on_key_points_also_in_a_retry() {
+async fn a_practice_and_its_retry_start_with_the_coachs_key_points() {
     let org = shared().await;
     let mut class = Class::new(org).await;
     let member = class.member(org).await;
@@ -183,9 +183,6 @@ async fn the_coach_decides_on_key_points_also_in_a_retry() {
     let body = json!({"title": "Rye", "questions": ["Why rye?"], "key_points": [own("I baked.")]});
     class.assignment = class.assign(body).await.ok(201);
     let practice = class.practise(&member, ANSWER).await;
-    let route = key_points_path(&practice);
-    member.api.get(&route).await.ok(200);
-    member.api.put(&route, own("I spoke.")).await.refused(409, "conflict.state");
     let review = member.api.get(&path(&practice, "/review")).await.ok(200);
     let shown = pick(&review["answers"][0], &["can_choose_points", "points_source"]);
     assert_eq!(shown, json!([false, null]));
@@ -193,11 +190,28 @@ async fn the_coach_decides_on_key_points_also_in_a_retry() {
     revise(&class, json!({"key_points": [own("I milled.")]})).await.ok(200);
     let answer = json!({"interview_id": practice["id"], "answer_id": answer_id(&practice)});
     let retry = start(json!({"style": "coached", "retry": answer})).await;
-    member.api.put(&key_points_path(&retry), own("I spoke.")).await.refused(409, "conflict.state");
 
     assert_eq!(points(&member, &practice).await, ["I baked."]);
     assert_eq!(points(&member, &retry).await, ["I milled."]);
     assert_eq!(points(&member, &start(alone).await).await, ["I spoke."]);
+}
+
+#[tokio::test]
+async fn a_member_replaces_key_points_only_in_their_own_practice() {
+    let org = shared().await;
+    let mut class = Class::new(org).await;
+    let member = class.member(org).await;
+    let classmate = class.member(org).await;
+    let body = json!({"title": "Rye", "questions": ["Why rye?"], "key_points": [own("I baked.")]});
+    class.assignment = class.assign(body).await.ok(201);
+
+    let practice = class.practise(&member, ANSWER).await;
+    let review = member.api.put(&key_points_path(&practice), own("I spoke.")).await.ok(200);
+    assert_eq!(review["answers"][0]["points_source"], "own");
+    assert_eq!(points(&member, &practice).await, ["I spoke."]);
+
+    let other_practice = class.practise(&classmate, ANSWER).await;
+    assert_eq!(points(&classmate, &other_practice).await, ["I baked."]);
 }
 
 #[tokio::test]

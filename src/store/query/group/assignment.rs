@@ -61,7 +61,7 @@ pub fn is_assigned(db: &Connection, room: &Room, question: QuestionId) -> Result
     Ok(Wordings::load(db, assignment)?.position(&asked.text).is_some())
 }
 
-/// Whether a member replaced an assigned question's key points, which earlier releases allowed.
+/// Whether a member replaced an assigned question's key points, which only the API offers.
 pub fn has_replaced_points(
     db: &Connection,
     interview: InterviewId,
