@@ -53,7 +53,12 @@ impl FromRequest<SharedApp> for WriteRequest<ApplicationForm> {
             let texts = format!("{answers}{phone}{}", if *other_positions { "\0" } else { "" });
             let names: String = files.iter().flat_map(|file| [file.name.as_str(), "\0"]).collect();
             let hashes: String = files.iter().map(|file| file.sha256.as_str()).collect();
-            FingerprintInput::of_parts(target, [&names, &texts, &hashes].map(String::as_bytes))
+            let parts = [&names, &texts, &hashes].map(String::as_bytes);
+            let input = FingerprintInput::of_parts(target, parts);
+            match files.as_slice() {
+                [file] => input.or_earlier([target, &file.name, &texts], &file.content),
+                _ => input,
+            }
         }))
     }
 }

@@ -38,7 +38,7 @@ impl<'a> Writer<'a> {
         Box::pin(async move {
             let Some(key) = self.key else { return Ok(None) };
             if let Some((fingerprint, outcome)) = stored_outcome(app, key).await? {
-                return if key.fingerprint(app).await? == fingerprint {
+                return if key.matches(app, &fingerprint).await? {
                     self.finish(app, outcome, true).await.map(Some)
                 } else {
                     Err(mismatch().into())

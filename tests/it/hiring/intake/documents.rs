@@ -3,14 +3,16 @@
 use greenroom_domain::limit::APPLICATION_BYTES_MAX;
 use rusqlite::Connection;
 use serde_json::{Value, json};
+use sha2::{Digest, Sha256};
 
 use super::applying::{CONFIRM, Site};
-use super::{file_form, files_form, found};
+use super::{file_form, files_form, form, found};
 use crate::api::{Api, Call, text};
 use crate::cluster::Cluster;
 use crate::deadline::{until, until_idle};
 use crate::hiring::candidate_page::{column, enter, page, put_file};
 use crate::hiring::leaks::unpacked;
+use crate::hiring::mail::age;
 use crate::hiring::{appoint, at, position};
 use crate::operations::stored_files;
 use crate::org::Org;
@@ -33,6 +35,49 @@ async fn twice(key: &str, call: impl Fn() -> Call) -> Value {
     let first = call().key(key).send().await.ok(200);
     assert!(call().key(key).send().await.is_replayed());
     first
+}
+
+/// Gives a key the fingerprint that 0.4.0 stored: over the request's line, two texts and the file.
+fn store_as_earlier_release(org: &mut Org, key: &str, parts: [&str; 4]) {
+    let digest = Sha256::digest(parts.join("\0"));
+    let fingerprint: String = digest.iter().map(|byte| format!("{byte:02x}")).collect();
+    age(org, &format!("UPDATE once SET fingerprint = '{fingerprint}' WHERE key = '{key}'"));
+}
+
+#[tokio::test]
+async fn an_upload_that_an_earlier_release_stored_is_replayed() {
+    let mut site = Site::new().await;
+    site.publish(json!({"enabled": true})).await.ok(200);
+    let token = site.link("mira@example.org").await;
+    let apply = |org: &Org, cv: &str| {
+        let fields = [("token", token.as_str()), ("answers", "[]")];
+        form(&org.node.api(), CONFIRM, &fields, cv).key("apply").send()
+    };
+    apply(&site.org, "Baker").await.ok(201);
+
+    let route = page(&site.newest_id().await, "/cv");
+    let replace = |org: &Org, cv: &str| {
+        let head = "Content-Disposition: form-data; name=\"file\"; filename=\"cv.txt\"";
+        let body = format!("--b\r\n{head}\r\nContent-Type: text/plain\r\n\r\n{cv}\r\n--b--\r\n");
+        let call = org.admin.api.call(hyper::Method::PUT, &route).key("replace");
+        call.text("multipart/form-data; boundary=b", body).send()
+    };
+    // Large enough to be read back from the disk in several parts.
+    let long_cv = "Baked rye bread at night.\n".repeat(12_000);
+    replace(&site.org, &long_cv).await.ok(200);
+
+    let org = &mut site.org;
+    store_as_earlier_release(org, "apply", [&format!("POST {CONFIRM}"), "cv.txt", "[]", "Baker"]);
+    let target = format!("PUT {route}");
+    store_as_earlier_release(org, "replace", [&target, "cv.txt", "text/plain", &long_cv]);
+
+    for (retry, status) in [(apply(org, "Baker").await, 201), (replace(org, &long_cv).await, 200)] {
+        retry.ok(status);
+        assert!(retry.is_replayed());
+    }
+    for other in [apply(org, "Miller").await, replace(org, "Miller").await] {
+        assert_eq!(other.json()["code"], "idempotency.mismatch");
+    }
 }
 
 #[tokio::test]
