@@ -204,15 +204,25 @@ fn kit_schema() -> Value {
     let texts = json!({"type": "array", "items": {"type": "string"}});
     let kinds: Vec<Option<QuestionType>> =
         QuestionType::ALL.into_iter().map(Some).chain([None]).collect();
+    let description = "A PUT keeps the stored value of an omitted field if that field is newer \
+        than all in the request. From oldest to newest: (1) `practice`, `probes`, `minutes`, \
+        `asks`; (2) `follow_ups`, `example`, `reference`, `red_flags`; (3) `code`. A field in any \
+        question counts for the whole kit. To clear a field, send it as `false`, `[]`, `{}` or \
+        `null`, according to its type. To replace the whole kit, send `essential` with every \
+        question.";
+    let practice = "Whether candidates may see it and practise with it. A new kit without it is \
+        private. A PUT without it can keep the stored value, so send `false` to turn it off";
+    let red_flags = "A PUT without it can keep the stored ones, so send `[]` to remove the last";
+
     json!({
         "type": "object",
+        "description": description,
         "required": ["competencies", "questions"],
         "properties": {
             "built_in": {"type": "boolean", "description": "Ignored in requests"},
             "id": text, "version": {"type": "integer", "minimum": 0}, "title": text, "role": text,
             "description": text,
-            "practice": {"type": "boolean", "default": false,
-                "description": "Whether candidates may see it and practise with it"},
+            "practice": {"type": "boolean", "description": practice},
             "competencies": {"type": "array", "items": {
                 "type": "object",
                 "required": ["id", "name", "about", "anchors"],
@@ -227,7 +237,8 @@ fn kit_schema() -> Value {
                         "type": "object", "description": "Starter code by language",
                         "additionalProperties": {"$ref": "#/components/schemas/CodeTemplate"},
                     },
-                    "follow_ups": texts, "red_flags": texts,
+                    "follow_ups": texts,
+                    "red_flags": {"type": "array", "items": text, "description": red_flags},
                     "essential": {"type": ["array", "null"], "items": text, "description":
                         "The texts of the essential key points. If absent, a PUT keeps the marks"},
                     "example": {"type": ["string", "null"]},

@@ -3,6 +3,7 @@
 
 use serde_json::json;
 
+use crate::api::text;
 use crate::cluster::Cluster;
 use crate::deadline::until;
 use crate::hiring::{at, kit, position, publish};
@@ -77,6 +78,32 @@ async fn a_kit_keeps_the_fields_that_are_newer_than_all_in_the_request() {
         let value = &cleared["questions"][0][field];
         assert!(value.is_null() || *value == json!([]), "{field}: {value}");
     }
+}
+
+#[tokio::test]
+async fn openapi_says_how_to_clear_the_fields_that_a_kit_keeps() {
+    let api = shared().await.person("manager").await.api;
+    let document = api.get("/api/openapi.json").await.ok(200);
+    let fields = &document["components"]["schemas"]["Kit"]["properties"];
+    let red_flags = &fields["questions"]["items"]["properties"]["red_flags"];
+    assert_eq!(fields["practice"].get("default"), None);
+    assert!(text(&fields["practice"]["description"]).contains("send `false`"));
+    assert!(text(&red_flags["description"]).contains("send `[]`"));
+
+    let plain = kit(&["care"]);
+    let mut body = plain.clone();
+    body["practice"] = json!(true);
+    body["questions"][0]["red_flags"] = json!(["Guesses"]);
+    let path = format!("/api/v1/kits/{}", publish(&api, body.clone()).await);
+    let kept = api.put(&path, plain).await.ok(200);
+    assert_eq!(kept["practice"], true);
+    assert_eq!(kept["questions"][0]["red_flags"], json!(["Guesses"]));
+
+    body["practice"] = json!(false);
+    body["questions"][0]["red_flags"] = json!([]);
+    let cleared = api.put(&path, body).await.ok(200);
+    assert_ne!(cleared["practice"], true);
+    assert!(cleared["questions"][0]["red_flags"][0].is_null());
 }
 
 #[tokio::test]
