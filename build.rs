@@ -147,7 +147,7 @@ fn npm(web: &Path, arguments: &[&str]) -> Result<(), String> {
         .args(arguments)
         .current_dir(web)
         .output()
-        .map_err(|error| format!("npm does not start: {error}"))?;
+        .map_err(|error| format!("npm, which comes with Node, does not start: {error}"))?;
     if output.status.success() {
         return Ok(());
     }

@@ -23,15 +23,11 @@ pub(crate) fn other() -> Option<PathBuf> {
     Some(Path::new(env!("CARGO_WORKSPACE_DIR")).join(path))
 }
 
-/// Cargo builds a binary only for the tests of its own package.
+/// Cargo builds a binary only for the tests of its own package. This is always the quick build,
+/// because Cargo does not tell a test its profile.
 fn build() -> PathBuf {
-    // This program is PROFILE/deps/NAME.
-    let program = std::env::current_exe().unwrap();
-    let folder = program.iter().nth_back(2).unwrap().to_str().unwrap();
-    let profile = if folder == "debug" { "dev" } else { folder };
-
     let mut cargo = Command::new(env!("CARGO"));
-    cargo.args(["build", "--bin", "greenroom", "--profile", profile]);
+    cargo.args(["build", "--bin", "greenroom"]);
     cargo.args(["--quiet", "--message-format", "json-render-diagnostics"]);
     cargo.current_dir(env!("CARGO_WORKSPACE_DIR")).stderr(Stdio::inherit());
     // Cargo set these for the test. Build scripts that watch them would run again.
