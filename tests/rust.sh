@@ -1,6 +1,10 @@
 #!/usr/bin/env bash
-# Runs the Rust tests for tests/all.sh, and passes its arguments to each test program. Appends each
-# test's result and time to the file TEST_RESULTS.
+# Runs a group of the Rust tests, and appends each test's result and time to the file TEST_RESULTS.
+#
+#   rust.sh first            all but those in tests/nightly.txt
+#   rust.sh second           those in tests/nightly.txt
+#   rust.sh default          the first tier without those in tests/slow.txt
+#   rust.sh GROUP NAME...    only the tests with exactly these names
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -31,5 +35,31 @@ move_times_to_results() {
   done 3>>"${TEST_RESULTS:-/dev/null}"
 }
 
-cargo test --config "$runner" --tests --no-fail-fast -- \
-  -Z unstable-options --report-time --show-output "$@" | keep_only_skips | move_times_to_results
+# Passes its arguments to each test program.
+run_tests() {
+  cargo test --config "$runner" --tests --no-fail-fast -- \
+    -Z unstable-options --report-time --show-output "$@" | keep_only_skips | move_times_to_results
+}
+
+# A filter and --skip match a name in the same way, so each test is in exactly one tier.
+mapfile -t nightly < <(grep '^[^#]' tests/nightly.txt)
+mapfile -t slow < <(grep '^[^#]' tests/slow.txt)
+
+if [ $# -gt 1 ]; then
+  run_tests "${@:2}" --exact
+  exit
+fi
+case ${1:-} in
+  default) run_tests "${nightly[@]/#/--skip=}" "${slow[@]/#/--skip=}" ;;
+  second) run_tests "${nightly[@]}" ;;
+  first)
+    # Beside other tests, its parser may not get enough CPU time within the product's time limit.
+    alone=a_very_wide_list_is_imported_in_bounded_memory
+    others_status=0 alone_status=0
+    run_tests "${nightly[@]/#/--skip=}" "--skip=$alone" || others_status=$?
+    run_tests "$alone" || alone_status=$?
+    # The status of a killed run is the higher one.
+    exit "$((others_status > alone_status ? others_status : alone_status))"
+    ;;
+  *) echo "error: name a group: default, first or second" >&2 && exit 2 ;;
+esac

@@ -40,18 +40,21 @@ wanted() {
   return 1
 }
 
-# Results of an earlier run say nothing about this one.
-clear_logs() {
-  rm -rf "$logs"
+# The logs of earlier steps stay until `forget_run`, so that a resumed run has them all.
+clear_results() {
   mkdir -p "$logs"
-  touch "$logs/results" "$logs/left-out"
+  : >"$logs/results"
+  : >"$logs/left-out"
 }
 
 leave_out() { echo "$*" >>"$logs/left-out"; }
 
+# lacks_tool EXIT_CODE LOG
+lacks_tool() { [ "$1" = "$SKIPPED" ] || grep -qE "$MISSING_TOOL" "$2"; }
+
 # result_of EXIT_CODE LOG
 result_of() {
-  if [ -n "$strict" ] && { [ "$1" = "$SKIPPED" ] || grep -qE "$MISSING_TOOL" "$2"; }; then
+  if [ -n "$strict" ] && lacks_tool "$@"; then
     echo "error: this run must not skip a step, or a check that only lacks a tool" >>"$2"
     echo FAIL
     return
@@ -63,25 +66,44 @@ result_of() {
   esac
 }
 
+# ran_every_test EXIT_CODE LOG: whether a failed step has a result for each of its tests. Cargo
+# reports failed tests with 101. Other codes mean that the step was interrupted.
+ran_every_test() {
+  if [ -n "$strict" ] && lacks_tool "$@"; then return 1; fi
+  [[ $1 == 1 || $1 == 101 ]] && ! grep -qF "process didn't exit successfully" "$2"
+}
+
 # Runs the selected ones of these steps in order and records their results. Never call it in a
 # condition: bash would then ignore `set -e` inside the steps.
 in_order() {
-  local step started result
+  local step log started status result cpu TIMEFORMAT='%0U + %0S'
   local -x TEST_RESULTS
   for step in "$@"; do
     wanted "$step" || continue
     printf '\n== %s (%ss)\n' "$step" "$SECONDS"
     started=$SECONDS
-    touch "$logs/$step.tests"
+    log=$logs/$step.log
+    : >"$logs/$step.tests"
     TEST_RESULTS=$(realpath "$logs/$step.tests")
 
     set +e
-    (set -e && "step_${step//-/_}") 2>&1 </dev/null | tee "$logs/$step.log"
-    result=$(result_of "${PIPESTATUS[0]}" "$logs/$step.log")
+    {
+      time (set -e && "step_${step//-/_}") 2>&1 </dev/null | tee "$log"
+      status=${PIPESTATUS[0]}
+    } 2>"$logs/$step.cpu"
     set -e
+    result=$(result_of "$status" "$log")
+    cpu=$(($(grep -E '^[0-9]+ \+ [0-9]+$' "$logs/$step.cpu")))
 
-    update_pending "$step" "$result" "$TEST_RESULTS" "$logs/$step.log"
-    printf '%-7s %-19s %5s s\n' "$result" "$step" "$((SECONDS - started))" >>"$logs/results"
+    if [ "$result" != FAIL ]; then
+      record_pass "$step"
+    elif ran_every_test "$status" "$log"; then
+      record_failed_tests "$step" "$TEST_RESULTS"
+    fi
+    printf '%-7s %-19s %5s s %6s s CPU\n' "$result" "$step" "$((SECONDS - started))" "$cpu" \
+      >>"$logs/results"
+    # The output of a step that runs beside another is printed only when both have ended.
+    if [ "$result" = FAIL ]; then echo "$step failed; see $log" >&2; fi
   done
 }
 
@@ -120,6 +142,7 @@ finish() {
   print_slowest_tests
 
   mapfile -t failed < <(awk '$1 == "FAIL" { print $2 }' "$logs/results")
+  list_other_revisions >>"$logs/left-out"
   { grep -aHE "$SKIP_LINE" "$logs"/*.log || true; } |
     sed -E "s,^$logs/,,; s/\\.log: *(skipped:|﹣)/:/" | sort -u >>"$logs/left-out"
   if [ -s "$logs/left-out" ]; then printf '\n== Left out\n' && cat "$logs/left-out"; fi
@@ -130,10 +153,17 @@ finish() {
     { grep -a -A "$FAILURE_LINES" -m 1 -E '^(failures:|✖ failing tests:)$' "$logs/$step.log" ||
       tail -n "$FAILURE_LINES" "$logs/$step.log"; } | sed -E '/^ +[0-9]+: \S/d' | cut -c 1-240
   done
-  printf '\n== Results (%ss)\n' "$SECONDS"
+  printf '\n== Results\n'
   cat "$logs/results"
-  if [ "${#failed[@]}" = 0 ]; then echo "No check failed" && return; fi
+  awk -v wall="$SECONDS" '{ cpu += $5 } END { printf "%-27s %5d s %6d s CPU\n", "total", wall, cpu }' \
+    "$logs/results"
 
-  if [ -n "$pending" ]; then echo "To run only what has not passed: bash $0 --failed"; fi
-  fail "failed with TEST_SEED=$TEST_SEED: ${failed[*]}; the output is in $logs"
+  if [ "${#failed[@]}" -gt 0 ]; then
+    if [ -n "$pending" ]; then echo "To run only what has not passed: bash $0 --failed"; fi
+    fail "failed with TEST_SEED=$TEST_SEED: ${failed[*]}; the output is in $logs"
+  elif [ -n "$(list_other_revisions)" ]; then
+    echo "No check failed, but the results under 'Left out' are from other code. A new run tests this code"
+  else
+    echo "No check failed"
+  fi
 }

@@ -2,9 +2,9 @@
 # Runs the browser tests, one file per core.
 #
 #   run.sh                    all of them
-#   run.sh journeys           the main path of each audience
-#   run.sh browser            the journeys, and all others that can share the machine
-#   run.sh realtime           those that play sound or run code against a time limit, one at a time
+#   run.sh first              the first tier: every file that the second does not list
+#   run.sh second             the second tier
+#   run.sh journeys           the main path of each audience, which is part of the first tier
 #   run.sh GROUP FILE...      only these files
 #
 # With TEST_RESULTS set, each file appends a line there: ok or FAIL, seconds and name, between tabs.
@@ -16,24 +16,26 @@ cd "$(dirname "$0")" || exit
 # Long files start first, so that no core is idle at the end.
 JOURNEYS=(journey hiring.self-service groups-coach review-applicants groups-member hiring.scorecard
   consent privacy shell visit)
-LONG=(hiring hiring.pseudo-language pseudo-language hiring.week proxy room rounds languages
-  hiring.pipeline demo start review transcript firefox)
+LONG=(hiring hiring.week room rounds languages hiring.pipeline demo start review transcript)
+# These play sound or run code against a time limit, so they run one at a time.
 REALTIME=(speech coding call speech.room runner)
+SECOND_TIER=(hiring.pseudo-language pseudo-language proxy firefox ldap "${REALTIME[@]}")
 
-is_realtime() { [[ " ${REALTIME[*]} " == *" ${1%.test.mjs} "* ]]; }
+# is_among FILE NAME...
+is_among() { [[ " ${*:2} " == *" ${1%.test.mjs} "* ]]; }
 
 files_of() {
   local file
   case $1 in
     journeys) printf '%s.test.mjs\n' "${JOURNEYS[@]}" ;;
-    realtime) printf '%s.test.mjs\n' "${REALTIME[@]}" ;;
-    browser)
+    second) printf '%s.test.mjs\n' "${SECOND_TIER[@]}" ;;
+    first)
       for file in "${LONG[@]/%/.test.mjs}" "${JOURNEYS[@]/%/.test.mjs}" *.test.mjs; do
-        is_realtime "$file" || echo "$file"
+        is_among "$file" "${SECOND_TIER[@]}" || echo "$file"
       done | awk '!seen[$0]++'
       ;;
-    all) files_of browser && files_of realtime ;;
-    *) echo "error: unknown group '$1'; choose from: journeys browser realtime" >&2 && return 1 ;;
+    all) files_of first && files_of second ;;
+    *) echo "error: unknown group '$1'; choose from: first second journeys" >&2 && return 1 ;;
   esac
 }
 
@@ -43,6 +45,10 @@ run_file() {
   # `node --test` would start a second process for the file.
   timeout --foreground --verbose --kill-after=10 20m \
     node --min-semi-space-size=16 --test-reporter=spec "$1" >"$scratch/$1" 2>&1 || result=FAIL
+  if ! grep -aq 'ℹ tests [1-9]' "$scratch/$1"; then
+    result=FAIL
+    echo "error: this file reported no tests" >>"$scratch/$1"
+  fi
 
   {
     flock 9
@@ -65,7 +71,7 @@ if [ $# -gt 1 ]; then files=$(basename -a "${@:2}"); fi
 alone=()
 together=()
 for file in $files; do
-  if is_realtime "$file"; then alone+=("$file"); else together+=("$file"); fi
+  if is_among "$file" "${REALTIME[@]}"; then alone+=("$file"); else together+=("$file"); fi
 done
 
 scratch=$(mktemp -d) || exit
@@ -74,7 +80,12 @@ trap 'rm -rf "$scratch"' EXIT
 export scratch AXE_CHECKED=$scratch/axe-checked NODE_COMPILE_CACHE=$scratch/compiled
 export -f run_file
 
-status=0
-run_files "$(nproc)" "${together[@]}" || status=1
-run_files 1 "${alone[@]}" || status=1
-[ "$status" = 0 ]
+run_files "$(nproc)" "${together[@]}"
+together_status=$?
+run_files 1 "${alone[@]}"
+# xargs exits with 123 if it has run every file and some failed.
+case "$together_status $?" in
+  "0 0") ;;
+  "0 123" | "123 0" | "123 123") exit 1 ;;
+  *) exit 2 ;;
+esac

@@ -6,8 +6,6 @@ const THRESHOLDS = fileURLToPath(new URL('./thresholds.json', import.meta.url));
 export const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 export const OUT = `${ROOT}target/gates/`;
 
-export const isDebugBuild = () => /\/debug\//.test(process.env.GREENROOM_BIN ?? '');
-
 const BOUNDS = {
   most: [(value, bound) => value <= bound, 'at most'],
   least: [(value, bound) => value >= bound, 'at least'],
@@ -54,12 +52,6 @@ export class Gate {
     console.log(`skipped: ${suite}.${id}, because ${why}`);
   }
 
-  // A ratio of wall-clock times. Only an optimised build is judged by it.
-  timing(suite, id, value, what) {
-    if (!isDebugBuild()) return this.measure(suite, id, value, what);
-    this.skip(suite, id, `a debug build is not judged by time (it measured ${shown(value)})`);
-  }
-
   add(measure) {
     this.measures.push(measure);
     const { suite, id, value, bound, ok, what } = measure;
@@ -86,12 +78,12 @@ export class Gate {
     const { measures } = this;
     const at = new Date().toISOString();
     const all = { asked, at, seconds, passed: failed.length === 0, measures };
-    writeFileSync(`${OUT}report.json`, `${JSON.stringify(all, null, 1)}\n`);
-    writeFileSync(`${OUT}report.md`, inWords(all, failed));
+    writeFileSync(`${OUT}${asked}.json`, `${JSON.stringify(all, null, 1)}\n`);
+    writeFileSync(`${OUT}${asked}.md`, inWords(all, failed));
     // What was only told, or could not be measured, has passed nothing.
     const held = measures.filter(({ ok, bound }) => ok && bound !== null);
     console.log(`${held.length} passed, ${failed.length} failed, ${seconds} s`);
-    console.log('The report: target/gates/report.md');
+    console.log(`The report: target/gates/${asked}.md`);
     return failed.length === 0;
   }
 }

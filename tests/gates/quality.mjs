@@ -1,5 +1,5 @@
-// Quality: every other suite, and what belongs to none of them: whether what the engine says is
-// true, whether everybody can use the pages, what strangers get, and how large the whole thing is.
+// Quality: the personas, the accuracy of the feedback, the security cases and the size of a page.
+// Sizes: the size of an optimised build and its packages.
 import { execFile } from 'node:child_process';
 import { readFileSync, readdirSync, statSync } from 'node:fs';
 import { get } from 'node:http';
@@ -7,12 +7,9 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { brotliDecompressSync, gunzipSync } from 'node:zlib';
 import { behaviour } from './behaviour.mjs';
-import { isDebugBuild, OUT, ROOT } from './gate.mjs';
-import { keep, pages } from './promises.mjs';
+import { OUT, ROOT } from './gate.mjs';
 import { LANGUAGES } from '../browser/messages.mjs';
 import { Site } from './site.mjs';
-import { soak } from './soak.mjs';
-import { stress } from './stress.mjs';
 
 const run = promisify(execFile);
 const SECURITY = join(ROOT, 'tests/security');
@@ -190,31 +187,21 @@ const megabytes = (file) => statSync(file).size / 1e6;
 
 export function sizes(gate, { packages }) {
   const binary = process.env.GREENROOM_BIN;
-  if (isDebugBuild()) {
-    gate.skip('quality', 'binary_megabytes', 'a debug build is no size that anybody installs');
-  } else {
-    gate.measure('quality', 'binary_megabytes', megabytes(binary), 'megabytes of the program');
-  }
+  gate.measure('sizes', 'binary_megabytes', megabytes(binary), 'megabytes of the program');
   if (!packages) {
-    gate.skip('quality', 'package_megabytes', 'no packages were named with --packages');
+    gate.skip('sizes', 'package_megabytes', 'no packages were named with --packages');
     return;
   }
   const found = readdirSync(packages).filter((name) => PACKAGES.test(name));
   const each = found.map((name) => megabytes(join(packages, name)));
   const largest = each.length > 0 ? Math.max(...each) : null;
   const what = `megabytes of the largest of ${found.join(', ') || 'no packages'}`;
-  gate.measure('quality', 'package_megabytes', largest, what);
+  gate.measure('sizes', 'package_megabytes', largest, what);
 }
 
-export async function quality(gate, options) {
-  // What drives a node of its own comes one after the other: ratios need a machine to themselves.
+export async function quality(gate) {
   await behaviour(gate);
-  await stress(gate);
-  await keep(gate, ['rooms', 'security', 'drift'], options);
-  await pages(gate, options);
   await truth(gate);
   await cases(gate);
   await firstPage(gate);
-  sizes(gate, options);
-  await soak(gate, options);
 }

@@ -3,21 +3,19 @@ import { existsSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { behaviour } from './behaviour.mjs';
 import { Gate } from './gate.mjs';
-import { rooms } from './promises.mjs';
 import { quality, sizes } from './quality.mjs';
 import { soak } from './soak.mjs';
 import { stress } from './stress.mjs';
 
-const SUITES = { behaviour, stress, rooms, quality, soak, sizes };
+const SUITES = { behaviour, stress, quality, soak, sizes };
 // Whose thresholds have to be measured by whom.
-const COVERS = { quality: ['behaviour', 'stress', 'truth', 'quality', 'soak', 'known'] };
+const COVERS = { quality: ['behaviour', 'truth', 'quality', 'known'] };
 const USAGE = `usage: bash tests/gates/run.sh ${Object.keys(SUITES).join('|')} [--minutes N]
-    [--tested] [--packages FOLDER]`;
+    [--packages FOLDER]`;
 
 function asked() {
   const options = {
     minutes: { type: 'string', default: '3' },
-    tested: { type: 'boolean', default: false },
     packages: { type: 'string' },
   };
   try {

@@ -1,15 +1,15 @@
 #!/usr/bin/env bash
-# Gates: what has to hold before a change lands, measured on the built binary as people use it.
+# Measures the built binary, and compares the results with thresholds.json.
 #
-#   bash tests/gates/run.sh behaviour    eight people practise, and are told what they must be told
+#   bash tests/gates/run.sh behaviour    eight personas practise, and get the expected feedback
+#   bash tests/gates/run.sh quality      the same, with accuracy, security cases and page size
+#
+# These are for an optimised build, named in GREENROOM_BIN:
 #   bash tests/gates/run.sh stress       many at once, a flood, broken connections, kill -9
-#   bash tests/gates/run.sh rooms        what rooms promise, by the tests that hold it
 #   bash tests/gates/run.sh soak         some minutes at a stated load (--minutes N)
-#   bash tests/gates/run.sh sizes        how large an optimised build and its packages are
-#   bash tests/gates/run.sh quality      all of them, with truth, drift, pages, security and sizes
+#   bash tests/gates/run.sh sizes        the binary and, with --packages FOLDER, the packages
 #
-# --tested takes the results of tests from the logs that tests/all.sh has just written; --packages
-# FOLDER measures packages too. The bounds are in thresholds.json, the report in target/gates.
+# Each suite writes its report to target/gates.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 binary="${GREENROOM_BIN:-$PWD/target/debug/greenroom}"

@@ -1,6 +1,6 @@
 // Stress: many people practise at once, one floods, connections break, and the node is killed in
 // the middle. What is counted must be exact; what takes time is held against a control in the same
-// run.
+// run. The bounds of those ratios are for an optimised build.
 import { Gone, Socket } from './socket.mjs';
 import { Site, pause } from './site.mjs';
 
@@ -49,7 +49,7 @@ async function crowd(gate, people) {
   const together = await seconds(() => Promise.all(people.map(practise)));
   const ratio = together / (people.length * median(alone));
   const what = `${people.length} practices at once, against as many one after the other`;
-  gate.timing('stress', 'crowd', ratio, what);
+  gate.measure('stress', 'crowd', ratio, what);
 }
 
 // Sends far more than anybody types until it is told to stop, on a new connection when one is
@@ -93,7 +93,7 @@ async function flood(gate, [quiet, loud]) {
   const after = await talk(TALKS / 3);
   socket.drop();
   const ratio = median(beside) / median([...before, ...after]);
-  gate.timing('stress', 'flood', ratio, 'wait for an acknowledgement beside a flood, and without');
+  gate.measure('stress', 'flood', ratio, 'wait for an acknowledgement beside a flood, and without');
   // Whoever still sends when the other side closes may lose its last words, the code with them.
   const lost = closes.filter((code) => code === null).length;
   const sent_away = closes.length > 0 && closes.every((code) => code === null || code === 4429);

@@ -1,6 +1,8 @@
-"""tests/all.sh reports missing prerequisites together, and no failed or skipped step is lost."""
+"""Missing prerequisites are reported together, and no failed or skipped step is lost."""
 
+import os
 import shutil
+import signal
 import subprocess
 import tempfile
 import unittest
@@ -14,26 +16,39 @@ logs=$1 strict=$2 selected=("${@:3}")
 step_good() { true; }
 step_bad() { echo "the cause"; false; true; }
 step_toolless() { echo "skipped: pebble is not installed"; }
+step_busy() { python3 -c "import time
+while time.process_time() < 2: sum(range(10**5))"; }
 step_empty() { return 77; }
-clear_logs
-side_by_side toolless empty "bad good"
+clear_results
+side_by_side toolless empty busy "bad good"
 finish
 """
 RERUN = r"""set -euo pipefail
 . tests/prerequisites.sh
 . tests/steps.sh
-logs=$1/logs pending=$1/pending broken=$2
+logs=$1/logs pending=$1/pending broken=$2 revision=$3 strict=yes
 step_lint() { [ "$broken" != lint ]; }
 step_unit() {
   echo "unit repeats: [$(failed_tests unit)]"
   [ -n "$broken" ] || return 0
-  [ "$broken" != crash ] || echo "process didn't exit successfully: it (signal: 6)"
   printf 'FAIL\t9.5\tquick\nok\t12.1\tslow\n' >>"$TEST_RESULTS"
+  case $broken in
+    crash) echo "process didn't exit successfully: it (signal: 6)" ;;
+    toolless) echo "skipped: pebble is not installed" ;;
+    step-killed) kill -KILL "$BASHPID" ;;
+    run-killed) kill -KILL $$ "$BASHPID" ;;
+    interrupted) kill -INT -- -$$ ;;
+  esac
   false
 }
-[ -d "$pending" ] || expect_steps lint unit
-mapfile -t selected < <(pending_steps)
-clear_logs
+if [ -d "$pending" ]; then
+  resume
+else
+  selected=(lint unit)
+  expect_steps lint unit
+  save_options
+fi
+clear_results
 in_order lint
 stop_if_failed lint
 in_order unit
@@ -41,9 +56,16 @@ finish
 """
 
 
+def allow_interrupts():
+    """A process group of its own to interrupt. A background job would inherit an ignored SIGINT."""
+    os.setsid()
+    signal.signal(signal.SIGINT, signal.SIG_DFL)
+
+
 def bash(*arguments, env=None):
     command = [shutil.which("bash"), *arguments]
-    done = subprocess.run(command, cwd=ROOT, env=env, input="", capture_output=True, text=True)
+    options = {"cwd": ROOT, "env": env, "input": "", "preexec_fn": allow_interrupts}
+    done = subprocess.run(command, capture_output=True, text=True, **options)
     return done.returncode, done.stdout + done.stderr
 
 
@@ -65,9 +87,17 @@ def steps(*names, strict=""):
         return bash("-c", STEPS, "steps", f"{folder}/logs", strict, *names)
 
 
+def runs(*faults, revisions=None):
+    """One run for each fault, each resuming the last. Returns their statuses and outputs."""
+    with tempfile.TemporaryDirectory() as folder:
+        pairs = zip(faults, revisions or ["c0ffee"] * len(faults), strict=True)
+        done = [bash("-c", RERUN, "all", folder, *pair) for pair in pairs]
+    return zip(*done, strict=True)
+
+
 class Prerequisites(unittest.TestCase):
     def test_all_that_is_missing_is_named_with_its_command(self):
-        status, output = on_bare_machine("--full", node="v18.19.0", python3="", sudo="")
+        status, output = on_bare_machine("--ci", node="v18.19.0", python3="", sudo="")
         self.assertEqual(status, 1, output)
         for text in ("rustup", "v18.19.0", "sudo apt-get install python3", "root or sudo"):
             self.assertIn(text, output)
@@ -92,9 +122,7 @@ class Results(unittest.TestCase):
         self.assertRegex(output, r"the cause\n\n== Results.*\nFAIL +bad .*\nok +good ")
 
     def test_a_rerun_has_what_failed_and_what_was_not_reached(self):
-        with tempfile.TemporaryDirectory() as folder:
-            runs = [bash("-c", RERUN, "all", folder, broken) for broken in ("lint", "unit", "", "")]
-        statuses, outputs = zip(*runs, strict=True)
+        statuses, outputs = runs("lint", "unit", "", "")
 
         self.assertEqual(statuses, (1, 1, 0, 0), outputs)
         self.assertNotIn("== unit", outputs[0])
@@ -104,10 +132,26 @@ class Results(unittest.TestCase):
         self.assertNotIn("== lint", outputs[2])
         self.assertNotIn("== unit", outputs[3])
 
-    def test_a_crash_makes_the_rerun_repeat_its_whole_step(self):
-        with tempfile.TemporaryDirectory() as folder:
-            bash("-c", RERUN, "all", folder, "crash")
-            self.assertIn("unit repeats: []", bash("-c", RERUN, "all", folder, "")[1])
+    def test_a_step_that_did_not_run_every_test_is_repeated_whole(self):
+        for fault in ("crash", "toolless", "step-killed", "run-killed", "interrupted"):
+            statuses, outputs = runs(fault, "")
+            self.assertNotEqual(statuses[0], 0, fault)
+            self.assertIn("unit repeats: []", outputs[1], fault)
+            self.assertNotIn("== lint", outputs[1], fault)
+            self.assertTrue(outputs[1].endswith("No check failed\n"), outputs[1])
+
+    def test_results_from_another_commit_are_named(self):
+        _, outputs = runs("unit", "", "", revisions=("old", "new", "newer"))
+        for step in ("lint", "unit"):
+            self.assertIn(f"{step}: has results from old, and this is new\n", outputs[1])
+        self.assertIn("from other code", outputs[1].splitlines()[-1])
+        self.assertIn("unit: has results from new old, and this is newer\n", outputs[2])
+
+    def test_a_step_gets_the_cpu_time_of_its_own_processes(self):
+        _, output = steps("busy", "good")
+        self.assertRegex(output, r"ok +busy +\d+ s +[1-9] s CPU\n")
+        self.assertRegex(output, r"ok +good +\d+ s +0 s CPU\n")
+        self.assertRegex(output, r"total +\d+ s +[1-9] s CPU\n")
 
     def test_skips_are_listed_and_fail_only_a_strict_run(self):
         status, output = steps("toolless", "empty")

@@ -1,4 +1,4 @@
-"""Every test or packaging script is reached from a workflow, and tests/slow.txt names real tests.
+"""Every test or packaging script is reached from a workflow.
 
 A script is reached if a reached file names or imports it outside a comment.
 """
@@ -100,11 +100,3 @@ class Scripts(unittest.TestCase):
             for path in ROOT.glob(f"tests/{pattern}"):
                 name = path.relative_to(ROOT)
                 self.assertTrue(f'"{name}"' in manifest, f"add {name} to a Cargo.toml")
-
-    def test_the_slow_tests_exist(self):
-        sources = [*files_under("tests", ".rs"), *files_under("src", ".rs")]
-        rust = "".join(path.read_text() for path in sources)
-        listed = COMMENT.sub("", (ROOT / "tests/slow.txt").read_text())
-        for name in listed.split():
-            item = f"mod {name.split('::')[-2]};" if name.endswith("::") else f"fn {name}("
-            self.assertTrue(item in rust, f"tests/slow.txt lists {name}, which does not exist")
