@@ -1,4 +1,4 @@
-# Runs the same test command as a contributor's machine, on every pull request and on main.
+# Runs the first tier of the tests on every pull request and on main. nightly.yml runs the second.
 name: ci
 
 on:
@@ -17,10 +17,14 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    # Enough for a build from nothing and all tests; a test that hangs does not hold a runner.
-    timeout-minutes: 90
+    # Longer than the tests' own limit, so that the cache is saved after that too.
+    timeout-minutes: 110
     env:
-      CARGO_TERM_COLOR: always
+      CACHED: |
+        ~/.cargo/registry/index
+        ~/.cargo/registry/cache
+        ~/.cargo/git/db
+        target
     steps:
       - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:
@@ -40,23 +44,32 @@ jobs:
 
       # Compiled dependencies are most of a build. Another compiler cannot use them, so its release
       # is in the key; the cache of an older lock file is still a good start.
-      - uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+      - id: cache
+        uses: actions/cache/restore@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
         with:
-          path: |
-            ~/.cargo/registry/index
-            ~/.cargo/registry/cache
-            ~/.cargo/git/db
-            target
-          key: cargo-${{ runner.os }}-${{ env.RUST_RELEASE }}-${{ hashFiles('Cargo.lock') }}
-          restore-keys: cargo-${{ runner.os }}-${{ env.RUST_RELEASE }}-
+          path: ${{ env.CACHED }}
+          key: cargo-${{ runner.os }}-${{ env.RUST_RELEASE }}-${{ hashFiles('Cargo.lock') }}-success
+          restore-keys: |
+            cargo-${{ runner.os }}-${{ env.RUST_RELEASE }}-${{ hashFiles('Cargo.lock') }}-
+            cargo-${{ runner.os }}-${{ env.RUST_RELEASE }}-
 
-      # As root, because some Rust tests mount file systems and create networks. The cache and the
-      # artifacts are read by the runner's user afterwards.
-      - name: All tests
+      # As root, because some Rust tests create networks and change user.
+      - name: First tier
+        timeout-minutes: 90
         run: |
-          trap 'sudo chown -R "$USER:" . ~/.cargo' EXIT
           sudo --set-home env "PATH=$PATH" "CARGO_HOME=$HOME/.cargo" "RUSTUP_HOME=$HOME/.rustup" \
             "CARGO_BUILD_BUILD_DIR=$PWD/target" CI=true bash .ci/run
+
+      - name: Let the runner's user read the results
+        if: always()
+        run: sudo chown -R "$USER:" . ~/.cargo
+
+      # A cache never changes, and that of a failed job may be incomplete. So each has its own key.
+      - uses: actions/cache/save@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+        if: ${{ !cancelled() && steps.cache.outputs.cache-hit != 'true' }}
+        with:
+          path: ${{ env.CACHED }}
+          key: cargo-${{ runner.os }}-${{ env.RUST_RELEASE }}-${{ hashFiles('Cargo.lock') }}-${{ job.status }}
 
       # What the pages looked like matters most when a test has failed.
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
@@ -72,69 +85,7 @@ jobs:
         with:
           name: gates
           path: |
-            target/gates/report.md
-            target/gates/report.json
+            target/gates/quality.md
+            target/gates/quality.json
           if-no-files-found: warn
           retention-days: 30
-
-  # The README's test command for a new user without sudo, on a machine with only the prerequisites.
-  unprivileged:
-    runs-on: ubuntu-24.04
-    container:
-      image: node:${{ matrix.node }}-bookworm
-      # Reaps the children of the nodes that tests kill.
-      options: --init
-    timeout-minutes: 60
-    strategy:
-      fail-fast: false
-      matrix:
-        node: [20, 22, 24]
-    steps:
-      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
-        with:
-          persist-credentials: false
-
-      - name: A user with Rust
-        run: |
-          useradd --create-home --shell /bin/bash contributor
-          cp -r . /home/contributor/greenroom
-          chown -R contributor: /home/contributor
-          su - contributor -c 'curl -sSf https://sh.rustup.rs | sh -s -- -y --profile minimal'
-
-      - name: Default tests
-        run: su - contributor -c 'bash greenroom/tests/all.sh'
-
-      - name: No step was skipped
-        run: |
-          if grep '^skipped' /home/contributor/greenroom/target/steps/results; then exit 1; fi
-
-      # Here, because releases are built on Debian 12 too.
-      - name: The binary runs on the oldest supported glibc
-        run: packaging/glibc.sh /home/contributor/greenroom/target/debug/greenroom
-
-  # What people build first. The tests above run on an unoptimised build, and some faults of a source are
-  # seen by an optimising compiler only.
-  release:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 60
-    env:
-      CARGO_TERM_COLOR: always
-    steps:
-      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
-        with:
-          persist-credentials: false
-
-      - name: Rust stable
-        run: |
-          rustup toolchain install stable --profile minimal
-          rustup default stable
-
-      - uses: actions/setup-node@249970729cb0ef3589644e2896645e5dc5ba9c38 # v6.5.0
-        with:
-          node-version: 20
-
-      - name: Build
-        run: cargo build --release --locked
-
-      - name: Its size
-        run: GREENROOM_BIN=target/release/greenroom bash tests/gates/run.sh sizes

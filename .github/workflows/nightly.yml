@@ -1,118 +1,20 @@
-# Checks that are too slow for a pull request, or need the advisory database. The simulation uses new
-# seeds each night, and logs the command that replays a failing one.
+# The second tier of the tests, with a job for each step of tests/nightly.sh. release.yml also calls it.
 name: nightly
 
 on:
   schedule:
     - cron: "17 2 * * *"
+  workflow_call:
   workflow_dispatch:
     inputs:
       seeds:
-        description: "from..to, instead of this night's"
+        description: "The simulation's seeds as from..to, instead of this night's"
         required: false
 
 permissions:
   contents: read
 
 jobs:
-  simulation:
-    runs-on: ubuntu-24.04
-    # A seed takes half a second to a second.
-    timeout-minutes: 120
-    strategy:
-      fail-fast: false
-      matrix:
-        # Seeds that somebody asks for are one part.
-        part: ${{ fromJSON(inputs.seeds && '[0]' || '[0, 1, 2, 3]') }}
-    env:
-      CARGO_TERM_COLOR: always
-      GREENROOM_UI: skip
-    steps:
-      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
-        with:
-          persist-credentials: false
-
-      - name: Rust stable
-        run: |
-          rustup toolchain install stable --profile minimal
-          rustup default stable
-
-      - name: Seeds
-        env:
-          ASKED: ${{ inputs.seeds }}
-          NIGHT: ${{ github.run_number }}
-          PART: ${{ matrix.part }}
-        run: |
-          from=$(( (NIGHT * 4 + PART) * 1000 ))
-          export SIM_SEEDS="${ASKED:-$from..$(( from + 1000 ))}"
-          echo "seeds $SIM_SEEDS"
-          cargo test --lib no_seed_breaks -- --nocapture
-
-  # The tests with other random input. A failure names the seed that repeats it.
-  seeds:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 120
-    env:
-      TEST_SEED: ${{ github.run_number }}
-    steps:
-      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
-        with:
-          persist-credentials: false
-
-      - name: Rust stable
-        run: |
-          rustup toolchain install stable --profile minimal --component clippy,rustfmt
-          rustup default stable
-
-      - run: bash tests/all.sh --full web rust browser schema
-
-  speed:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 90
-    steps:
-      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
-        with:
-          persist-credentials: false
-          fetch-depth: 0
-
-      - name: Rust stable
-        run: |
-          rustup toolchain install stable --profile minimal
-          rustup default stable
-
-      # Until there is a release, the commit of a week ago stands in for it.
-      - name: Writes beside the last release
-        run: |
-          other=$(git describe --tags --abbrev=0 2>/dev/null || git rev-list -1 --before='7 days ago' HEAD)
-          python3 tests/bench/against.py "${other:-HEAD~1}" --least 0.9
-
-  soak:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 90
-    steps:
-      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
-        with:
-          persist-credentials: false
-
-      - name: Rust stable
-        run: |
-          rustup toolchain install stable --profile minimal
-          rustup default stable
-
-      - name: Ratios of times, and half an hour at the stated load
-        run: |
-          cargo build --release
-          export GREENROOM_BIN=target/release/greenroom
-          bash tests/gates/run.sh stress
-          bash tests/gates/run.sh soak --minutes 30
-
-      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
-        if: always()
-        with:
-          name: soak
-          path: target/gates/report.*
-          retention-days: 90
-
   # One release build for all steps of tests/nightly.sh.
   binary:
     runs-on: ubuntu-24.04
@@ -150,15 +52,22 @@ jobs:
       fail-fast: false
       matrix:
         step: ${{ fromJSON(needs.binary.outputs.steps) }}
+        # It has a job for each target, below.
+        exclude:
+          - step: fuzz
     steps:
       - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:
           persist-credentials: false
+          # Two steps build the last release.
+          fetch-depth: 0
 
-      - name: Rust stable
+      # The version in Cargo.toml, as in ci.yml, so that a new Clippy does not stop a release.
+      - name: Rust
         run: |
-          rustup toolchain install stable --profile minimal
-          rustup default stable
+          version=$(sed -n 's/^rust-version = "\(.*\)"/\1/p' Cargo.toml)
+          rustup toolchain install "$version" --profile minimal --component clippy,rustfmt
+          rustup default "$version"
 
       - uses: actions/setup-node@249970729cb0ef3589644e2896645e5dc5ba9c38 # v6.5.0
         with:
@@ -167,15 +76,23 @@ jobs:
       - uses: actions/download-artifact@37930b1c2abaa49bbe596cd826c3c89aef350131 # v7.0.0
         with:
           name: binary
-          path: target/release
+          path: target/binary
 
+      # With these tools the package tests also check the SBOM.
+      - name: Packaging tools
+        if: matrix.step == 'packages'
+        run: packaging/tools.sh
+
+      # As root, because some tests mount file systems and create networks.
       - name: Run the step
         env:
-          GREENROOM_BIN: target/release/greenroom
+          SEEDS: ${{ inputs.seeds }}
           STEP: ${{ matrix.step }}
         run: |
-          chmod +x "$GREENROOM_BIN"
-          bash tests/nightly.sh "$STEP"
+          trap 'sudo chown -R "$USER:" .' EXIT
+          chmod +x target/binary/greenroom
+          sudo --set-home env "PATH=$PATH" "CARGO_HOME=$HOME/.cargo" "RUSTUP_HOME=$HOME/.rustup" \
+            GREENROOM_BIN=target/binary/greenroom "SIM_SEEDS=$SEEDS" CI=true bash tests/nightly.sh "$STEP"
 
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         if: always()
@@ -183,6 +100,7 @@ jobs:
           name: nightly-${{ matrix.step }}
           path: |
             target/nightly
+            target/gates
             tests/browser/shots
           retention-days: 90
 
@@ -209,8 +127,6 @@ jobs:
       fail-fast: false
       matrix:
         target: ${{ fromJSON(needs.fuzz-targets.outputs.names) }}
-    env:
-      GREENROOM_UI: skip
     steps:
       - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:
@@ -221,17 +137,11 @@ jobs:
           rustup toolchain install nightly --profile minimal
           cargo +nightly install --locked cargo-fuzz
 
-      - name: Use the dependency versions that are shipped
-        run: cp Cargo.lock tests/fuzz/
-
-      - name: Also start from compressed recordings
-        if: matrix.target == 'sound'
-        run: cp tests/speech/recordings/* tests/fuzz/corpus/sound/
-
       - name: Ten minutes
-        run: >
-          cargo +nightly fuzz run --fuzz-dir tests/fuzz --dev -s none ${{ matrix.target }} --
-          -max_total_time=600 -rss_limit_mb=2048 -timeout=15
+        env:
+          FUZZ_TARGETS: ${{ matrix.target }}
+          RUSTUP_TOOLCHAIN: nightly
+        run: bash tests/nightly.sh fuzz
 
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         if: failure()
@@ -239,25 +149,42 @@ jobs:
           name: find-${{ matrix.target }}
           path: tests/fuzz/artifacts
 
-  upgrade:
+  # The README's test command for a new user without sudo, on a machine with only the prerequisites.
+  unprivileged:
     runs-on: ubuntu-24.04
+    container:
+      image: node:${{ matrix.node }}-bookworm
+      # Reaps the children of the nodes that tests kill.
+      options: --init
     timeout-minutes: 90
-    env:
-      GREENROOM_UI: skip
+    strategy:
+      fail-fast: false
+      matrix:
+        node: [20, 22, 24]
     steps:
       - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:
           persist-credentials: false
-          fetch-depth: 0
 
-      - name: Rust stable
+      # The newest Rust, except before a release, which a new Clippy must not stop.
+      - name: A user with Rust
         run: |
-          rustup toolchain install stable --profile minimal
-          rustup default stable
+          version=stable
+          if [ "$GITHUB_REF_TYPE" = tag ]; then
+            version=$(sed -n 's/^rust-version = "\(.*\)"/\1/p' Cargo.toml)
+          fi
+          useradd --create-home --shell /bin/bash contributor
+          cp -r . /home/contributor/greenroom
+          chown -R contributor: /home/contributor
+          su - contributor -c "curl -sSf https://sh.rustup.rs | sh -s -- -y --profile minimal --default-toolchain $version"
 
-      # Until there is a release, the commit of a week ago stands in for it.
-      - name: Two releases in one cluster
+      - name: Default tests
+        run: su - contributor -c 'bash greenroom/tests/all.sh'
+
+      - name: No step was skipped
         run: |
-          former=$(git describe --tags --abbrev=0 2>/dev/null || git rev-list -1 --before='7 days ago' HEAD)
-          cargo build --locked
-          bash tests/packages/rolling.sh "${former:-HEAD~1}" target/debug/greenroom
+          if grep '^skipped' /home/contributor/greenroom/target/steps/results; then exit 1; fi
+
+      # Here, because releases are built on Debian 12 too.
+      - name: The binary runs on the oldest supported glibc
+        run: packaging/glibc.sh /home/contributor/greenroom/target/debug/greenroom

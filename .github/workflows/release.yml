@@ -51,19 +51,19 @@ jobs:
         with:
           node-version: 20
 
-      # With these tools the package tests also check the SBOM.
-      - name: Packaging tools
-        run: packaging/tools.sh
-
       # As root, as in ci.yml.
-      - name: All tests
+      - name: First tier
         run: |
           trap 'sudo chown -R "$USER:" .' EXIT
           sudo --set-home env "PATH=$PATH" "CARGO_HOME=$HOME/.cargo" "RUSTUP_HOME=$HOME/.rustup" \
             "CARGO_BUILD_BUILD_DIR=$PWD/target" CI=true bash .ci/run
 
-  packages:
+  second-tier:
     needs: test
+    uses: ./.github/workflows/nightly.yml
+
+  packages:
+    needs: second-tier
     strategy:
       matrix:
         runner: [ubuntu-24.04, ubuntu-24.04-arm]
@@ -156,7 +156,7 @@ jobs:
         env:
           GH_TOKEN: ${{ github.token }}
         run: |
-          gh run download "$GITHUB_RUN_ID" --dir artifacts
+          gh run download "$GITHUB_RUN_ID" --dir artifacts --pattern 'packages-*' --pattern 'image-*'
           mkdir packages
           mv artifacts/*/greenroom* packages/
 
