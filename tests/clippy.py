@@ -9,6 +9,7 @@ each target needs evidence: Clippy adds its configuration to the dep-info file o
 
 import filecmp
 import json
+import re
 import subprocess
 import sys
 from pathlib import Path
@@ -45,7 +46,7 @@ def outputs_of_clippy(build_folder):
             continue
 
         # Each rule with prerequisites names an output.
-        rules = [line.split(": ")[0] for line in text.splitlines() if ": " in line]
+        rules = re.findall(r"^([^#\n].*?): ", text, re.MULTILINE)
         outputs += [dep_info.with_name(Path(rule).name) for rule in rules]
     return [output for output in outputs if output.is_file()]
 

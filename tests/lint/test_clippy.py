@@ -28,13 +28,14 @@ member = { path = "member" }
 [profile.release]
 strip = "symbols"
 """
+TEST_ELSEWHERE = '[[test]]\nname = "it"\npath = "../it.rs"\n'
 MAIN = "fn main() {}\n"
 SOURCES = {
     "build.rs": MAIN,
     "src/lib.rs": "",
     "src/main.rs": MAIN,
     "member/src/lib.rs": "",
-    "member/tests/it.rs": "",
+    "it.rs": "",
     "benches/speed.rs": MAIN,
 }
 # Only Clippy objects to this.
@@ -49,7 +50,7 @@ class Clippy(unittest.TestCase):
         shutil.copytree(ROOT / ".cargo", self.folder / ".cargo")
         self.write(".clippy.toml", "")
         self.write("Cargo.toml", PACKAGE.format("greenroom") + MANIFEST)
-        self.write("member/Cargo.toml", PACKAGE.format("member"))
+        self.write("member/Cargo.toml", PACKAGE.format("member") + TEST_ELSEWHERE)
         for name, text in SOURCES.items():
             self.write(name, text)
 
@@ -86,7 +87,7 @@ class Clippy(unittest.TestCase):
             status, output = self.lint("--benchmarks")
             self.assertEqual(status, 1, output)
             for name in SOURCES:
-                self.assertIn(f"--> {name}:", output)
+                self.assertRegex(output, rf"--> (member/\.\./)?{name}:")
 
     def test_a_warning_of_a_build_script_fails(self):
         self.write("build.rs", 'fn main() { println!("cargo::warning=stale"); }\n')
