@@ -399,6 +399,22 @@ test('with two groups a coach lands on the list; a long one is searched, and del
   assert.equal((await read('/groups')).items.length, 1);
 });
 
+test('a review says that a member replaced the key points through the API', async () => {
+  const { id, join_url } = await call('POST', '/groups', { name: 'Bakers' }, coach);
+  await call('POST', '/groups/join', { token: join_url.split('#')[1] }, members.Chloe.token);
+  const set = { title: 'Rye', questions: ['Why rye?'] };
+  await handIn('Chloe', [ANSWER], await call('POST', `/groups/${id}/assignments`, set, coach));
+  const [{ question_id }] = (await read(members.Chloe.handIn)).review.answers;
+  const points = members.Chloe.handIn.replace('hand-in', `questions/${question_id}/key-points`);
+  await call('PUT', points, { source: 'own', points: ['I spoke.'] }, members.Chloe.token);
+
+  await page.goto(`${server.url}/groups/${id}`);
+  await page.getByRole('button', { name: 'Chloe, Rye:' }).click();
+  await says('They wrote the key points for this answer themselves.');
+  await browser.look(page, 'group-own-points');
+  await button('Close review').click();
+});
+
 test('an admin adds a coach without hiring rights, and hands the group over', async () => {
   await page.getByRole('link', { name: 'Administration' }).click();
   await button('Add person').click();

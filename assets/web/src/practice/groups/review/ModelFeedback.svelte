@@ -39,6 +39,7 @@
         {/each}
       </ul>
     </Disclosure>
+    {#if answer.points_source === 'own'}<p>{s.ownPoints}</p>{/if}
   {/if}
 </div>
 
