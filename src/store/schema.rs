@@ -8,6 +8,7 @@
 //! a newer Greenroom is refused.
 
 mod downgrade_losses;
+pub(crate) mod empty_views;
 mod migrations;
 #[cfg(test)]
 mod tests;
@@ -92,6 +93,7 @@ pub(super) fn open_state(db: &mut Connection) -> Result<(), Fault> {
     if opened(&tx, STATE)? == 0 {
         raise(&tx, STATE, 0, FIRST as usize)?;
     }
+    empty_views::renew(&tx)?;
     tx.commit()?;
     Ok(())
 }
@@ -108,12 +110,16 @@ pub(super) fn current_version(db: &Connection) -> Result<u32, rusqlite::Error> {
 
 /// Migrates a state up. The caller holds a transaction and has checked the range.
 pub(super) fn raise_state(db: &Connection, from: u32, to: u32) -> Result<(), rusqlite::Error> {
-    raise(db, STATE, from as usize, to as usize)
+    empty_views::remove(db)?;
+    raise(db, STATE, from as usize, to as usize)?;
+    empty_views::renew(db)
 }
 
 /// Migrates a state down. The caller holds a transaction and has checked [`steps_above`].
 pub(super) fn lower_state(db: &Connection, from: u32, to: u32) -> Result<(), Fault> {
-    lower(db, STATE, from as usize, to as usize)
+    empty_views::remove(db)?;
+    lower(db, STATE, from as usize, to as usize)?;
+    Ok(empty_views::renew(db)?)
 }
 
 /// Rolls the journal back so that the last release of a schema version can open it. There must be

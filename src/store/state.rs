@@ -27,6 +27,7 @@ use rusqlite::{Connection, OpenFlags, OptionalExtension, params};
 
 pub use super::apply::Applied;
 use super::apply::{RollbackMode, RoomCache};
+use super::schema::empty_views::{self, Reader};
 use super::{Fault, apply, crash_recovery, query, schema};
 
 /// A log entry, as the state sees it.
@@ -64,7 +65,7 @@ pub struct StateDb {
     due: AtomicUsize,
     /// When the state was last synced.
     synced: Mutex<Instant>,
-    readers: Mutex<Vec<Connection>>,
+    readers: Mutex<Vec<Reader>>,
     returned: Condvar,
     /// Accounts and sessions that requests have read.
     pub accounts: AccountCache,
@@ -309,21 +310,21 @@ impl StateDb {
 
     /// Runs a read on a consistent view of the state. Waits for a free connection.
     pub fn read<T>(&self, read: impl FnOnce(&Connection) -> Result<T, Fault>) -> Result<T, Fault> {
-        let mut db = self.take();
-        let result = match db.transaction() {
+        let mut reader = self.take();
+        let result = match reader.begin() {
             Ok(tx) => read(&tx),
             Err(error) => Err(error.into()),
         };
-        guard(&self.readers).push(db);
+        guard(&self.readers).push(reader);
         self.returned.notify_one();
         self.mark_if_damaged(result)
     }
 
-    fn take(&self) -> Connection {
+    fn take(&self) -> Reader {
         let mut readers = guard(&self.readers);
         loop {
-            if let Some(db) = readers.pop() {
-                return db;
+            if let Some(reader) = readers.pop() {
+                return reader;
             }
             readers = self.returned.wait(readers).unwrap_or_else(PoisonError::into_inner);
         }
@@ -351,10 +352,18 @@ pub(super) fn markers(db: &Connection) -> Result<RaftMarkers, Fault> {
     Ok((get(LOG_ID)?, get(MEMBERSHIP)?))
 }
 
-fn open_readers(path: &Path) -> Result<Vec<Connection>, Fault> {
-    (0..READERS).map(|_| open_reader(path)).collect()
+fn open_readers(path: &Path) -> Result<Vec<Reader>, Fault> {
+    (0..READERS).map(|_| open_reader(path).map(Reader::new)).collect()
 }
 
+/// Opens a state that is not in use, such as a backup's, for the functions of `query`.
+pub(super) fn open_for_queries(path: &Path) -> Result<Connection, Fault> {
+    let db = open_reader(path)?;
+    empty_views::renew(&db)?;
+    Ok(db)
+}
+
+/// Opens a state without empty views, to copy or check the file.
 pub(super) fn open_reader(path: &Path) -> Result<Connection, Fault> {
     let flags = OpenFlags::SQLITE_OPEN_READ_ONLY | OpenFlags::SQLITE_OPEN_NO_MUTEX;
     let db = Connection::open_with_flags(path, flags)

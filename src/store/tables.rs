@@ -214,9 +214,10 @@ pub(crate) fn staff_texts() -> [(&'static str, &'static str); 5] {
     ]
 }
 
-/// Whether the table exists in this schema version, and has the column.
+/// Whether the table exists in this schema version, and has the column. An empty view does not
+/// count.
 pub(crate) fn has_column(db: &Connection, table: &str, column: &str) -> Result<bool, Fault> {
-    let sql = "SELECT 1 FROM pragma_table_info(?1) WHERE name = ?2";
+    let sql = "SELECT 1 FROM pragma_table_info(?1, 'main') WHERE name = ?2";
     Ok(db.prepare_cached(sql)?.exists([table, column])?)
 }
 

@@ -19,7 +19,7 @@ use super::header::Layout;
 use super::reader::{BackupReader, copy_hashed};
 use super::{BackupError, DeleteOnDrop, SealedState, cleaned, create, temp_path, verify};
 use crate::query::stored_files;
-use crate::state::open_reader;
+use crate::state::open_for_queries;
 use crate::{Fault, chunked_write, disk_space};
 
 /// An archive that is locked for writing.
@@ -51,7 +51,7 @@ pub(super) fn erase(
     if let Some(sealed) = sealed {
         rewrite.append_state(sealed)?;
     }
-    rewrite.finish(&open_reader(&new.as_ref().unwrap_or(&old).0)?)?;
+    rewrite.finish(&open_for_queries(&new.as_ref().unwrap_or(&old).0)?)?;
     Ok(true)
 }
 

@@ -36,8 +36,8 @@ use super::apply::erase;
 use super::audit;
 use super::file_store::FileStore;
 use super::query::stored_files;
-use super::schema::hexadecimal;
-use super::state::{markers, open_reader};
+use super::schema::{empty_views, hexadecimal};
+use super::state::{markers, open_for_queries};
 use super::{Fault, query, snapshot};
 
 /// A backup that is not saved yet. Dropping it frees its disk space.
@@ -85,7 +85,7 @@ pub fn make(state: &Path, work: &Path, at: Time) -> Result<PendingBackup, Fault>
     let copy = DeleteOnDrop(temp_path(work)?);
     snapshot::copy_pages(state, &copy.0)?;
     let mut omitted = Vec::new();
-    files.add_all(&open_reader(&copy.0)?, |file| {
+    files.add_all(&open_for_queries(&copy.0)?, |file| {
         omitted.extend((omitted.len() < OMITTED_MAX).then_some(file));
     })?;
     let state = SealedState::of(&copy.0, at)?;
@@ -149,7 +149,7 @@ pub fn without(
 /// Erases people from a state that is not in use and from its files. Returns how many it contained.
 pub fn clean(state: &Path, people: &[PersonId]) -> Result<usize, Fault> {
     let Some((erased, cleaned)) = cleaned(state, people, folder_of(state))? else { return Ok(0) };
-    let (files, after) = (FileStore::beside(state), open_reader(&cleaned.0)?);
+    let (files, after) = (FileStore::beside(state), open_for_queries(&cleaned.0)?);
     if stored_files::known(&after)? {
         for entry in files.entries()? {
             let (file, _) = entry?;
@@ -202,6 +202,8 @@ fn cleaned(
     db.pragma_update(None, "synchronous", "off")?;
     db.pragma_update(None, "foreign_keys", true)?;
     db.set_prepared_statement_cache_capacity(256);
+    empty_views::renew(&db)?;
+
     let tx = db.transaction()?;
     let mut erased = 0;
     for person in people {
@@ -304,7 +306,7 @@ impl SealedState {
     /// Describes a database that is not in use. It may be deleted afterwards.
     fn of(database: &Path, at: Time) -> Result<SealedState, Fault> {
         let unreadable = |e| Fault::new("cannot read the copy of the state", e);
-        let described = describe(&open_reader(database)?, at)?;
+        let described = describe(&open_for_queries(database)?, at)?;
         let mut payload = File::open(database).map_err(unreadable)?;
         let (bytes, sha256) =
             reader::copy_hashed(&mut payload, &mut std::io::sink()).map_err(unreadable)?;

@@ -12,7 +12,7 @@ use super::reader::BackupReader;
 use super::{BackupError, DeleteOnDrop, create, find_file, temp_path};
 use crate::file_store::is_intact;
 use crate::query::stored_files::{self, Place};
-use crate::state::{StateDb, open_reader};
+use crate::state::{StateDb, open_for_queries};
 
 /// Searches a folder of backups. Those of earlier releases hold the files in their database, which
 /// has to be extracted, so it remembers what each has.
@@ -71,7 +71,7 @@ fn extract(
     }
     let copy = DeleteOnDrop(temp_path(work)?);
     backup.copy_state(&mut create(&copy.0)?)?;
-    let db = open_reader(&copy.0)?;
+    let db = open_for_queries(&copy.0)?;
     stored_files::for_each(&db, Place::Database, |file| {
         let content = stored_files::parts(&db, file.id)?;
         if !is_intact(&file, &content) {

@@ -9,8 +9,8 @@ use std::path::Path;
 use rusqlite::Connection;
 
 use super::super::audit;
-use super::super::schema::{self, STATE};
-use super::super::state::open_reader;
+use super::super::schema::{self, STATE, empty_views};
+use super::super::state::{open_for_queries, open_reader};
 use super::super::{Fault, query};
 use super::header::{BackupManifest, SchemaStep};
 use super::reader::BackupReader;
@@ -98,7 +98,7 @@ pub(super) fn backup(state: &Path, backup: &BackupReader) -> Vec<BackupCheck> {
 
 /// The number of files that the state names, and of those that the backup does not have intact.
 fn files(state: &Path, backup: &BackupReader) -> Result<(u64, u64), BackupError> {
-    let db = open_reader(state)?;
+    let db = open_for_queries(state)?;
     let (mut count, mut intact) = (0, 0);
     stored_files::for_each(&db, Place::Database, |file| {
         count += 1;
@@ -141,6 +141,11 @@ pub(super) fn database(path: &Path, manifest: &BackupManifest) -> Vec<BackupChec
     };
     // The other checks are meaningless on a corrupt database.
     if record("integrity", integrity(&db)) && record("schema", schema_is_known(&db, manifest)) {
+        if let Err(error) = empty_views::renew(&db) {
+            record("schema", Err(error.to_string()));
+            return checks;
+        }
+
         record("references", references(&db));
         record("rows", counts(&db, manifest));
         record("audit chain", chain(&db, manifest));

@@ -6,7 +6,7 @@ use std::sync::{Mutex, PoisonError};
 use greenroom_domain::schema_version::{BOOKING, CODE_PAD, PLAN_CHANGES, RUBRICS, SCREENING};
 use rusqlite::Connection;
 
-use super::{DowngradeLoss, Fault, STATE, columns, current_version, opened, raise_state};
+use super::{DowngradeLoss, Fault, STATE, columns, current_version, opened, raise};
 use crate::tables::{self, Export};
 
 /// New values in older columns, which comparing columns does not find: the schema version that
@@ -36,7 +36,7 @@ fn columns_at(version: u32) -> Result<Vec<(String, String)>, Fault> {
 
     let empty = Connection::open_in_memory()?;
     opened(&empty, STATE)?;
-    raise_state(&empty, 0, version)?;
+    raise(&empty, STATE, 0, version as usize)?;
     let found = columns(&empty)?;
     cache.insert(version, found.clone());
     Ok(found)

@@ -7,6 +7,7 @@ use rusqlite::Connection;
 
 use super::{StateDb, guard, markers, open_reader};
 use crate::Fault;
+use crate::schema::empty_views;
 
 /// Held for writing while a state's file is replaced. SQLite opens the write-ahead log only at the
 /// first read, so a new connection could otherwise pair the old file with the new file's log.
@@ -24,7 +25,11 @@ pub(crate) fn open_view(state: &Path) -> Result<Connection, Fault> {
 impl StateDb {
     /// A connection of its own that keeps seeing the state as it is now, for a long read.
     pub fn freeze_view(&self) -> Result<Connection, Fault> {
-        let _writer = guard(&self.writer);
-        open_view(&self.path)
+        let writer = guard(&self.writer);
+        let db = open_view(&self.path)?;
+        drop(writer);
+
+        empty_views::renew(&db)?;
+        Ok(db)
     }
 }

@@ -8,6 +8,7 @@ use rusqlite::Connection;
 
 use super::frozen_view::FILE_SWAP;
 use super::{READERS, StateDb, guard, open_reader, open_readers, open_writer};
+use crate::schema::empty_views::{self, Reader};
 use crate::{Fault, chunked_write, crash_recovery, schema};
 
 impl StateDb {
@@ -37,18 +38,24 @@ impl StateDb {
         }
         readers.clear();
         let done = work(self, writer, &mut checkpointer);
+        // Also after a failure, which may have replaced the file.
+        let renewed = empty_views::renew(writer);
         self.accounts.clear();
         self.key_changes.fetch_add(1, std::sync::atomic::Ordering::SeqCst);
         // If reopening fails, waiting readers get empty connections and fail instead of hanging.
         *readers = match open_readers(&self.path) {
             Ok(opened) => opened,
             Err(_) => {
-                (0..READERS).map(|_| Connection::open_in_memory()).collect::<Result<_, _>>()?
+                let empty = |_| Connection::open_in_memory().map(Reader::new);
+                (0..READERS).map(empty).collect::<Result<_, _>>()?
             }
         };
         drop(readers);
         self.returned.notify_all();
-        done
+
+        let done = done?;
+        renewed?;
+        Ok(done)
     }
 
     fn swap(

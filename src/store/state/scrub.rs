@@ -13,6 +13,7 @@ use rusqlite::Connection;
 
 use super::{CACHE_KIB, StateDb, StateEntry, StatePayload, guard, markers, open_reader};
 use crate::apply::{RollbackMode, RoomCache};
+use crate::schema::empty_views;
 use crate::{Fault, chunked_write, crash_recovery};
 
 /// A batch that the new file still has to get.
@@ -161,6 +162,7 @@ fn open_copy(path: &Path) -> Result<Connection, Fault> {
     db.pragma_update(None, "cache_size", -CACHE_KIB)?;
     db.pragma_update(None, "foreign_keys", true)?;
     db.set_prepared_statement_cache_capacity(256);
+    empty_views::renew(&db)?;
     Ok(db)
 }
 
