@@ -3,12 +3,11 @@
 use greenroom_domain::id::PersonId;
 use greenroom_domain::person::Role;
 use greenroom_domain::rate_policy::RateRule;
-use greenroom_domain::schema_version::{DOORS, LOCKS};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 use sha2::{Digest, Sha256};
 
-use super::{Fault, schema_version, time, word};
+use super::{Fault, time, word};
 use crate::schema::hexadecimal;
 
 /// An identity from an external issuer.
@@ -22,11 +21,8 @@ pub struct ExternalIdentity {
     pub said_at: Time,
 }
 
-/// The policies that an admin has set; none in older schema versions.
+/// The policies that an admin has set.
 pub fn rules(db: &Connection) -> Result<Vec<RateRule>, Fault> {
-    if schema_version::current(db)? < DOORS {
-        return Ok(Vec::new());
-    }
     let rules = db
         .prepare_cached(
             "SELECT class, tier, requests, window_seconds FROM rate_limit ORDER BY class, tier",
@@ -43,15 +39,12 @@ pub fn rules(db: &Connection) -> Result<Vec<RateRule>, Fault> {
     Ok(rules)
 }
 
-/// Looks up an external identity; always `None` in older schema versions.
+/// Looks up an external identity.
 pub fn identity(
     db: &Connection,
     issuer: &str,
     subject: &str,
 ) -> Result<Option<ExternalIdentity>, Fault> {
-    if schema_version::current(db)? < DOORS {
-        return Ok(None);
-    }
     let found = db
         .prepare_cached(
             "SELECT person, role, said_at FROM outside_identity
@@ -75,9 +68,6 @@ pub fn is_outdated(
     subject: &str,
     issued_at: Time,
 ) -> Result<bool, Fault> {
-    if schema_version::current(db)? < LOCKS {
-        return Ok(false);
-    }
     let removed_at: Option<i64> = db
         .prepare_cached("SELECT removed_at FROM removed_identity WHERE sha256 = ?1")?
         .query_row([trace(issuer, subject)], |row| row.get(0))

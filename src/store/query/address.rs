@@ -8,7 +8,6 @@ use greenroom_domain::schema_version::IDENTITY;
 use rusqlite::Connection;
 
 use super::{Fault, person, schema_version};
-use crate::tables;
 
 /// The account that can sign in and has proved this address. Of several, it is the one whose
 /// `email` it is, or else the oldest.
@@ -144,8 +143,7 @@ pub fn is_record(db: &Connection, person: &Person) -> Result<bool, Fault> {
 /// A provider's account is not `joined` while an admin's reset link is pending.
 fn can_sign_in(db: &Connection, person: &Person) -> Result<bool, Fault> {
     let sql = "SELECT 1 FROM outside_identity WHERE person = ?1";
-    Ok(person.joined
-        || (tables::has(db, "outside_identity")? && db.prepare_cached(sql)?.exists([person.id])?))
+    Ok(person.joined || db.prepare_cached(sql)?.exists([person.id])?)
 }
 
 /// Runs a query of columns that earlier schema versions lack.

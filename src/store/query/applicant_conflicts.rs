@@ -7,7 +7,7 @@ use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::schema_version::IDENTITY;
 use rusqlite::{Connection, params};
 
-use super::{Fault, schema_version, scorecard};
+use super::{Fault, schema_version};
 
 /// Person `?1`, and the rows with an address that they proved.
 const OWN_RECORDS: &str = "SELECT ?1 UNION ALL SELECT id FROM person WHERE owner_account = ?1
@@ -31,9 +31,6 @@ const IS_NOT_OWN: &str = "NOT EXISTS (SELECT 1 FROM member
 
 /// The positions that are hidden from a person.
 pub fn hidden_positions(db: &Connection, person: PersonId) -> Result<BTreeSet<PositionId>, Fault> {
-    if !scorecard::known(db)? {
-        return Ok(BTreeSet::new());
-    }
     let found = db
         .prepare_cached(&applied_for(db)?)?
         .query_map([person], |row| row.get("position"))?
@@ -55,9 +52,6 @@ pub fn hidden_interviews(
     db: &Connection,
     person: PersonId,
 ) -> Result<BTreeSet<InterviewId>, Fault> {
-    if !scorecard::known(db)? {
-        return Ok(BTreeSet::new());
-    }
     let sql = format!(
         "SELECT interview FROM appointment AS own
          WHERE position IN ({}) AND {IS_NOT_OWN}",
@@ -78,7 +72,7 @@ pub fn is_hidden(db: &Connection, interview: InterviewId, person: PersonId) -> R
         applied_for(db)?
     );
     let values = params![person, interview];
-    Ok(scorecard::known(db)? && db.prepare_cached(&sql)?.query_row(values, |row| row.get(0))?)
+    Ok(db.prepare_cached(&sql)?.query_row(values, |row| row.get(0))?)
 }
 
 /// The interviewers and observers of an interview who apply for its position.

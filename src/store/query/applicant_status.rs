@@ -2,7 +2,7 @@
 
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::pipeline::CandidateStatus;
-use greenroom_domain::schema_version::{BOOKING, RECRUITING};
+use greenroom_domain::schema_version::BOOKING;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 
@@ -27,9 +27,6 @@ pub fn of(
     position: PositionId,
     person: PersonId,
 ) -> Result<Option<StoredStatus>, Fault> {
-    if schema_version::current(db)? < RECRUITING {
-        return Ok(None);
-    }
     let found = db
         .prepare_cached("SELECT * FROM applicant_status WHERE person = ?1 AND position = ?2")?
         .query_row(params![person, position], |row| {
@@ -51,8 +48,7 @@ pub fn is_abandoned(db: &Connection, interview: InterviewId) -> Result<bool, Fau
                    WHERE a.interview = ?1 AND c.interview = ?1
                    AND s.person = c.person AND s.position = a.position AND s.status <> 'new')
                AND NOT EXISTS (SELECT 1 FROM contest WHERE interview = ?1)";
-    Ok(schema_version::current(db)? >= RECRUITING
-        && db.prepare_cached(sql)?.query_row([interview], |row| row.get(0))?)
+    Ok(db.prepare_cached(sql)?.query_row([interview], |row| row.get(0))?)
 }
 
 /// How many of a position's candidates were hired and how many declined an offer, unless none.

@@ -190,9 +190,6 @@ pub struct DueCancellation {
 
 /// The cancellations that waited for a scorecard and no longer do.
 pub fn due_cancellations(db: &Connection, now: Time) -> Result<Vec<DueCancellation>, Fault> {
-    if !super::candidate_profile::known(db)? {
-        return Ok(Vec::new());
-    }
     let mut statement = db.prepare_cached(
         "SELECT i.id, i.owner, s.position, s.person, s.by FROM appointment AS a
          CROSS JOIN interview_candidate AS c CROSS JOIN applicant_status AS s

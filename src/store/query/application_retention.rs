@@ -11,7 +11,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::position_access::hidden_positions;
-use super::{Fault, candidate_retention, legal_hold, optional_time, schema_version, scorecard};
+use super::{Fault, candidate_retention, legal_hold, optional_time, schema_version};
 
 /// What a default period would do to the applications of the positions without their own.
 #[derive(Clone, Debug, Default, Serialize, ToSchema)]
@@ -81,11 +81,8 @@ pub fn date(
     person: PersonId,
 ) -> Result<Option<Time>, Fault> {
     let sql = "SELECT * FROM retention_promise WHERE position = ?1 AND person = ?2";
-    let told = if known(db)? {
-        db.prepare_cached(sql)?.query_row(params![position, person], read_period).optional()?
-    } else {
-        None
-    };
+    let told =
+        db.prepare_cached(sql)?.query_row(params![position, person], read_period).optional()?;
 
     Ok(deletion_date(period(db, position)?, told.unwrap_or_default()))
 }
@@ -107,10 +104,6 @@ pub(crate) fn promises(
     db: &Connection,
     position: PositionId,
 ) -> Result<Vec<(PersonId, Period)>, Fault> {
-    if !known(db)? {
-        return Ok(Vec::new());
-    }
-
     let sql = "SELECT * FROM retention_promise
                WHERE position = ?1 AND days IS NOT NULL ORDER BY person";
     let found = db
@@ -139,18 +132,10 @@ pub(crate) fn is_over(db: &Connection, position: PositionId, now: Time) -> Resul
 
 /// The positions that have an application whose date has come, and no legal hold.
 pub fn due(db: &Connection, now: Time) -> Result<Vec<PositionId>, Fault> {
-    if !scorecard::known(db)? {
-        return Ok(Vec::new());
-    }
-
     // Older nodes keep the interviews of withdrawn candidates, and all nodes must decide alike.
     let with_withdrawn = schema_version::current(db)? >= OPERATIONS;
     let candidates = candidates_table(db)?;
-    let reopened = if known(db)? {
-        "SELECT position FROM retention_promise WHERE closed_at IS NOT NULL"
-    } else {
-        ""
-    };
+    let reopened = "SELECT position FROM retention_promise WHERE closed_at IS NOT NULL";
     let counting: Vec<PositionId> = db
         .prepare_cached(&format!(
             "SELECT id FROM position AS p WHERE (closed_at IS NOT NULL OR id IN ({reopened}))
@@ -181,10 +166,6 @@ pub fn preview(
     now: Time,
 ) -> Result<RetentionPreview, Fault> {
     let mut preview = RetentionPreview::default();
-    if !scorecard::known(db)? {
-        return Ok(preview);
-    }
-
     let hidden = viewer.map(|id| hidden_positions(db, id)).transpose()?.unwrap_or_default();
     preview.partial = !hidden.is_empty();
 

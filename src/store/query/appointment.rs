@@ -13,7 +13,7 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row, params};
 use uuid::Uuid;
 
-use super::{Fault, id, optional_time, scorecard, time, word};
+use super::{Fault, id, optional_time, time, word};
 
 /// An appointment with its revision.
 #[derive(Clone, Debug)]
@@ -51,9 +51,6 @@ pub struct StoredDelivery {
 
 /// The appointment of an interview.
 pub fn of(db: &Connection, interview: InterviewId) -> Result<Option<StoredAppointment>, Fault> {
-    if !scorecard::known(db)? {
-        return Ok(None);
-    }
     let found = db
         .prepare_cached("SELECT * FROM appointment WHERE interview = ?1")?
         .query_row([interview], appointed)
@@ -84,9 +81,6 @@ pub fn ahead(
     after: Time,
     items_max: usize,
 ) -> Result<Vec<(StoredAppointment, InterviewState, MemberRole)>, Fault> {
-    if !scorecard::known(db)? {
-        return Ok(Vec::new());
-    }
     let found = db
         .prepare_cached(
             "SELECT a.*, i.state, m.part FROM member AS m
@@ -103,9 +97,6 @@ pub fn ahead(
 
 /// The owner of a calendar feed.
 pub fn calendar_of(db: &Connection, calendar: Uuid) -> Result<Option<PersonId>, Fault> {
-    if !scorecard::known(db)? {
-        return Ok(None);
-    }
     let found = db
         .prepare_cached("SELECT person FROM calendar_feed WHERE id = ?1")?
         .query_row([calendar.to_string()], |row| row.get("person"))
@@ -115,9 +106,6 @@ pub fn calendar_of(db: &Connection, calendar: Uuid) -> Result<Option<PersonId>, 
 
 /// The id of a person's calendar feed.
 pub fn calendar(db: &Connection, person: PersonId) -> Result<Option<Uuid>, Fault> {
-    if !scorecard::known(db)? {
-        return Ok(None);
-    }
     let found = db
         .prepare_cached("SELECT id FROM calendar_feed WHERE person = ?1")?
         .query_row([person], |row| id(row, "id"))
@@ -127,9 +115,6 @@ pub fn calendar(db: &Connection, person: PersonId) -> Result<Option<Uuid>, Fault
 
 /// The deliveries that are due.
 pub fn due(db: &Connection, now: Time, items_max: usize) -> Result<Vec<StoredDelivery>, Fault> {
-    if !scorecard::known(db)? {
-        return Ok(Vec::new());
-    }
     let sql = "SELECT * FROM delivery WHERE again_at IS NOT NULL AND again_at <= ?1
                ORDER BY again_at, id LIMIT ?2";
     deliveries(db, sql, (now.0, items_max as i64))
@@ -146,9 +131,6 @@ pub fn log_before(
     before: Option<Uuid>,
     items_max: usize,
 ) -> Result<Vec<StoredDelivery>, Fault> {
-    if !scorecard::known(db)? {
-        return Ok(Vec::new());
-    }
     let mut statement = db.prepare_cached(
         "SELECT * FROM delivery
          WHERE ?1 IS NULL OR (at, id) < (SELECT at, id FROM delivery WHERE id = ?1)
@@ -197,9 +179,6 @@ pub fn founders(
 
 /// The invitations, updates and cancellations about an interview, newest first.
 pub fn letters(db: &Connection, interview: InterviewId) -> Result<Vec<StoredDelivery>, Fault> {
-    if !scorecard::known(db)? {
-        return Ok(Vec::new());
-    }
     let mut statement = db.prepare_cached(
         "SELECT * FROM delivery WHERE interview = ?1 AND person IS NOT NULL
          AND event IN ('appointment', 'moved', 'cancelled')

@@ -7,11 +7,10 @@ use greenroom_domain::availability::{
 };
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::limit;
-use greenroom_domain::schema_version::{BOOKING, SCREENING};
 use greenroom_domain::time::{Day, Time};
 use rusqlite::{Connection, OptionalExtension, params};
 
-use super::{Fault, optional_time, schema_version, time, word};
+use super::{Fault, optional_time, time, word};
 
 /// A calendar that busy times are read from.
 pub struct ExternalCalendar {
@@ -34,15 +33,8 @@ impl ExternalCalendar {
     }
 }
 
-fn known(db: &Connection) -> Result<bool, Fault> {
-    Ok(schema_version::current(db)? >= BOOKING)
-}
-
 /// A person's hours with their revision.
 pub fn hours(db: &Connection, person: PersonId) -> Result<Option<(Availability, u32)>, Fault> {
-    if !known(db)? {
-        return Ok(None);
-    }
     let found: Option<(String, u32)> = db
         .prepare_cached("SELECT body, revision FROM availability WHERE person = ?1")?
         .query_row([person], |row| Ok((row.get(0)?, row.get(1)?)))
@@ -54,14 +46,11 @@ pub fn hours(db: &Connection, person: PersonId) -> Result<Option<(Availability, 
 /// Whether a person has hours on any day.
 pub fn has_hours(db: &Connection, person: PersonId) -> Result<bool, Fault> {
     let sql = "SELECT 1 FROM availability WHERE person = ?1 AND has_hours";
-    Ok(known(db)? && db.prepare_cached(sql)?.exists([person])?)
+    Ok(db.prepare_cached(sql)?.exists([person])?)
 }
 
 /// The organisation's days off, earliest first.
 pub fn days_off(db: &Connection) -> Result<Vec<DayOff>, Fault> {
-    if schema_version::current(db)? < SCREENING {
-        return Ok(Vec::new());
-    }
     let mut statement =
         db.prepare_cached("SELECT first_day, last_day, name FROM day_off ORDER BY 1, 2")?;
     let rows = statement.query_map([], |row| {
@@ -72,9 +61,6 @@ pub fn days_off(db: &Connection) -> Result<Vec<DayOff>, Fault> {
 
 /// A person's calendar.
 pub fn calendar(db: &Connection, person: PersonId) -> Result<Option<ExternalCalendar>, Fault> {
-    if !known(db)? {
-        return Ok(None);
-    }
     let mut statement = db.prepare_cached("SELECT * FROM external_calendar WHERE person = ?1")?;
     let mut rows = statement.query([person])?;
     let Some(row) = rows.next()? else { return Ok(None) };
@@ -90,9 +76,6 @@ pub fn calendar(db: &Connection, person: PersonId) -> Result<Option<ExternalCale
 /// Active staff whose calendar was last checked at least this long ago, oldest first. A check in
 /// the future counts too, because the clock can go back.
 pub fn stale_calendars(db: &Connection, now: Time, age_ms: i64) -> Result<Vec<PersonId>, Fault> {
-    if !known(db)? {
-        return Ok(Vec::new());
-    }
     let mut statement = db.prepare_cached(
         "SELECT c.person FROM external_calendar AS c CROSS JOIN person AS p
          WHERE abs(?1 - c.checked_at) >= ?2 AND p.id = c.person AND NOT p.disabled
@@ -104,7 +87,7 @@ pub fn stale_calendars(db: &Connection, now: Time, age_ms: i64) -> Result<Vec<Pe
 
 /// Whether any candidate is choosing a time.
 pub fn is_booking_open(db: &Connection) -> Result<bool, Fault> {
-    Ok(known(db)? && db.prepare_cached("SELECT 1 FROM open_booking_link")?.exists([])?)
+    Ok(db.prepare_cached("SELECT 1 FROM open_booking_link")?.exists([])?)
 }
 
 /// The busy times from a calendar that overlap a range. Its owner must have saved hours.

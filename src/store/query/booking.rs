@@ -18,7 +18,7 @@ use greenroom_domain::interview::MemberRole;
 use greenroom_domain::position::Round;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::room::Room;
-use greenroom_domain::schema_version::{BOOKING, PLAN_CHANGES};
+use greenroom_domain::schema_version::PLAN_CHANGES;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Params, Row, params};
 use uuid::Uuid;
@@ -137,9 +137,6 @@ pub(crate) fn in_scope(db: &Connection, scope: LinkScope) -> Result<Vec<BookingL
 
 /// The position of a link that was replaced or whose candidate was removed, and which it was.
 pub fn retired(db: &Connection, link: Uuid) -> Result<Option<(PositionId, LinkEndReason)>, Fault> {
-    if query::schema_version::current(db)? < PLAN_CHANGES {
-        return Ok(None);
-    }
     let mut statement = db.prepare_cached("SELECT * FROM retired_booking_link WHERE id = ?1")?;
     let read = |row: &Row<'_>| Ok((row.get("position")?, word(row, "reason")?));
     Ok(statement.query_row([link.to_string()], read).optional()?)
@@ -148,8 +145,7 @@ pub fn retired(db: &Connection, link: Uuid) -> Result<Option<(PositionId, LinkEn
 fn select(db: &Connection, filter: &str, key: impl Params) -> Result<Vec<BookingLink>, Fault> {
     let mut links = Vec::new();
     let added = match query::schema_version::current(db)? {
-        ..BOOKING => return Ok(links),
-        BOOKING..PLAN_CHANGES => "'stopped' AS reason, '[]' AS senders",
+        ..PLAN_CHANGES => "'stopped' AS reason, '[]' AS senders",
         _ => "ifnull(end_reason, 'stopped') AS reason, ifnull(earlier_senders, '[]') AS senders",
     };
     let sql = format!("SELECT *, {added} FROM booking_link WHERE {filter}");

@@ -1,11 +1,10 @@
 //! Calibrations of the organisation.
 
 use greenroom_domain::id::PersonId;
-use greenroom_domain::schema_version::CALIBRATIONS;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row};
 
-use super::{Fault, schema_version, time};
+use super::{Fault, time};
 
 /// An uploaded calibration.
 #[derive(Clone, Debug)]
@@ -37,9 +36,6 @@ pub struct Activation {
 
 /// All calibrations, oldest first.
 pub fn list(db: &Connection) -> Result<Vec<StoredCalibration>, Fault> {
-    if schema_version::current(db)? < CALIBRATIONS {
-        return Ok(Vec::new());
-    }
     let all = db
         .prepare_cached("SELECT * FROM calibration ORDER BY at, version")?
         .query_map([], stored)?
@@ -49,9 +45,6 @@ pub fn list(db: &Connection) -> Result<Vec<StoredCalibration>, Fault> {
 
 /// The calibration with this version.
 pub fn find(db: &Connection, version: &str) -> Result<Option<StoredCalibration>, Fault> {
-    if schema_version::current(db)? < CALIBRATIONS {
-        return Ok(None);
-    }
     let found = db
         .prepare_cached("SELECT * FROM calibration WHERE version = ?1")?
         .query_row([version], stored)
@@ -72,9 +65,6 @@ pub fn in_force(db: &Connection) -> Result<Option<String>, Fault> {
 
 /// The newest activations, newest first.
 pub fn activations(db: &Connection, items_max: usize) -> Result<Vec<Activation>, Fault> {
-    if schema_version::current(db)? < CALIBRATIONS {
-        return Ok(Vec::new());
-    }
     let newest = db
         .prepare_cached("SELECT * FROM calibration_in_force ORDER BY seq DESC LIMIT ?1")?
         .query_map([items_max as i64], |row| {

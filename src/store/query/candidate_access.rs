@@ -312,7 +312,7 @@ fn has_private_data(db: &Connection, person: PersonId) -> Result<bool, Fault> {
     }
     for Table { name, .. } in tables::all().filter(|table| table.is_private) {
         let sql = format!("SELECT 1 FROM {name} WHERE person = ?1");
-        if tables::has(db, name)? && db.prepare_cached(&sql)?.exists([person])? {
+        if db.prepare_cached(&sql)?.exists([person])? {
             return Ok(true);
         }
     }

@@ -1,5 +1,5 @@
-//! Queries for a candidate's details, CV, comments and changes. Below schema version
-//! [`RECRUITING`] each is empty, and until details and CVs have scopes, every scope has the same.
+//! Queries for a candidate's details, CV, comments and changes. Until details and CVs have scopes,
+//! every scope has the same.
 
 use greenroom_domain::application::ProfileScope;
 use greenroom_domain::candidate_profile::{CandidateDetails, ProfileChange};
@@ -77,9 +77,7 @@ pub fn details_in(
     scope: Option<ProfileScope>,
 ) -> Result<CandidateDetails, Fault> {
     let version = schema_version::current(db)?;
-    if version < RECRUITING {
-        return Ok(CandidateDetails::default());
-    }
+
     let mut statement = db.prepare_cached(&format!(
         "SELECT * FROM candidate_profile WHERE person = ?1 AND {} ORDER BY updated_at DESC",
         in_scope(db)?
@@ -100,9 +98,6 @@ pub fn cv_in(
     person: PersonId,
     scope: Option<ProfileScope>,
 ) -> Result<Option<StoredCv>, Fault> {
-    if !known(db)? {
-        return Ok(None);
-    }
     let is_its_file = if position_access::known(db)? { "f.id = c.file" } else { "1" };
     let sql = format!(
         "SELECT f.*, c.by, c.interview, c.text FROM candidate_cv AS c CROSS JOIN file AS f
@@ -135,9 +130,6 @@ pub(crate) fn other_positions(db: &Connection, comment: Uuid) -> Result<Vec<Posi
 
 /// The comments on a candidate, newest first.
 pub fn comments(db: &Connection, person: PersonId) -> Result<Vec<StoredComment>, Fault> {
-    if !known(db)? {
-        return Ok(Vec::new());
-    }
     let found = db
         .prepare_cached(
             "SELECT * FROM candidate_comment WHERE person = ?1 ORDER BY at DESC, id DESC",
@@ -166,9 +158,6 @@ pub fn changes_in(
     person: PersonId,
     scopes: Option<&[ProfileScope]>,
 ) -> Result<Vec<StoredChange>, Fault> {
-    if !known(db)? {
-        return Ok(Vec::new());
-    }
     let applies = if position_access::known(db)? {
         "?2 IS NULL OR scopes IS NULL OR EXISTS (SELECT 1 FROM json_each(scopes)
              WHERE value IN (SELECT value FROM json_each(?2)))"

@@ -5,7 +5,7 @@ use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
-use super::{Fault, candidate_profile, position_access};
+use super::{Fault, position_access};
 
 const DAY_MS: i64 = 24 * 60 * 60 * 1_000;
 
@@ -67,9 +67,6 @@ impl ProfilesDue {
 
 /// What is due now. `cv_days` is the retention period of CVs, if there is one.
 pub fn due(db: &Connection, now: Time, cv_days: Option<u32>) -> Result<ProfilesDue, Fault> {
-    if !candidate_profile::known(db)? {
-        return Ok(ProfilesDue::default());
-    }
     let people = |from: &str, days: i64| -> Result<Vec<PersonId>, Fault> {
         let sql =
             format!("SELECT DISTINCT person FROM {from} AND NOT {IS_HELD} ORDER BY 1 LIMIT ?2");
@@ -85,11 +82,8 @@ pub fn due(db: &Connection, now: Time, cv_days: Option<u32>) -> Result<ProfilesD
          AND NOT EXISTS (
              SELECT 1 FROM candidate_comment AS k WHERE k.person = c.person AND {AUTHOR_IS_HELD})"
     );
-    let files = if super::documents::known(db)? {
-        "(SELECT person, at FROM candidate_cv UNION ALL SELECT person, at FROM candidate_document)"
-    } else {
-        "candidate_cv"
-    };
+    let files =
+        "(SELECT person, at FROM candidate_cv UNION ALL SELECT person, at FROM candidate_document)";
     let old = format!("{files} AS c WHERE {IS_OLD}");
     Ok(ProfilesDue {
         cvs: cv_days.map(|days| people(&old, days.into())).transpose()?.unwrap_or_default(),
@@ -161,10 +155,7 @@ pub fn is_unused(db: &Connection, person: PersonId) -> Result<bool, Fault> {
 pub fn blocks_erasure(db: &Connection, person: PersonId) -> Result<bool, Fault> {
     for (table, column) in crate::tables::staff_texts() {
         let sql = format!("SELECT EXISTS (SELECT 1 {} AND {IS_HELD})", mentions(table, column));
-        if position_access::known(db)?
-            && crate::tables::has(db, table)?
-            && exists(db, &sql, &person.to_string())?
-        {
+        if position_access::known(db)? && exists(db, &sql, &person.to_string())? {
             return Ok(true);
         }
     }
@@ -184,7 +175,7 @@ pub fn blocks_expiry(db: &Connection, position: PositionId) -> Result<bool, Faul
              OR EXISTS (SELECT 1 FROM application_event AS k
                         WHERE position = ?1 AND reason <> '' AND {AUTHOR_IS_HELD})"
     );
-    if position_access::known(db)? && exists(db, &history, &position.to_string())? {
+    if exists(db, &history, &position.to_string())? {
         return Ok(true);
     }
     let sql = format!(
@@ -206,6 +197,5 @@ pub fn is_comment_held(db: &Connection, comment: uuid::Uuid) -> Result<bool, Fau
 }
 
 fn exists(db: &Connection, sql: &str, id: &str) -> Result<bool, Fault> {
-    Ok(candidate_profile::known(db)?
-        && db.prepare_cached(sql)?.query_row([id], |row| row.get(0))?)
+    Ok(db.prepare_cached(sql)?.query_row([id], |row| row.get(0))?)
 }

@@ -1,7 +1,7 @@
 //! Queries for whether the cluster's time can be trusted with deletions.
 
 use greenroom_domain::clock_jump::ClockJump;
-use greenroom_domain::schema_version::{DELETION_DATES, OPERATIONS};
+use greenroom_domain::schema_version::DELETION_DATES;
 use greenroom_domain::time::Time;
 use rusqlite::Connection;
 
@@ -50,8 +50,5 @@ fn is_set_up(db: &Connection) -> Result<bool, Fault> {
 
 /// The metrics history shows until when a cluster without other writes was running.
 fn newest_minute(db: &Connection) -> Result<Time, Fault> {
-    if schema_version::current(db)? < OPERATIONS {
-        return Ok(Time(0));
-    }
     Ok(Time(db.query_row("SELECT coalesce(max(at), 0) FROM minute", [], |row| row.get(0))?))
 }

@@ -2,11 +2,10 @@
 
 use greenroom_domain::id::ClusterId;
 use greenroom_domain::person::BY_INTERVIEW;
-use greenroom_domain::schema_version::{KEYS, LOCKS};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension};
 
-use super::{Fault, schema_version};
+use super::Fault;
 
 /// The cluster's id and secrets.
 #[derive(Clone)]
@@ -69,9 +68,6 @@ pub fn identity(db: &Connection) -> Result<Option<ClusterIdentity>, Fault> {
 }
 
 fn site(db: &Connection) -> Result<Option<SiteCaKey>, Fault> {
-    if schema_version::current(db)? < LOCKS {
-        return Ok(None);
-    }
     let found = db
         .prepare_cached("SELECT cluster, key FROM site_authority")?
         .query_row([], |row| Ok(SiteCaKey { cluster: row.get("cluster")?, key: row.get("key")? }))
@@ -82,14 +78,10 @@ fn site(db: &Connection) -> Result<Option<SiteCaKey>, Fault> {
 /// Counts the credentials that are valid at a time.
 pub fn given_out(db: &Connection, now: Time) -> Result<CredentialCounts, Fault> {
     let count = |sql: &str| db.query_row(sql, [now.0], |row| row.get::<_, i64>(0));
-    let tokens = if schema_version::current(db)? < KEYS {
-        0
-    } else {
-        count(
-            "SELECT count(*) FROM api_token AS t JOIN session AS s ON s.id = t.session
+    let tokens = count(
+        "SELECT count(*) FROM api_token AS t JOIN session AS s ON s.id = t.session
          WHERE s.revoked_at IS NULL AND s.expires_at > ?1",
-        )?
-    };
+    )?;
     let shares = count("SELECT count(*) FROM share WHERE revoked_at IS NULL AND expires_at > ?1")?;
     let invites = count(&format!(
         "SELECT count(*) FROM person WHERE invite_expires_at > ?1 AND invite_expires_at <> {}",

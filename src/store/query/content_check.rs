@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use greenroom_domain::id::{AnswerId, InterviewId, PersonId};
 use greenroom_domain::limit;
-use greenroom_domain::schema_version::{COACHING, RUBRICS};
+use greenroom_domain::schema_version::COACHING;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
@@ -52,9 +52,6 @@ pub fn pending_since(
     since: Time,
     practice_only: bool,
 ) -> Result<Vec<PendingCheck>, Fault> {
-    if schema_version::current(db)? < RUBRICS {
-        return Ok(Vec::new());
-    }
     let max = limit::CONTENT_QUEUE_LOOKAHEAD as i64;
     let found = db
         .prepare_cached(&format!(
@@ -83,9 +80,6 @@ pub fn unchecked(
     since: Time,
 ) -> Result<UncheckedAnswers, Fault> {
     let mut found = UncheckedAnswers::default();
-    if schema_version::current(db)? < RUBRICS {
-        return Ok(found);
-    }
     let mut statement = db.prepare_cached(&format!(
         "SELECT c.answer, {IS_DUE} FROM content_check AS c JOIN interview AS i ON i.id = c.interview
          WHERE c.interview = ?3 AND c.analysis IS NULL"
@@ -105,7 +99,7 @@ pub fn is_pending(db: &Connection, answer: AnswerId, now: Time) -> Result<bool, 
     let sql = "SELECT EXISTS (SELECT 1 FROM content_check
                WHERE answer = ?1 AND analysis IS NULL AND at > ?2)";
     let values = params![answer, now.0 - limit::CONTENT_PENDING_MS];
-    Ok(schema_version::current(db)? >= RUBRICS && db.query_row(sql, values, |row| row.get(0))?)
+    Ok(db.query_row(sql, values, |row| row.get(0))?)
 }
 
 /// The analyses that replace those stored with an interview's answers, as JSON: after a check, or
@@ -115,8 +109,7 @@ pub(super) fn results(
     interview: InterviewId,
 ) -> Result<BTreeMap<AnswerId, String>, Fault> {
     let newest = match schema_version::current(db)? {
-        ..RUBRICS => return Ok(BTreeMap::new()),
-        RUBRICS..COACHING => "analysis",
+        ..COACHING => "analysis",
         COACHING.. => "coalesce(analysis, unchecked)",
     };
     let found = db
@@ -131,9 +124,6 @@ pub(super) fn results(
 
 /// Interviews whose report must be written again. The rest follow when these are done.
 pub fn stale_reports(db: &Connection, items_max: usize) -> Result<Vec<InterviewId>, Fault> {
-    if schema_version::current(db)? < RUBRICS {
-        return Ok(Vec::new());
-    }
     let found = db
         .prepare_cached("SELECT interview FROM stale_report ORDER BY interview LIMIT ?1")?
         .query_map([items_max as i64], |row| row.get("interview"))?

@@ -7,11 +7,10 @@ use greenroom_domain::id::PersonId;
 use greenroom_domain::limit;
 use greenroom_domain::operations::EndedLinkKind;
 use greenroom_domain::person::BY_INTERVIEW;
-use greenroom_domain::schema_version::{BOOKING, HIRING};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
-use super::{Fault, schema_version, stored_files, time, word};
+use super::{Fault, time, word};
 
 /// One person's link.
 #[derive(Clone, Debug)]
@@ -30,25 +29,10 @@ pub struct EndedLink {
     pub until: Time,
 }
 
-/// The links that people rely on now, in a state of any schema version.
+/// The links that people rely on now.
 pub fn in_use(db: &Connection, now: Time) -> Result<Vec<EndedLink>, Fault> {
-    let version = schema_version::current(db)?;
     let week = now.plus_ms(limit::INVITE_SECONDS * 1_000).0;
-    let end = if version >= HIRING {
-        "(SELECT starts_at + minutes * 60000 FROM appointment WHERE interview = i.id)"
-    } else {
-        "NULL"
-    };
-    let (has_booked, bookings) = if version >= BOOKING {
-        (
-            "EXISTS (SELECT 1 FROM booking_link AS b
-                 WHERE b.interview = i.id AND b.person = g.id AND ended_at IS NULL)",
-            "UNION ALL SELECT person, 'booking', id, expires_at FROM booking_link
-             WHERE ended_at IS NULL AND booked_at IS NULL AND withdrawn_at IS NULL",
-        )
-    } else {
-        ("0", "")
-    };
+    let end = "(SELECT starts_at + minutes * 60000 FROM appointment WHERE interview = i.id)";
     let links = format!(
         "SELECT id AS person, 'invitation' AS kind, '' AS subject, {week} AS until FROM person
          WHERE password_hash IS NULL AND invite_expires_at > ?1 AND invite_expires_at <> {never}
@@ -57,8 +41,11 @@ pub fn in_use(db: &Connection, now: Time) -> Result<Vec<EndedLink>, Fault> {
          FROM interview AS i JOIN member AS m ON m.interview = i.id
          JOIN person AS g ON g.id = m.person
          WHERE i.kind = 'live' AND i.state IN ('scheduled', 'lobby', 'live')
-         AND (g.password_hash IS NULL AND g.invite_expires_at IS NOT NULL OR {has_booked})
-         {bookings}",
+         AND (g.password_hash IS NULL AND g.invite_expires_at IS NOT NULL OR EXISTS (
+             SELECT 1 FROM booking_link AS b
+             WHERE b.interview = i.id AND b.person = g.id AND ended_at IS NULL))
+         UNION ALL SELECT person, 'booking', id, expires_at FROM booking_link
+         WHERE ended_at IS NULL AND booked_at IS NULL AND withdrawn_at IS NULL",
         never = BY_INTERVIEW.0
     );
     select(db, &links, now, super::ALL)
@@ -66,17 +53,11 @@ pub fn in_use(db: &Connection, now: Time) -> Result<Vec<EndedLink>, Fault> {
 
 /// The ended links that have not been sent again.
 pub fn unsent(db: &Connection, now: Time) -> Result<Vec<EndedLink>, Fault> {
-    if !stored_files::known(db)? {
-        return Ok(Vec::new());
-    }
     select(db, "SELECT * FROM ended_link WHERE sent_at IS NULL", now, super::ALL)
 }
 
 /// The next of those that an email can replace.
 pub fn to_send(db: &Connection, now: Time, items_max: usize) -> Result<Vec<EndedLink>, Fault> {
-    if !stored_files::known(db)? {
-        return Ok(Vec::new());
-    }
     let links = "SELECT * FROM ended_link WHERE sent_at IS NULL AND kind <> 'unscheduled'";
     select(db, links, now, items_max)
 }
@@ -84,7 +65,7 @@ pub fn to_send(db: &Connection, now: Time, items_max: usize) -> Result<Vec<Ended
 /// Whether the email that was queued for this person at this time replaces an ended link.
 pub fn is_replacement(db: &Connection, person: PersonId, queued_at: Time) -> Result<bool, Fault> {
     let sql = "SELECT 1 FROM ended_link WHERE person = ?1 AND sent_at = ?2";
-    Ok(stored_files::known(db)? && db.prepare_cached(sql)?.exists(params![person, queued_at.0])?)
+    Ok(db.prepare_cached(sql)?.exists(params![person, queued_at.0])?)
 }
 
 fn select(

@@ -10,10 +10,8 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 
 use super::privacy::NOBODY;
-use super::scorecard::{self, ARE_ALL_IN};
-use super::{
-    Fault, application_history, optional_time, position_access, schema_version, time, word,
-};
+use super::scorecard::ARE_ALL_IN;
+use super::{Fault, application_history, optional_time, schema_version, time, word};
 
 /// A decision that is the viewer's own, or that no scorecard is still blind to.
 #[derive(Clone, Copy)]
@@ -36,9 +34,6 @@ pub fn open_decisions(
     viewer: PersonId,
     position: Option<PositionId>,
 ) -> Result<Vec<OpenDecision>, Fault> {
-    if !scorecard::known(db)? {
-        return Ok(Vec::new());
-    }
     // Two statements, because a condition that fits both cases cannot use the index.
     let filter = if position.is_some() { "= ?1" } else { "IS NOT NULL AND ?1 IS NULL" };
     // `o` says that all cards were in until an interviewer was added, which closes nothing again.
@@ -120,9 +115,6 @@ pub fn cutoff(
     person: PersonId,
     position: PositionId,
 ) -> Result<Option<Time>, Fault> {
-    if !position_access::known(db)? {
-        return Ok(None);
-    }
     let found = db
         .prepare_cached("SELECT at FROM fairness_cutoff WHERE person = ?1 AND position = ?2")?
         .query_row(params![person, position], |row| time(row, "at"));

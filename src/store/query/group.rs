@@ -71,7 +71,7 @@ pub fn may_coach(db: &Connection, person: &Person) -> Result<bool, Fault> {
 /// Whether a person is in a group, or has handed something in to one that they have left.
 pub fn takes_part(db: &Connection, person: PersonId) -> Result<bool, Fault> {
     let receipts = "SELECT 1 FROM hand_in_receipt WHERE person = ?1";
-    if has_terms(db)? && db.prepare_cached(receipts)?.exists([person])? {
+    if db.prepare_cached(receipts)?.exists([person])? {
         return Ok(true);
     }
 

@@ -64,9 +64,6 @@ pub fn due(db: &Connection, now: Time, items_max: usize) -> Result<Vec<Uuid>, Fa
 
 /// The number of invitations that are still to be emailed.
 pub fn waiting(db: &Connection) -> Result<u32, Fault> {
-    if schema_version::current(db)? < GROUPS {
-        return Ok(0);
-    }
     let sql = "SELECT count(*) FROM group_invitation WHERE state = 'waiting' AND is_listed";
     Ok(db.prepare_cached(sql)?.query_row([], |row| row.get(0))?)
 }
@@ -91,9 +88,6 @@ fn ids(db: &Connection, sql: &str, values: impl Params) -> Result<Vec<Uuid>, Fau
 }
 
 fn select(db: &Connection, rest: &str, values: impl Params) -> Result<Vec<GroupInvitation>, Fault> {
-    if schema_version::current(db)? < GROUPS {
-        return Ok(Vec::new());
-    }
     let sql = format!("SELECT * FROM group_invitation WHERE is_listed AND {rest}");
     let mut statement = db.prepare_cached(&sql)?;
     let rows = statement.query_map(values, |row| {

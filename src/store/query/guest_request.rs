@@ -7,7 +7,7 @@ use greenroom_domain::id::{ContestId, InterviewId, PersonId, PositionId};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 
-use super::{Fault, scorecard, time};
+use super::{Fault, time};
 
 /// A transcript passage that a candidate disputes.
 #[derive(Clone, Debug)]
@@ -30,9 +30,6 @@ pub fn adjustments(
     interview: InterviewId,
     person: PersonId,
 ) -> Result<Adjustments, Fault> {
-    if !scorecard::known(db)? {
-        return Ok(Adjustments::default());
-    }
     let body: Option<String> = db
         .prepare_cached("SELECT body FROM adjustment WHERE interview = ?1 AND person = ?2")?
         .query_row(params![interview, person], |row| row.get(0))
@@ -42,9 +39,6 @@ pub fn adjustments(
 
 /// Whether a candidate of the interview opted out of speech delivery measures.
 pub fn no_delivery(db: &Connection, interview: InterviewId) -> Result<bool, Fault> {
-    if !scorecard::known(db)? {
-        return Ok(false);
-    }
     let found = db
         .prepare_cached(
             "SELECT EXISTS (SELECT 1 FROM adjustment WHERE interview = ?1
@@ -60,9 +54,6 @@ pub fn contests(
     interview: InterviewId,
     person: Option<PersonId>,
 ) -> Result<Vec<StoredContest>, Fault> {
-    if !scorecard::known(db)? {
-        return Ok(Vec::new());
-    }
     let found = db
         .prepare_cached(
             "SELECT * FROM contest WHERE interview = ?1 AND person = coalesce(?2, person)

@@ -12,9 +12,6 @@ pub fn link_generation(
     interview: InterviewId,
     person: PersonId,
 ) -> Result<u32, Fault> {
-    if schema_version::current(db)? < ACCESS {
-        return Ok(0);
-    }
     let generation = db
         .prepare_cached("SELECT generation FROM guest_link WHERE interview = ?1 AND person = ?2")?
         .query_row(params![interview, person], |row| row.get(0))
@@ -65,9 +62,6 @@ pub fn hides_demographics(
     person: PersonId,
     guest_session: Option<SessionId>,
 ) -> Result<bool, Fault> {
-    if !super::scorecard::known(db)? {
-        return Ok(false);
-    }
     let column = if schema_version::current(db)? < ACCESS { "NULL" } else { "reader" };
     let reader: Option<Option<String>> = db
         .prepare_cached(&format!("SELECT {column} FROM demographics WHERE person = ?1"))?

@@ -100,9 +100,6 @@ pub fn known(db: &Connection) -> Result<bool, Fault> {
 
 /// A position's page.
 pub fn page(db: &Connection, position: PositionId) -> Result<StoredPage, Fault> {
-    if !known(db)? {
-        return Ok(StoredPage::default());
-    }
     let mut statement = db.prepare_cached("SELECT * FROM application_page WHERE position = ?1")?;
     let mut rows = statement.query([position])?;
     let Some(row) = rows.next()? else { return Ok(StoredPage::default()) };
@@ -121,9 +118,6 @@ pub fn title(db: &Connection, position: PositionId) -> Result<Option<String>, Fa
 
 /// The position, if it takes applications.
 pub fn opening(db: &Connection, position: PositionId) -> Result<Option<Opening>, Fault> {
-    if !known(db)? {
-        return Ok(None);
-    }
     let mut statement = db.prepare_cached(&format!("{OPENINGS} AND a.position = ?1"))?;
     let mut rows = statement.query([position])?;
     rows.next()?.map(|row| opening_of(db, row)).transpose()
@@ -135,30 +129,18 @@ pub fn openings(
     after: Option<PositionId>,
     items_max: usize,
 ) -> Result<Vec<Opening>, Fault> {
-    if !known(db)? {
-        return Ok(Vec::new());
-    }
     let after = after.map(|id| id.to_string()).unwrap_or_default();
-    let is_listed = is_listed_sql(db)?;
     let sql =
-        format!("{OPENINGS} AND a.position > ?1 AND {is_listed} ORDER BY a.position LIMIT ?2");
+        format!("{OPENINGS} AND a.position > ?1 AND {IS_LISTED} ORDER BY a.position LIMIT ?2");
     db.prepare_cached(&sql)?
         .query_and_then(params![after, items_max as i64], |row| opening_of(db, row))?
         .collect()
 }
 
 /// The condition that position `p` is advertised.
-pub(super) fn is_listed_sql(db: &Connection) -> Result<String, Fault> {
-    let choice = if careers_page::known(db)? {
-        "(SELECT l.body ->> 'listed' FROM job_listing AS l WHERE l.position = p.id)"
-    } else {
-        "NULL"
-    };
-    Ok(format!(
-        "coalesce({choice}, NOT EXISTS (
-             SELECT 1 FROM position_access AS r WHERE r.position = p.id AND r.restricted))"
-    ))
-}
+pub(super) const IS_LISTED: &str = "coalesce(
+    (SELECT l.body ->> 'listed' FROM job_listing AS l WHERE l.position = p.id),
+    NOT EXISTS (SELECT 1 FROM position_access AS r WHERE r.position = p.id AND r.restricted))";
 
 fn opening_of(db: &Connection, row: &Row<'_>) -> Result<Opening, Fault> {
     let position: PositionId = row.get("id")?;
@@ -187,9 +169,6 @@ pub fn forms(
     position: PositionId,
     person: PersonId,
 ) -> Result<Vec<StoredForm>, Fault> {
-    if !known(db)? {
-        return Ok(Vec::new());
-    }
     let form = |row: &Row<'_>| -> Result<StoredForm, Fault> {
         let answers = serde_json::from_str(&row.get::<_, String>("body")?)?;
         let other_positions = super::screening::known(db)?

@@ -2,7 +2,7 @@
 
 use greenroom_domain::id::{InterviewId, JobAdId, PersonId, QuestionKey};
 use greenroom_domain::job_ad::{JobAd, JobPractice};
-use greenroom_domain::schema_version::{IDENTITY, JOB_ADS};
+use greenroom_domain::schema_version::IDENTITY;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row, params};
 
@@ -13,9 +13,6 @@ const EXPIRED_MAX: i64 = 200;
 
 /// A person's ads, newest first.
 pub fn of(db: &Connection, person: PersonId) -> Result<Vec<JobAd>, Fault> {
-    if schema_version::current(db)? < JOB_ADS {
-        return Ok(Vec::new());
-    }
     let mut statement =
         db.prepare_cached("SELECT * FROM job_ad WHERE person = ?1 ORDER BY id DESC")?;
     let rows = statement.query_map([person], job_ad)?;
@@ -24,9 +21,6 @@ pub fn of(db: &Connection, person: PersonId) -> Result<Vec<JobAd>, Fault> {
 
 /// One ad, if it is this person's.
 pub fn find(db: &Connection, person: PersonId, ad: JobAdId) -> Result<Option<JobAd>, Fault> {
-    if schema_version::current(db)? < JOB_ADS {
-        return Ok(None);
-    }
     let mut statement = db.prepare_cached("SELECT * FROM job_ad WHERE id = ?1 AND person = ?2")?;
     Ok(statement.query_row(params![ad, person], job_ad).optional()?)
 }
@@ -74,9 +68,6 @@ pub fn started(db: &Connection, ad: JobAdId, items_max: u32) -> Result<Vec<JobPr
 
 /// Ads that have not changed since `before` and whose owner is under no legal hold.
 pub(super) fn due(db: &Connection, before: Time) -> Result<Vec<JobAdId>, Fault> {
-    if schema_version::current(db)? < JOB_ADS {
-        return Ok(Vec::new());
-    }
     let mut statement = db.prepare_cached(
         "SELECT id FROM job_ad AS a WHERE updated_at <= ?1
            AND NOT EXISTS (SELECT 1 FROM hold WHERE ended_at IS NULL AND person = a.person)
@@ -87,9 +78,6 @@ pub(super) fn due(db: &Connection, before: Time) -> Result<Vec<JobAdId>, Fault> 
 }
 
 fn column(db: &Connection, sql: &str, interview: InterviewId) -> Result<Option<String>, Fault> {
-    if schema_version::current(db)? < JOB_ADS {
-        return Ok(None);
-    }
     Ok(db.prepare_cached(sql)?.query_row([interview], |row| row.get(0)).optional()?)
 }
 

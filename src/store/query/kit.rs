@@ -10,7 +10,6 @@ use greenroom_domain::schema_version::{COACHING, CODE_PAD};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row, params};
 
-use super::schema_version::has_scorecards;
 use super::{Fault, time};
 
 /// The newest version of every kit.
@@ -129,7 +128,7 @@ pub fn is_used(db: &Connection, kit: &str) -> Result<bool, Fault> {
                             AND json_extract(body, '$.id') = ?1)",
         )?
         .query_row([kit], |row| row.get(0))?;
-    if used || super::schema_version::current(db)? < greenroom_domain::schema_version::RECRUITING {
+    if used {
         return Ok(used);
     }
     let by_round = "SELECT EXISTS (SELECT 1 FROM pinned_kit
@@ -182,9 +181,6 @@ pub struct StoredDraft {
 
 /// All drafts by id, each with only the start of its title.
 pub fn drafts(db: &Connection) -> Result<Vec<StoredDraft>, Fault> {
-    if !has_scorecards(db)? {
-        return Ok(Vec::new());
-    }
     let mut statement = db.prepare_cached(
         "SELECT d.id, d.at, p.display_name,
              json_object('title', substr(json_extract(d.body, '$.title'), 1, 200)) AS body
@@ -200,9 +196,6 @@ pub fn drafts(db: &Connection) -> Result<Vec<StoredDraft>, Fault> {
 
 /// One complete draft.
 pub fn draft(db: &Connection, id: &str) -> Result<Option<StoredDraft>, Fault> {
-    if !has_scorecards(db)? {
-        return Ok(None);
-    }
     let mut statement = db.prepare_cached(
         "SELECT d.id, d.at, p.display_name, d.body
          FROM kit_draft AS d JOIN person AS p ON p.id = d.by WHERE d.id = ?1",

@@ -6,7 +6,6 @@ use rusqlite::{Connection, OptionalExtension, params};
 use sha2::{Digest, Sha256};
 
 use super::Fault;
-use super::schema_version::has_scorecards;
 
 /// The tag of a kit's version, or of its newest. The time tells a deleted kit from its successor.
 pub fn of_version(
@@ -26,9 +25,6 @@ pub fn of_version(
 
 /// The tag of a kit's draft.
 pub fn of_draft(db: &Connection, id: &str) -> Result<Option<String>, Fault> {
-    if !has_scorecards(db)? {
-        return Ok(None);
-    }
     let body: Option<String> = db
         .prepare_cached("SELECT body FROM kit_draft WHERE id = ?1")?
         .query_row([id], |row| row.get(0))

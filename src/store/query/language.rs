@@ -90,7 +90,7 @@ pub fn of_openings(db: &Connection) -> Result<Vec<Option<Language>>, Fault> {
         "SELECT p.language FROM application_page AS a CROSS JOIN position AS p ON p.id = a.position
          WHERE a.published_at IS NOT NULL AND p.closed_at IS NULL AND {}
          GROUP BY 1 ORDER BY count(*) DESC, 1",
-        super::intake::is_listed_sql(db)?
+        super::intake::IS_LISTED
     );
     db.prepare_cached(&sql)?.query_and_then([], |row| Ok(parse(row.get(0)?)))?.collect()
 }

@@ -109,9 +109,6 @@ pub fn unowned(
     after: Option<(Time, Uuid)>,
     items_max: usize,
 ) -> Result<(Vec<UnownedRecord>, u64), Fault> {
-    if !has_place(db)? {
-        return Ok((Vec::new(), 0));
-    }
     let (at, id) = after.unwrap_or((Time(i64::MIN), Uuid::nil()));
     let sql = format!("{UNOWNED} AND (i.at, i.id) > (?1, ?2) ORDER BY i.at, i.id LIMIT ?3");
     let items = db
@@ -125,9 +122,6 @@ pub fn unowned(
 
 /// One unowned record.
 pub fn unowned_one(db: &Connection, item: Uuid) -> Result<Option<UnownedRecord>, Fault> {
-    if !has_place(db)? {
-        return Ok(None);
-    }
     let found = db
         .prepare_cached(&format!("{UNOWNED} AND i.id = ?1"))?
         .query_row([item.to_string()], row)
@@ -138,9 +132,6 @@ pub fn unowned_one(db: &Connection, item: Uuid) -> Result<Option<UnownedRecord>,
 /// Unconverted records from before a time, unless their owner or probable owner is under a legal
 /// hold.
 pub fn due(db: &Connection, before: Time, items_max: usize) -> Result<Vec<Uuid>, Fault> {
-    if !has_place(db)? {
-        return Ok(Vec::new());
-    }
     let max = i64::try_from(items_max).unwrap_or(i64::MAX);
     let mut statement = db.prepare_cached(
         "SELECT id FROM imported AS i WHERE at <= ?1

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
-use greenroom_domain::schema_version::{ACCESS, EVIDENCE, GROUPS, TRUST};
+use greenroom_domain::schema_version::{ACCESS, GROUPS};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 use uuid::Uuid;
@@ -120,10 +120,6 @@ pub(super) fn positions(
 type HeldIds = (Option<PersonId>, Option<InterviewId>);
 
 fn active(db: &Connection) -> Result<Vec<HeldIds>, Fault> {
-    if schema_version::current(db)? < TRUST {
-        return Ok(Vec::new());
-    }
-
     let held = db
         .prepare_cached("SELECT person, interview FROM hold WHERE ended_at IS NULL")?
         .query_map([], |row| row.try_into())?
@@ -139,9 +135,7 @@ fn participation(
         return Ok(BTreeSet::new());
     }
     let mut sql = format!("WITH {TOOK_PART} SELECT * FROM took_part WHERE person = ?1");
-    if schema_version::current(db)? >= EVIDENCE {
-        sql += " UNION ALL SELECT by, interview, 0 FROM outline_correction WHERE by = ?1";
-    }
+    sql += " UNION ALL SELECT by, interview, 0 FROM outline_correction WHERE by = ?1";
     if schema_version::current(db)? >= GROUPS {
         sql += " UNION ALL SELECT by, interview, 0 FROM coach_comment WHERE by = ?1
                  UNION ALL SELECT by, interview, 0 FROM comment_draft WHERE by = ?1
@@ -174,9 +168,6 @@ pub struct LegalHold {
 
 /// All legal holds, the newest first, without their copies on a person's other records.
 pub fn holds(db: &Connection) -> Result<Vec<LegalHold>, Fault> {
-    if schema_version::current(db)? < TRUST {
-        return Ok(Vec::new());
-    }
     let mut statement =
         db.prepare_cached("SELECT * FROM hold WHERE NOT instr(id, '/') ORDER BY at DESC, id DESC")?;
     let rows = statement.query_map([], |row| {

@@ -4,16 +4,10 @@ use greenroom_domain::id::InterviewId;
 use greenroom_domain::llm_review::ReviewedAnswer;
 use rusqlite::Connection;
 
-use super::{Fault, schema_version};
-
-/// The schema version that adds reviews.
-const LLM_REVIEWS_SINCE: u32 = 11;
+use super::Fault;
 
 /// The reviews of one interview.
 pub fn of(db: &Connection, interview: InterviewId) -> Result<Vec<ReviewedAnswer>, Fault> {
-    if schema_version::current(db)? < LLM_REVIEWS_SINCE {
-        return Ok(Vec::new());
-    }
     let mut statement =
         db.prepare_cached("SELECT answer, body FROM reading WHERE interview = ?1 ORDER BY at")?;
     let found = statement

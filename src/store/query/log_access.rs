@@ -11,7 +11,7 @@ use super::application_history::blind_since;
 use super::appointment::StoredDelivery;
 use super::audit::AuditEntry;
 use super::pipeline::ApplicationInterview;
-use super::{Fault, candidate_profile, mail, position_access, room, scorecard};
+use super::{Fault, mail, position_access, room, scorecard};
 
 /// Whether a delivery must be left out for this admin.
 pub fn hides_delivery(
@@ -82,9 +82,6 @@ fn hides_email(
     (condition, key, at): (&str, &str, Time),
     viewer: PersonId,
 ) -> Result<bool, Fault> {
-    if !candidate_profile::known(db)? {
-        return Ok(false);
-    }
     let email = db
         .prepare_cached(&format!(
             "SELECT position, person, by FROM decision_email WHERE {condition}"

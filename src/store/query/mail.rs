@@ -91,9 +91,6 @@ pub fn contact(
 
 /// The mail server that an admin set up in the browser.
 pub fn server(db: &Connection) -> Result<Option<MailSettings>, Fault> {
-    if !known(db)? {
-        return Ok(None);
-    }
     let mut statement = db.prepare_cached("SELECT body FROM mail_server")?;
     let body: Option<String> = statement.query_row([], |row| row.get(0)).optional()?;
     Ok(body.map(|body| serde_json::from_str(&body)).transpose()?)
@@ -101,9 +98,6 @@ pub fn server(db: &Connection) -> Result<Option<MailSettings>, Fault> {
 
 /// The text of a template, if it was edited.
 pub fn template(db: &Connection, template: EmailTemplate) -> Result<Option<TemplateText>, Fault> {
-    if !known(db)? {
-        return Ok(None);
-    }
     let sql = "SELECT subject, text FROM email_template WHERE name = ?1";
     Ok(db.prepare_cached(sql)?.query_row([template.as_str()], template_text).optional()?)
 }
@@ -114,9 +108,6 @@ pub fn translation(
     template: EmailTemplate,
     language: &str,
 ) -> Result<Option<TemplateText>, Fault> {
-    if !super::language::known(db)? {
-        return Ok(None);
-    }
     let sql =
         "SELECT subject, text FROM email_template_translation WHERE name = ?1 AND language = ?2";
     Ok(db
@@ -131,9 +122,6 @@ fn template_text(row: &Row<'_>) -> Result<TemplateText, rusqlite::Error> {
 
 /// The person who scheduled an interview.
 pub fn scheduler(db: &Connection, interview: InterviewId) -> Result<Option<PersonId>, Fault> {
-    if !known(db)? {
-        return Ok(None);
-    }
     let sql = "SELECT person FROM interview_scheduler WHERE interview = ?1";
     let mut statement = db.prepare_cached(sql)?;
     Ok(statement.query_row([interview], |row| row.get("person")).optional()?)
@@ -196,9 +184,6 @@ fn select(
     condition: &str,
     parameters: impl Params,
 ) -> Result<Vec<LoggedEmail>, Fault> {
-    if !known(db)? {
-        return Ok(Vec::new());
-    }
     let send_at = if rejections::known(db)? { "d.send_at" } else { "NULL" };
     let mut statement = db.prepare_cached(&format!(
         "SELECT e.*, d.subject, d.text, {send_at} AS send_at FROM email_log AS e

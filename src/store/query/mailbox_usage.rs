@@ -3,13 +3,12 @@
 use greenroom_domain::id::PersonId;
 use greenroom_domain::joining::{DAY_MS, EMAILS_PER_MAILBOX_MAX};
 use greenroom_domain::mail::FORGOT_PASSWORD_MS;
-use greenroom_domain::schema_version::IDENTITY;
 use greenroom_domain::text_validation::Email;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 use sha2::{Digest, Sha256};
 
-use super::{Fault, schema_version};
+use super::Fault;
 
 /// The kinds of email. Each has its own count, so that one cannot crowd out another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -27,10 +26,6 @@ pub enum MailboxLimit {
 impl MailboxLimit {
     /// Whether one more email may go to this address. Older nodes have no limit.
     pub fn allows(self, db: &Connection, to: &Email, now: Time) -> Result<bool, Fault> {
-        if schema_version::current(db)? < IDENTITY {
-            return Ok(true);
-        }
-
         let window_ms = if self == Self::Resets { FORGOT_PASSWORD_MS } else { DAY_MS };
         let sql = "SELECT count(*) FROM mailbox_usage WHERE mailbox = ?1 AND abs(?2 - at) < ?3
             AND (unsent IS NULL OR EXISTS (SELECT 1 FROM delivery WHERE id = unsent))";

@@ -1,10 +1,10 @@
-//! Queries for the cluster's nodes and its certificate authority. Schema version 1 has neither.
+//! Queries for the cluster's nodes and its certificate authority.
 
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row};
 
 use super::schema_version::NODES_SINCE;
-use super::{Fault, optional_time, schema_version};
+use super::{Fault, optional_time};
 
 /// The cluster's certificate authority.
 #[derive(Clone)]
@@ -34,9 +34,6 @@ const NODE: &str = "SELECT id, public_key, cluster, http, retired_at FROM node";
 
 /// The certificate authority, once it exists.
 pub fn authority(db: &Connection) -> Result<Option<StoredCa>, Fault> {
-    if !schema_version::keeps_nodes(db)? {
-        return Ok(None);
-    }
     let found = db
         .query_row("SELECT certificate, key FROM authority", [], |row| {
             Ok(StoredCa { certificate: row.get(0)?, key: row.get(1)? })
@@ -47,9 +44,6 @@ pub fn authority(db: &Connection) -> Result<Option<StoredCa>, Fault> {
 
 /// A node, removed or not.
 pub fn by_id(db: &Connection, id: u64) -> Result<Option<StoredNode>, Fault> {
-    if !schema_version::keeps_nodes(db)? {
-        return Ok(None);
-    }
     let found = db
         .prepare_cached(&format!("{NODE} WHERE id = ?1"))?
         .query_row([id as i64], node)
@@ -59,9 +53,6 @@ pub fn by_id(db: &Connection, id: u64) -> Result<Option<StoredNode>, Fault> {
 
 /// The nodes that were not removed, by id.
 pub fn active(db: &Connection) -> Result<Vec<StoredNode>, Fault> {
-    if !schema_version::keeps_nodes(db)? {
-        return Ok(Vec::new());
-    }
     let mut statement =
         db.prepare_cached(&format!("{NODE} WHERE retired_at IS NULL ORDER BY id"))?;
     let nodes = statement.query_map([], node)?.collect::<Result<_, _>>()?;
@@ -70,9 +61,6 @@ pub fn active(db: &Connection) -> Result<Vec<StoredNode>, Fault> {
 
 /// The highest node id ever assigned.
 pub fn highest(db: &Connection) -> Result<u64, Fault> {
-    if !schema_version::keeps_nodes(db)? {
-        return Ok(0);
-    }
     let highest: Option<i64> = db.query_row("SELECT max(id) FROM node", [], |row| row.get(0))?;
     Ok(highest.unwrap_or(0) as u64)
 }

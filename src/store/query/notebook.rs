@@ -1,13 +1,12 @@
 //! Reads the interviewers' notebooks. The caller decides who may see an entry.
 
 use greenroom_domain::id::{InterviewId, PersonId, QuestionId};
-use greenroom_domain::schema_version::{CODE_PAD, PLAN_CHANGES};
 use greenroom_domain::time::Time;
 use rusqlite::Connection;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::{Fault, schema_version, time};
+use super::{Fault, time};
 
 /// One interviewer's notes on one question.
 #[derive(Clone, Debug, Serialize, ToSchema)]
@@ -51,9 +50,6 @@ pub struct HeldNotes {
 
 /// The first version of each entry that a legal hold keeps.
 pub fn held(db: &Connection, interview: InterviewId) -> Result<Vec<HeldNotes>, Fault> {
-    if schema_version::current(db)? < PLAN_CHANGES {
-        return Ok(Vec::new());
-    }
     // Beside `min`, SQLite takes the other columns from the row with the minimum.
     let mut statement = db.prepare_cached(
         "SELECT person, nullif(replace(field, 'notes/', ''), 'general') AS question, text,
@@ -74,9 +70,6 @@ pub fn held(db: &Connection, interview: InterviewId) -> Result<Vec<HeldNotes>, F
 
 /// All entries of an interview, by author and question. Its members and questions bound them.
 pub fn entries(db: &Connection, interview: InterviewId) -> Result<Vec<NotebookEntry>, Fault> {
-    if schema_version::current(db)? < CODE_PAD {
-        return Ok(Vec::new());
-    }
     let mut statement = db.prepare_cached(
         "SELECT n.person, p.display_name, nullif(n.question_id, '') AS question, n.text, n.ticks,
              n.shared, n.revision, n.saved_at

@@ -3,7 +3,7 @@
 use greenroom_domain::offsite::{OffsiteCopy, OffsiteSettings};
 use rusqlite::{Connection, OptionalExtension};
 
-use super::{Fault, stored_files};
+use super::Fault;
 
 /// The settings, with their secret, and the newest copy that was made with them.
 #[derive(Clone, Debug)]
@@ -16,9 +16,6 @@ pub struct Offsite {
 
 /// `None` unless off-site backups are set up.
 pub fn of(db: &Connection) -> Result<Option<Offsite>, Fault> {
-    if !stored_files::known(db)? {
-        return Ok(None);
-    }
     let row: Option<(String, Option<String>)> = db
         .prepare_cached("SELECT settings, newest FROM offsite_backup")?
         .query_row([], |row| Ok((row.get(0)?, row.get(1)?)))

@@ -7,7 +7,7 @@ use rusqlite::{Connection, OptionalExtension, Params};
 use uuid::Uuid;
 
 use super::appointment::{self, StoredDelivery, delivery_by_id};
-use super::{Fault, log_access, mail, scorecard};
+use super::{Fault, log_access, mail};
 
 /// The deliveries to one target that failed and will be retried.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -50,10 +50,6 @@ fn queued(
     condition: &str,
     values: impl Params,
 ) -> Result<Vec<StoredDelivery>, Fault> {
-    if !scorecard::known(db)? {
-        return Ok(Vec::new());
-    }
-
     let sql = format!("SELECT * FROM delivery WHERE again_at IS NOT NULL AND {condition}");
     let mut found = Vec::new();
     for delivery in db.prepare_cached(&sql)?.query_map(values, appointment::delivery)? {
@@ -68,9 +64,6 @@ fn queued(
 
 /// The interview that a delivery is about.
 pub fn interview_of(db: &Connection, delivery: Uuid) -> Result<Option<InterviewId>, Fault> {
-    if !scorecard::known(db)? {
-        return Ok(None);
-    }
     let mut statement = db.prepare_cached("SELECT interview FROM delivery WHERE id = ?1")?;
     Ok(statement.query_row([delivery.to_string()], |row| row.get("interview")).optional()?)
 }
@@ -94,9 +87,6 @@ pub fn next_due(
     (now, retry_until): (Time, Time),
     (emails_max, calls_max): (usize, usize),
 ) -> Result<Vec<StoredDelivery>, Fault> {
-    if !scorecard::known(db)? {
-        return Ok(Vec::new());
-    }
     let sender = if mail::has_lifecycle(db)? { "sender" } else { "NULL" };
     let urgent = URGENT_EVENTS.join("', '");
     // A clock correction makes every delivery due.

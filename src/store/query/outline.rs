@@ -2,11 +2,10 @@
 
 use greenroom_domain::id::InterviewId;
 use greenroom_domain::outline::OutlineCorrection;
-use greenroom_domain::schema_version::EVIDENCE;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row};
 
-use super::{Fault, schema_version, time};
+use super::{Fault, time};
 
 /// The encoder's last matching of a transcript.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -19,9 +18,6 @@ pub struct StoredOutline {
 
 /// An interview's matching, stale or not.
 pub fn stored(db: &Connection, interview: InterviewId) -> Result<Option<StoredOutline>, Fault> {
-    if schema_version::current(db)? < EVIDENCE {
-        return Ok(None);
-    }
     let sql = "SELECT fingerprint, exchanges FROM outline WHERE interview = ?1";
     let read =
         |row: &Row<'_>| Ok(StoredOutline { fingerprint: row.get(0)?, exchanges: row.get(1)? });
@@ -33,9 +29,6 @@ pub fn corrections(
     db: &Connection,
     interview: InterviewId,
 ) -> Result<Vec<(OutlineCorrection, Time)>, Fault> {
-    if schema_version::current(db)? < EVIDENCE {
-        return Ok(Vec::new());
-    }
     db.prepare_cached("SELECT * FROM outline_correction WHERE interview = ?1 ORDER BY number")?
         .query_and_then([interview], |row| {
             Ok((serde_json::from_str(&row.get::<_, String>("body")?)?, time(row, "at")?))

@@ -3,13 +3,12 @@
 use greenroom_domain::code_run::CodeRun;
 use greenroom_domain::id::{InterviewId, PersonId, QuestionId};
 use greenroom_domain::pad::{Pad, PadEdit, TextChange};
-use greenroom_domain::schema_version::{CODE_PAD, EVIDENCE};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row, params};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::{Fault, schema_version, time};
+use super::{Fault, time};
 
 /// A page of edits ends once it has this size, so that a few large pastes make no huge response.
 const PAGE_BYTES_MAX: usize = 1 << 20;
@@ -74,13 +73,10 @@ impl StoredEdit {
 
 /// The pad as it is now.
 pub fn current(db: &Connection, interview: InterviewId) -> Result<Pad, Fault> {
-    if schema_version::current(db)? < CODE_PAD {
-        return Ok(Pad::default());
-    }
     Ok(with_history_size(db, interview)?.0)
 }
 
-/// The pad and the total size of its edits. The schema version must have pads.
+/// The pad and the total size of its edits.
 pub(crate) fn with_history_size(
     db: &Connection,
     interview: InterviewId,
@@ -93,9 +89,6 @@ pub(crate) fn with_history_size(
 /// The drafts, in the order of their versions.
 pub(crate) fn drafts(db: &Connection, interview: InterviewId) -> Result<Vec<StoredDraft>, Fault> {
     let mut found = Vec::new();
-    if schema_version::current(db)? < EVIDENCE {
-        return Ok(found);
-    }
     let mut statement = db.prepare_cached(
         "SELECT * FROM pad_draft WHERE interview = ?1 ORDER BY base_version, by, late",
     )?;

@@ -2,10 +2,9 @@
 
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::limit;
-use greenroom_domain::schema_version::PLAN_CHANGES;
 use rusqlite::Connection;
 
-use super::{Fault, schema_version};
+use super::Fault;
 
 /// Replaying this much of a pad's history costs about as much as one more edit.
 const BYTES_PER_EDIT: i64 = 200;
@@ -14,9 +13,6 @@ const BYTES_PER_EDIT: i64 = 200;
 /// that are deleted with the person are left out.
 pub fn unmasked(db: &Connection, person: PersonId) -> Result<Vec<Vec<InterviewId>>, Fault> {
     let mut groups: Vec<Vec<InterviewId>> = Vec::new();
-    if schema_version::current(db)? < PLAN_CHANGES {
-        return Ok(groups);
-    }
     let mut statement = db.prepare_cached(&format!(
         "SELECT interview, p.version + p.history_bytes / {BYTES_PER_EDIT} AS edits
          FROM pad_author AS a CROSS JOIN pad AS p USING (interview)

@@ -15,10 +15,6 @@ const OPEN: &str = "SELECT r.person, r.at FROM password_request AS r
 
 /// The open requests, oldest first.
 pub fn open(db: &Connection, now: Time, items_max: usize) -> Result<Vec<(PersonId, Time)>, Fault> {
-    if schema_version::current(db)? < IDENTITY {
-        return Ok(Vec::new());
-    }
-
     let values = params![now.0 - PASSWORD_REQUEST_MS, items_max as i64];
     let found = db
         .prepare_cached(&format!("{OPEN} ORDER BY r.at, r.person LIMIT ?2"))?

@@ -6,7 +6,7 @@ use greenroom_domain::interview::MemberRole;
 use greenroom_domain::person::{
     BY_INTERVIEW, CandidateContext, Person, Role, Session, SignInEmail,
 };
-use greenroom_domain::schema_version::{CAREERS, GROUPS, HIRING, LOCKS, OPERATIONS};
+use greenroom_domain::schema_version::{GROUPS, LOCKS};
 use greenroom_domain::search::SearchQuery;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row, params};
@@ -184,28 +184,16 @@ pub fn is_elsewhere(
     person: PersonId,
     interview: InterviewId,
 ) -> Result<bool, Fault> {
-    let version = schema_version::current(db)?;
-    // Each table with the schema version that added it.
-    for (table, since, where_else) in [
-        ("member", 1, "interview <> ?2"),
-        ("answer", 1, "interview <> ?2"),
-        ("context", 1, "?2 = ?2"),
-        // Scheduling this interview for a position added them to that position.
-        (
-            "applicant",
-            HIRING,
-            "position IS NOT (SELECT position FROM appointment WHERE interview = ?2)",
-        ),
-        (
-            "application_event",
-            greenroom_domain::schema_version::APPLICATIONS,
-            "position IS NOT (SELECT position FROM appointment WHERE interview = ?2)",
-        ),
-        ("imported_person", OPERATIONS, "?2 = ?2"),
+    // Scheduling this interview for a position added them to that position.
+    let other_position = "position IS NOT (SELECT position FROM appointment WHERE interview = ?2)";
+    for (table, where_else) in [
+        ("member", "interview <> ?2"),
+        ("answer", "interview <> ?2"),
+        ("context", "?2 = ?2"),
+        ("applicant", other_position),
+        ("application_event", other_position),
+        ("imported_person", "?2 = ?2"),
     ] {
-        if since > version {
-            continue;
-        }
         let exists: bool = db
             .prepare_cached(&format!(
                 "SELECT EXISTS (SELECT 1 FROM {table} WHERE person = ?1 AND {where_else})"
@@ -274,9 +262,6 @@ pub fn context(db: &Connection, person: PersonId) -> Result<Option<CandidateCont
 
 /// A person's self-reported career, for their current CV.
 pub fn career(db: &Connection, person: PersonId) -> Result<Option<Career>, Fault> {
-    if schema_version::current(db)? < CAREERS {
-        return Ok(None);
-    }
     let body: Option<String> = db
         .prepare_cached("SELECT body FROM career WHERE person = ?1")?
         .query_row([person], |row| row.get(0))

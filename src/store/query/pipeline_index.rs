@@ -357,6 +357,5 @@ pub(crate) fn stale(db: &Connection) -> Result<Vec<PersonId>, Fault> {
 
 /// Whether a bulk command has left rows to recompute.
 pub fn has_backlog(db: &Connection) -> Result<bool, Fault> {
-    Ok(super::schema_version::current(db)? >= greenroom_domain::schema_version::DELETIONS
-        && db.prepare_cached("SELECT 1 FROM pipeline_backlog")?.exists([])?)
+    Ok(db.prepare_cached("SELECT 1 FROM pipeline_backlog")?.exists([])?)
 }

@@ -8,12 +8,11 @@ use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::interview::InterviewState;
 use greenroom_domain::kit::Kit;
 use greenroom_domain::position::{Position, Round};
-use greenroom_domain::schema_version::RECRUITING;
 use greenroom_domain::scorecard::HiringDecision;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row, params};
 
-use super::{Fault, optional_time, schema_version, scorecard, time, word};
+use super::{Fault, optional_time, time, word};
 
 /// A position with its owner, kit and times.
 #[derive(Clone, Debug)]
@@ -97,9 +96,6 @@ const WHOLE: &str = "SELECT p.*, k.body AS kit_body FROM position AS p
 
 /// The position with this id.
 pub fn by_id(db: &Connection, id: PositionId) -> Result<Option<StoredPosition>, Fault> {
-    if !scorecard::known(db)? {
-        return Ok(None);
-    }
     let mut statement = db.prepare_cached(&format!("{WHOLE} WHERE p.id = ?1"))?;
     let mut rows = statement.query([id])?;
     rows.next()?.map(|row| position(db, row)).transpose()
@@ -122,9 +118,6 @@ pub fn list_in_state(
     before: Option<PositionId>,
     items_max: usize,
 ) -> Result<Vec<StoredPosition>, Fault> {
-    if !scorecard::known(db)? {
-        return Ok(Vec::new());
-    }
     let sql = format!(
         "{WHOLE} WHERE (?3 IS NULL OR ?3 = (p.closed_at IS NULL)) AND (?1 IS NULL
          OR (p.created_at, p.id) < (SELECT created_at, id FROM position WHERE id = ?1))
@@ -147,9 +140,6 @@ pub fn count(db: &Connection) -> Result<usize, Fault> {
 
 /// A position's job description; empty if it has none.
 pub fn description(db: &Connection, position: PositionId) -> Result<String, Fault> {
-    if schema_version::current(db)? < RECRUITING {
-        return Ok(String::new());
-    }
     let text = db
         .prepare_cached("SELECT text FROM position_description WHERE position = ?1")?
         .query_row([position], |row| row.get(0))
@@ -169,9 +159,6 @@ pub fn rounds(db: &Connection, position: PositionId) -> Result<Vec<Round>, Fault
 
 fn round_kits(db: &Connection, position: PositionId) -> Result<BTreeMap<String, Kit>, Fault> {
     let mut kits = BTreeMap::new();
-    if schema_version::current(db)? < RECRUITING {
-        return Ok(kits);
-    }
     let mut statement = db.prepare_cached(
         "SELECT r.round, k.body FROM round_kit AS r JOIN pinned_kit AS k ON k.sha256 = r.kit
          WHERE r.position = ?1",
@@ -223,9 +210,6 @@ pub fn applicant_count(db: &Connection, position: PositionId) -> Result<usize, F
 
 /// Whether a person is a candidate of a position.
 pub fn has_applicant(db: &Connection, id: PositionId, person: PersonId) -> Result<bool, Fault> {
-    if !scorecard::known(db)? {
-        return Ok(false);
-    }
     let exists = db
         .prepare_cached(
             "SELECT EXISTS (SELECT 1 FROM applicant WHERE position = ?1 AND person = ?2)",
@@ -318,9 +302,6 @@ pub fn outcomes(
     db: &Connection,
     position: Option<PositionId>,
 ) -> Result<Vec<(PersonId, HiringDecision)>, Fault> {
-    if !scorecard::known(db)? {
-        return Ok(Vec::new());
-    }
     // Two statements, because a condition that fits both cases cannot use the index.
     let filter = if position.is_some() { "= ?1" } else { "IS NOT NULL AND ?1 IS NULL" };
     let mut statement = db.prepare_cached(&format!(

@@ -12,7 +12,7 @@ use greenroom_domain::person::{Person, Role};
 use greenroom_domain::schema_version::APPLICATIONS;
 use rusqlite::{Connection, OptionalExtension, params};
 
-use super::{Fault, applicant_conflicts, person, schema_version, scorecard};
+use super::{Fault, applicant_conflicts, person, schema_version};
 
 /// The condition that person `?1` is named as a decision maker of position `p`.
 const IS_DECIDER: &str = "?1 IN (SELECT value FROM json_each(p.body, '$.deciders'))";
@@ -59,7 +59,7 @@ fn is_excluded(db: &Connection, viewer: PersonId, position: PositionId) -> Resul
          AND NOT (a.deciders_only AND {IS_DECIDER})
          AND NOT EXISTS (SELECT 1 FROM position_team WHERE position = ?2 AND person = ?1)"
     );
-    Ok(known(db)? && db.prepare_cached(&sql)?.exists(params![viewer, position])?)
+    Ok(db.prepare_cached(&sql)?.exists(params![viewer, position])?)
 }
 
 /// Whether a member of the hiring team may decide on the position's candidates.
@@ -73,16 +73,12 @@ pub fn may_decide(
         "SELECT 1 FROM position_access AS a CROSS JOIN position AS p
          WHERE a.position = ?2 AND a.deciders_only AND p.id = ?2 AND NOT {IS_DECIDER}"
     );
-    Ok(!known(db)?
-        || !db.prepare_cached(&sql)?.exists(params![viewer, position])?
+    Ok(!db.prepare_cached(&sql)?.exists(params![viewer, position])?
         || owner::decides_instead(db, position, viewer)?)
 }
 
 /// A position's access settings.
 pub fn settings(db: &Connection, position: PositionId) -> Result<PositionAccess, Fault> {
-    if !known(db)? {
-        return Ok(PositionAccess::default());
-    }
     let key = [position.to_string()];
     let (restricted, deciders_only) = db
         .prepare_cached(
@@ -101,14 +97,13 @@ pub fn settings(db: &Connection, position: PositionId) -> Result<PositionAccess,
 /// The positions that a person applies for, and the restricted ones that they do not manage.
 pub fn hidden_positions(db: &Connection, viewer: PersonId) -> Result<BTreeSet<PositionId>, Fault> {
     let mut hidden = applicant_conflicts::hidden_positions(db, viewer)?;
-    if known(db)? {
-        let mut restricted =
-            db.prepare_cached("SELECT position FROM position_access WHERE restricted")?;
-        for position in restricted.query_map([], |row| row.get("position"))? {
-            let position = position?;
-            if !manages(db, viewer, Some(position))? {
-                hidden.insert(position);
-            }
+
+    let mut restricted =
+        db.prepare_cached("SELECT position FROM position_access WHERE restricted")?;
+    for position in restricted.query_map([], |row| row.get("position"))? {
+        let position = position?;
+        if !manages(db, viewer, Some(position))? {
+            hidden.insert(position);
         }
     }
     Ok(hidden)
@@ -116,9 +111,6 @@ pub fn hidden_positions(db: &Connection, viewer: PersonId) -> Result<BTreeSet<Po
 
 /// The position of an interview.
 pub fn position_of(db: &Connection, interview: InterviewId) -> Result<Option<PositionId>, Fault> {
-    if !scorecard::known(db)? {
-        return Ok(None);
-    }
     let mut statement =
         db.prepare_cached("SELECT position FROM appointment WHERE interview = ?1")?;
     let found = statement.query_row([interview], |row| row.get("position"));

@@ -19,9 +19,6 @@ pub fn purpose(db: &Connection) -> Result<Purpose, Fault> {
 
 /// The style of a practice, if it has one.
 pub fn style(db: &Connection, interview: InterviewId) -> Result<Option<PracticeStyle>, Fault> {
-    if schema_version::current(db)? < PRACTICES {
-        return Ok(None);
-    }
     let mut statement =
         db.prepare_cached("SELECT style FROM practice_style WHERE interview = ?1")?;
     Ok(statement.query_row([interview], |row| word(row, "style")).optional()?)
@@ -33,9 +30,6 @@ pub fn claims(
     interview: InterviewId,
     answer: AnswerId,
 ) -> Result<Vec<usize>, Fault> {
-    if schema_version::current(db)? < PRACTICES {
-        return Ok(Vec::new());
-    }
     let mut statement = db.prepare_cached(
         "SELECT point FROM point_claim WHERE interview = ?1 AND answer = ?2 AND claimed",
     )?;

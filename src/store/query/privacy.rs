@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use greenroom_domain::id::{InterviewId, JobAdId, PersonId, PositionId};
+use greenroom_domain::limit;
 use greenroom_domain::privacy::{DeletionCounts, RetentionKind, RetentionRule};
 use greenroom_domain::time::Time;
-use greenroom_domain::{limit, schema_version};
 use rusqlite::{Connection, OptionalExtension, params};
 use uuid::Uuid;
 
@@ -63,19 +63,12 @@ pub struct RetentionDue {
     pub profiles: ProfilesDue,
 }
 
-fn knows(db: &Connection) -> Result<bool, Fault> {
-    Ok(super::schema_version::current(db)? >= schema_version::TRUST)
-}
-
 /// The consent answers in an interview, of all members or one, in order.
 pub fn consents(
     db: &Connection,
     interview: InterviewId,
     person: Option<PersonId>,
 ) -> Result<Vec<ConsentRecord>, Fault> {
-    if !knows(db)? {
-        return Ok(Vec::new());
-    }
     let mut statement = db.prepare_cached(
         "SELECT * FROM consent WHERE interview = ?1 AND person = coalesce(?2, person)
          ORDER BY person, number",
@@ -106,9 +99,6 @@ pub fn declined(db: &Connection, interview: InterviewId) -> Result<Vec<PersonId>
 
 /// The active retention rules.
 pub fn retention(db: &Connection) -> Result<Vec<RetentionRule>, Fault> {
-    if !knows(db)? {
-        return Ok(Vec::new());
-    }
     let mut statement = db.prepare_cached("SELECT kind, days FROM retention ORDER BY kind")?;
     let rows = statement.query_map([], |row| Ok((row.get::<_, String>(0)?, row.get(1)?)))?;
     let mut rules = Vec::new();
@@ -225,9 +215,6 @@ pub fn due(db: &Connection, now: Time, items_max: usize) -> Result<RetentionDue,
 
 /// The newest receipt's sequence number; 0 if nothing was ever erased.
 pub fn newest_receipt(db: &Connection) -> Result<u64, Fault> {
-    if !knows(db)? {
-        return Ok(0);
-    }
     let seq: Option<i64> =
         db.query_row("SELECT max(seq) FROM erasure", [], |row| row.get(0)).optional()?.flatten();
     Ok(seq.unwrap_or(0) as u64)
@@ -261,9 +248,6 @@ pub fn receipts(
     before: Option<u64>,
     items_max: usize,
 ) -> Result<Vec<ErasureReceipt>, Fault> {
-    if !knows(db)? {
-        return Ok(Vec::new());
-    }
     let before = before.map_or(i64::MAX, |seq| i64::try_from(seq).unwrap_or(i64::MAX));
     let mut statement =
         db.prepare_cached("SELECT * FROM erasure WHERE seq < ?1 ORDER BY seq DESC LIMIT ?2")?;
@@ -288,9 +272,6 @@ pub fn receipts(
 /// The people whose erasure was requested, and so reaches the backups. The receipt of a person who
 /// expired is that of the sweep, combined with their id.
 pub fn erased_on_request(db: &Connection) -> Result<Vec<PersonId>, Fault> {
-    if !knows(db)? {
-        return Ok(Vec::new());
-    }
     let mut statement = db.prepare_cached("SELECT receipt, person FROM erasure ORDER BY seq")?;
     let mut rows = statement.query([])?;
 
@@ -311,9 +292,6 @@ pub fn erased_on_request(db: &Connection) -> Result<Vec<PersonId>, Fault> {
 
 /// The ids of all erased people.
 pub fn erased(db: &Connection) -> Result<Vec<PersonId>, Fault> {
-    if !knows(db)? {
-        return Ok(Vec::new());
-    }
     let mut statement =
         db.prepare_cached("SELECT person FROM erasure WHERE person IS NOT NULL ORDER BY seq")?;
     let rows = statement.query_map([], |row| row.get("person"))?;

@@ -4,12 +4,11 @@ use std::collections::BTreeMap;
 
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::quote::Quote;
-use greenroom_domain::schema_version::EVIDENCE;
 use greenroom_domain::speakers::SpeakerAttribution;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 
-use super::{Fault, schema_version, time};
+use super::{Fault, time};
 
 /// An event with words: speech, a correction of it, a typed answer or a chat message.
 #[derive(Clone, Debug)]
@@ -29,9 +28,6 @@ pub struct QuotableLine {
 /// The quotes of one scorecard, in order of speaking.
 pub fn of(db: &Connection, interview: InterviewId, author: PersonId) -> Result<Vec<Quote>, Fault> {
     let mut quotes = Vec::new();
-    if schema_version::current(db)? < EVIDENCE {
-        return Ok(quotes);
-    }
     let mut statement = db.prepare_cached(
         "SELECT * FROM scorecard_quote WHERE interview = ?1 AND person = ?2
          ORDER BY at, parts ->> '$[0].seq', parts ->> '$[0].from', id",

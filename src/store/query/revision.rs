@@ -9,7 +9,6 @@ use greenroom_domain::application::ProfileScope;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_domain::revision::{RecordKey, RecordKind, TaggedRecord};
-use greenroom_domain::schema_version::RECRUITING;
 use rusqlite::types::ValueRef;
 use rusqlite::{Connection, Row};
 use serde_json::{Value, json};
@@ -114,10 +113,8 @@ fn position_content(db: &Connection, id: PositionId) -> Result<Option<Value>, Fa
     if plan.is_empty() {
         return Ok(None);
     }
-    if schema_version::current(db)? >= RECRUITING {
-        let kits = "SELECT round || kit FROM round_kit WHERE position = ?1 ORDER BY round";
-        plan.extend(texts(db, kits, &key)?);
-    }
+    let kits = "SELECT round || kit FROM round_kit WHERE position = ?1 ORDER BY round";
+    plan.extend(texts(db, kits, &key)?);
     plan.extend(super::spoken_language::of_position(db, id)?);
     plan.extend(appointment::format::json(db, id)?);
     plan.extend(super::language::position_code(db, id)?.map(|code| format!("language:{code}")));

@@ -3,12 +3,11 @@
 use greenroom_domain::id::{AnswerId, InterviewId, PersonId, QuestionKey};
 use greenroom_domain::privacy::RetentionKind;
 use greenroom_domain::questions::{JobPlan, SavedQuestion};
-use greenroom_domain::schema_version::{JOB_ADS, QUESTIONS};
 use greenroom_domain::time::{Day, Time};
 use rusqlite::{Connection, Params, Row, params};
 use serde::de::DeserializeOwned;
 
-use super::{Fault, schema_version, time, word};
+use super::{Fault, time, word};
 
 /// Questions that one retention command deletes. The job repeats the command until none is due.
 const EXPIRED_MAX: i64 = 500;
@@ -44,17 +43,8 @@ pub(crate) fn count(db: &Connection, person: PersonId) -> Result<usize, Fault> {
 
 /// A person's jobs, newest first. A list that is not stored is empty.
 pub fn job_plans(db: &Connection, person: PersonId) -> Result<Vec<JobPlan>, Fault> {
-    let sql = match schema_version::current(db)? {
-        QUESTIONS.. => {
-            "SELECT a.id, a.title, p.interview_on, p.body FROM job_ad AS a
-             LEFT JOIN job_plan AS p ON p.job_ad = a.id WHERE a.person = ?1 ORDER BY a.id DESC"
-        }
-        JOB_ADS.. => {
-            "SELECT id, title, NULL AS interview_on, NULL AS body FROM job_ad
-             WHERE person = ?1 ORDER BY id DESC"
-        }
-        _ => return Ok(Vec::new()),
-    };
+    let sql = "SELECT a.id, a.title, p.interview_on, p.body FROM job_ad AS a
+               LEFT JOIN job_plan AS p ON p.job_ad = a.id WHERE a.person = ?1 ORDER BY a.id DESC";
     let plan = |row: &Row<'_>| {
         let questions: Option<Vec<_>> = document(row, "body")?;
         Ok(JobPlan {
@@ -112,15 +102,11 @@ fn document<T: DeserializeOwned>(row: &Row<'_>, column: &str) -> Result<Option<T
     Ok(text.map(|text| serde_json::from_str(&text)).transpose()?)
 }
 
-/// There are none below the schema version that has these tables.
 pub(super) fn rows<T>(
     db: &Connection,
     sql: &str,
     values: impl Params,
     read: impl FnMut(&Row<'_>) -> Result<T, Fault>,
 ) -> Result<Vec<T>, Fault> {
-    if schema_version::current(db)? < QUESTIONS {
-        return Ok(Vec::new());
-    }
     db.prepare_cached(sql)?.query_and_then(values, read)?.collect()
 }

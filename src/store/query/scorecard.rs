@@ -73,9 +73,6 @@ pub const LOOKED: &str = "scorecard.open";
 /// The progress of an interview's scorecards.
 pub fn standing(db: &Connection, interview: InterviewId) -> Result<CardProgress, Fault> {
     let mut progress = CardProgress::default();
-    if !known(db)? {
-        return Ok(progress);
-    }
     let key = interview.to_string();
     progress.cards = db
         .prepare_cached("SELECT person, state FROM scorecard WHERE interview = ?1")?
@@ -133,9 +130,6 @@ pub fn was_manager_since_first_card(
 /// All cards of an interview.
 pub fn all(db: &Connection, interview: InterviewId) -> Result<Vec<StoredCard>, Fault> {
     let mut cards = Vec::new();
-    if !known(db)? {
-        return Ok(cards);
-    }
     let mut statement =
         db.prepare_cached("SELECT * FROM scorecard WHERE interview = ?1 ORDER BY person")?;
     let mut rows = statement.query([interview])?;
@@ -148,7 +142,7 @@ pub fn all(db: &Connection, interview: InterviewId) -> Result<Vec<StoredCard>, F
 /// Whether a person has submitted a card in any interview.
 pub fn has_submitted(db: &Connection, person: PersonId) -> Result<bool, Fault> {
     let sql = "SELECT EXISTS (SELECT 1 FROM scorecard WHERE person = ?1 AND state = 'submitted')";
-    Ok(known(db)? && db.query_row(sql, [person], |row| row.get(0))?)
+    Ok(db.query_row(sql, [person], |row| row.get(0))?)
 }
 
 /// One card of an interview.
@@ -157,9 +151,6 @@ pub fn of(
     interview: InterviewId,
     person: PersonId,
 ) -> Result<Option<StoredCard>, Fault> {
-    if !known(db)? {
-        return Ok(None);
-    }
     let mut statement =
         db.prepare_cached("SELECT * FROM scorecard WHERE interview = ?1 AND person = ?2")?;
     let mut rows = statement.query(params![interview, person])?;
@@ -200,7 +191,7 @@ pub fn why_early(
     db: &Connection,
     entry: &super::audit::AuditEntry,
 ) -> Result<Option<String>, Fault> {
-    if entry.action != LOOKED || !known(db)? {
+    if entry.action != LOOKED {
         return Ok(None);
     }
     let reason = db
@@ -212,9 +203,6 @@ pub fn why_early(
 
 /// The decisions on an interview's candidate, in order; the last one counts.
 pub fn decisions(db: &Connection, interview: InterviewId) -> Result<Vec<StoredDecision>, Fault> {
-    if !known(db)? {
-        return Ok(Vec::new());
-    }
     let found = db
         .prepare_cached("SELECT * FROM decision WHERE interview = ?1 ORDER BY number")?
         .query_map([interview], |row| {
@@ -233,16 +221,13 @@ pub fn decisions(db: &Connection, interview: InterviewId) -> Result<Vec<StoredDe
 /// The kit pinned to a live interview. One from before pinning gets the newest stored version;
 /// built-in kits are left to the caller.
 pub fn kit(db: &Connection, interview: InterviewId) -> Result<Option<Kit>, Fault> {
-    let body: Option<String> = if known(db)? {
-        db.prepare_cached(
+    let body: Option<String> = db
+        .prepare_cached(
             "SELECT p.body FROM interview_kit AS i JOIN pinned_kit AS p ON p.sha256 = i.kit
          WHERE i.interview = ?1",
         )?
         .query_row([interview], |row| row.get(0))
-        .optional()?
-    } else {
-        None
-    };
+        .optional()?;
     if let Some(body) = body {
         return Ok(Some(serde_json::from_str(&body)?));
     }
@@ -271,9 +256,6 @@ pub fn rated(
     period: &TimeRange,
     items_max: usize,
 ) -> Result<Vec<InterviewId>, Fault> {
-    if !known(db)? {
-        return Ok(Vec::new());
-    }
     let (from, to) = (period.from.map_or(i64::MIN, |t| t.0), period.to.map_or(i64::MAX, |t| t.0));
     let found = db
         .prepare_cached(
@@ -295,9 +277,6 @@ pub fn rated_by(
     person: PersonId,
     items_max: usize,
 ) -> Result<Vec<InterviewId>, Fault> {
-    if !known(db)? {
-        return Ok(Vec::new());
-    }
     let found = db
         .prepare_cached(
             "SELECT interview FROM scorecard WHERE person = ?1 AND state = 'submitted'

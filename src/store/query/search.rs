@@ -102,7 +102,7 @@ pub fn positions(
     query: &SearchQuery,
     items_max: usize,
 ) -> Result<Vec<FoundPosition>, Fault> {
-    if !viewer.manages || !scorecard::known(db)? {
+    if !viewer.manages {
         return Ok(Vec::new());
     }
     let mut statement = db.prepare_cached(

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use greenroom_domain::id::{InterviewId, PersonId, ShareId};
 use greenroom_domain::job_ad::JobPractice;
 use greenroom_domain::practice_privacy::ShareScope;
-use greenroom_domain::schema_version::{JOB_ADS, QUESTIONS};
+use greenroom_domain::schema_version::QUESTIONS;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row, params};
 
@@ -75,9 +75,6 @@ pub fn cv_questions(
     interview: InterviewId,
 ) -> Result<BTreeSet<String>, Fault> {
     let mut found = BTreeSet::new();
-    if schema_version::current(db)? < JOB_ADS {
-        return Ok(found);
-    }
     let mut statement = db.prepare_cached(
         "SELECT j.body FROM member AS m CROSS JOIN job_practice AS j ON j.interview = m.interview
          WHERE m.person = ?1 AND m.interview <= ?2 ORDER BY m.interview DESC LIMIT ?3",

@@ -4,14 +4,13 @@ pub mod duplicates;
 
 use greenroom_domain::id::PersonId;
 use greenroom_domain::person::{BY_INTERVIEW, Person, Role};
-use greenroom_domain::schema_version::{DOORS, IDENTITY};
 use greenroom_domain::sign_in_method::{LINK_EMAIL, LINK_EMAILS_MAX, LINK_MS, SignInMethod};
 use greenroom_domain::text_validation::Email;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use super::mail::accounts::{has_password, is_approved};
-use super::{Fault, person, schema_version, time};
+use super::{Fault, person, time};
 
 /// A sign-in method that an admin moved to or from an account.
 pub struct MethodMove {
@@ -27,9 +26,6 @@ pub struct MethodMove {
 
 /// The issuer and subject of each of an account's identities.
 pub fn identities(db: &Connection, person: PersonId) -> Result<Vec<(String, String)>, Fault> {
-    if schema_version::current(db)? < DOORS {
-        return Ok(Vec::new());
-    }
     let sql = "SELECT issuer, subject FROM outside_identity WHERE person = ?1 ORDER BY 1, 2";
     let found = db
         .prepare_cached(sql)?
@@ -99,9 +95,6 @@ pub fn has_claimed(db: &Connection, person: PersonId, email: &Email) -> Result<b
 
 /// The methods that were moved to or from an account, newest first.
 pub fn moves(db: &Connection, person: PersonId) -> Result<Vec<MethodMove>, Fault> {
-    if schema_version::current(db)? < IDENTITY {
-        return Ok(Vec::new());
-    }
     let found = db
         .prepare_cached(
             "SELECT m.is_added, m.issuer, m.at, p.display_name FROM sign_in_move AS m
@@ -121,9 +114,6 @@ pub fn moves(db: &Connection, person: PersonId) -> Result<Vec<MethodMove>, Fault
 
 /// Every issuer that has identities, with their number.
 pub fn issuers(db: &Connection) -> Result<Vec<(String, u32)>, Fault> {
-    if schema_version::current(db)? < DOORS {
-        return Ok(Vec::new());
-    }
     let found = db
         .prepare_cached("SELECT issuer, count(*) FROM outside_identity GROUP BY 1 ORDER BY 1")?
         .query_map([], |row| Ok((row.get(0)?, row.get(1)?)))?

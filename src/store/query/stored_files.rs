@@ -43,7 +43,7 @@ pub(crate) fn records_deletions(db: &Connection) -> Result<bool, Fault> {
 /// Whether the state records that a command deleted the file.
 pub(crate) fn was_deleted(db: &Connection, file: FileId) -> Result<bool, Fault> {
     let sql = "SELECT 1 FROM deleted_file WHERE file = ?1";
-    Ok(records_deletions(db)? && db.prepare_cached(sql)?.exists([file])?)
+    Ok(db.prepare_cached(sql)?.exists([file])?)
 }
 
 /// Whose a named file is. An applicant's is nobody's until it is attached.
@@ -96,9 +96,6 @@ pub fn for_each(
 
 /// The file with this id.
 pub fn by_id(db: &Connection, file: FileId) -> Result<Option<FileRef>, Fault> {
-    if schema_version::current(db)? < FILES_SINCE {
-        return Ok(None);
-    }
     let mut statement = db.prepare_cached("SELECT id, bytes, sha256 FROM file WHERE id = ?1")?;
     Ok(statement.query_row([file], file_ref).optional()?)
 }
@@ -131,7 +128,7 @@ pub fn parts(db: &Connection, file: FileId) -> Result<Vec<u8>, Fault> {
 /// Whether an upload was begun over an hour ago and never finished.
 pub fn has_abandoned(db: &Connection, now: Time) -> Result<bool, Fault> {
     let sql = "SELECT 1 FROM pending_file WHERE abs(?1 - begun_at) >= ?2";
-    Ok(known(db)? && db.prepare_cached(sql)?.exists([now.0, limit::UPLOAD_FORGOTTEN_MS])?)
+    Ok(db.prepare_cached(sql)?.exists([now.0, limit::UPLOAD_FORGOTTEN_MS])?)
 }
 
 /// A file's name, and the name and email address of its owner.

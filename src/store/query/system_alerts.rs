@@ -4,7 +4,7 @@ use greenroom_domain::id::PersonId;
 use greenroom_domain::time::Time;
 use rusqlite::Connection;
 
-use super::{Fault, stored_files, time};
+use super::{Fault, time};
 
 /// The admins who get an alert's email, oldest account first. It bounds the command's work.
 const RECIPIENTS_MAX: i64 = 20;
@@ -24,9 +24,6 @@ pub struct SystemAlert {
 
 /// All alerts. There is at most one for each kind of warning and node.
 pub fn all(db: &Connection) -> Result<Vec<SystemAlert>, Fault> {
-    if !stored_files::known(db)? {
-        return Ok(Vec::new());
-    }
     let mut statement = db.prepare_cached("SELECT * FROM system_alert ORDER BY key")?;
     let rows = statement.query_map([], |row| {
         let (key, what, fix) = (row.get("key")?, row.get("what")?, row.get("fix")?);

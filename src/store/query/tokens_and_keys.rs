@@ -1,7 +1,7 @@
 //! Queries for API tokens and signing keys.
 
 use greenroom_domain::id::{PersonId, SessionId};
-use greenroom_domain::schema_version::{KEYS, SUCCESSORS};
+use greenroom_domain::schema_version::SUCCESSORS;
 use greenroom_domain::time::{Day, Time};
 use rusqlite::{Connection, OptionalExtension, params};
 
@@ -49,9 +49,7 @@ pub struct PreparedKey {
 /// The API token of a session, if it is one.
 pub fn token(db: &Connection, session: SessionId) -> Result<Option<ApiToken>, Fault> {
     let version = schema_version::current(db)?;
-    if version < KEYS {
-        return Ok(None);
-    }
+
     let found = db
         .prepare_cached(
             "SELECT t.*, s.created_at, s.expires_at FROM api_token AS t
@@ -65,9 +63,7 @@ pub fn token(db: &Connection, session: SessionId) -> Result<Option<ApiToken>, Fa
 /// A person's valid API tokens, newest first. Their number is limited on creation.
 pub fn tokens(db: &Connection, person: PersonId, now: Time) -> Result<Vec<ApiToken>, Fault> {
     let version = schema_version::current(db)?;
-    if version < KEYS {
-        return Ok(Vec::new());
-    }
+
     let found = db
         .prepare_cached(
             "SELECT t.*, s.created_at, s.expires_at FROM api_token AS t
@@ -101,15 +97,6 @@ pub fn keys(db: &Connection) -> Result<Option<StoredKeys>, Fault> {
     let Some(identity) = cluster::identity(db)? else { return Ok(None) };
     let signing_key = identity.signing_key;
     let founded = cluster::founded_at(db)?.unwrap_or(Time(0));
-    let version = schema_version::current(db)?;
-    if version < KEYS {
-        return Ok(Some(StoredKeys {
-            signing_key,
-            made_at: founded,
-            former: Vec::new(),
-            next: None,
-        }));
-    }
     let made: Option<i64> = db
         .prepare_cached("SELECT made_at FROM signing_key_age")?
         .query_row([], |row| row.get(0))
@@ -118,7 +105,7 @@ pub fn keys(db: &Connection) -> Result<Option<StoredKeys>, Fault> {
         .prepare_cached("SELECT public_key, until FROM former_key ORDER BY until DESC")?
         .query_map([], |row| Ok((row.get(0)?, time(row, "until")?)))?
         .collect::<Result<_, _>>()?;
-    let next = if version < SUCCESSORS { None } else { next(db)? };
+    let next = next(db)?;
     Ok(Some(StoredKeys { signing_key, made_at: made.map_or(founded, Time), former, next }))
 }
 

@@ -1,10 +1,9 @@
 //! Second factors.
 
 use greenroom_domain::id::PersonId;
-use greenroom_domain::schema_version::TRUST;
 use rusqlite::{Connection, OptionalExtension};
 
-use super::{Fault, schema_version};
+use super::Fault;
 
 /// A person's TOTP enrolment.
 #[derive(Clone, Debug)]
@@ -21,9 +20,6 @@ pub struct StoredTotp {
 
 /// A person's second factor, confirmed or not.
 pub fn of(db: &Connection, person: PersonId) -> Result<Option<StoredTotp>, Fault> {
-    if schema_version::current(db)? < TRUST {
-        return Ok(None);
-    }
     let found = db
         .prepare_cached(
             "SELECT secret, confirmed_at, last_step, recovery FROM totp WHERE person = ?1",

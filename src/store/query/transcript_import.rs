@@ -1,11 +1,10 @@
 //! Queries about the transcripts and recordings that were imported into an interview.
 
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::schema_version::CERTIFICATES;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
-use super::{legal_hold, schema_version, time};
+use super::{legal_hold, time};
 use crate::Fault;
 
 /// One imported file.
@@ -69,9 +68,6 @@ pub fn is_unfinished(
     interview: InterviewId,
     person: PersonId,
 ) -> Result<bool, Fault> {
-    if schema_version::current(db)? < CERTIFICATES {
-        return Ok(false);
-    }
     let sql = "SELECT 1 FROM unfinished_recording WHERE interview = ?1 AND person = ?2";
     Ok(db.prepare_cached(sql)?.exists(params![interview, person])?)
 }

@@ -7,7 +7,7 @@ use greenroom_domain::id::{FileId, PersonId};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, Row, params};
 
-use super::{Fault, schema_version, stored_files, time};
+use super::{Fault, stored_files, time};
 use crate::file_store::{FileStore, is_intact};
 
 /// The purpose of a CV.
@@ -30,16 +30,13 @@ pub struct StoredFile {
     pub at: Time,
 }
 
-/// A person's file for a purpose; always `None` in older schema versions.
+/// A person's file for a purpose.
 pub fn of(db: &Connection, owner: PersonId, purpose: &str) -> Result<Option<StoredFile>, Fault> {
     Ok(all_of(db, owner, purpose)?.into_iter().next())
 }
 
 /// A person's files for a purpose, newest first. Only CVs for applications can be several.
 pub fn all_of(db: &Connection, owner: PersonId, purpose: &str) -> Result<Vec<StoredFile>, Fault> {
-    if schema_version::current(db)? < stored_files::FILES_SINCE {
-        return Ok(Vec::new());
-    }
     let found = db
         .prepare_cached("SELECT * FROM file WHERE owner = ?1 AND purpose = ?2 ORDER BY at DESC")?
         .query_map(params![owner, purpose], of_row)?

@@ -1,13 +1,12 @@
 //! Queries for the emails that staff wrote to candidates.
 
 use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::schema_version::RECRUITING;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row, params};
 use uuid::Uuid;
 
 use crate::Fault;
-use crate::query::{id, schema_version, time};
+use crate::query::{id, time};
 
 /// An email that staff wrote to a candidate.
 #[derive(Clone, Debug)]
@@ -26,9 +25,6 @@ pub struct StoredDecisionEmail {
 
 /// The email with this id.
 pub fn by_id(db: &Connection, id: Uuid) -> Result<Option<StoredDecisionEmail>, Fault> {
-    if schema_version::current(db)? < RECRUITING {
-        return Ok(None);
-    }
     let mut statement = db.prepare_cached("SELECT * FROM decision_email WHERE id = ?1")?;
     Ok(statement.query_row([id.to_string()], email).optional()?)
 }
@@ -39,9 +35,6 @@ pub fn to_candidate(
     position: PositionId,
     person: PersonId,
 ) -> Result<Vec<StoredDecisionEmail>, Fault> {
-    if schema_version::current(db)? < RECRUITING {
-        return Ok(Vec::new());
-    }
     let mut statement = db.prepare_cached(
         "SELECT * FROM decision_email WHERE person = ?1 AND position = ?2
          ORDER BY at DESC, id DESC",

@@ -6,7 +6,7 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use crate::Fault;
-use crate::query::{schema_version, time};
+use crate::query::time;
 
 /// A member of a live interview that is still to be held.
 #[derive(Clone, Debug)]
@@ -27,9 +27,6 @@ pub struct Booking {
 
 /// The bookings that overlap a period, earliest first. One that ends when it begins does not.
 pub fn during(db: &Connection, from: Time, to: Time) -> Result<Vec<Booking>, Fault> {
-    if !schema_version::has_scorecards(db)? {
-        return Ok(Vec::new());
-    }
     let mut statement = db.prepare_cached(
         "SELECT a.interview, a.starts_at, a.starts_at + a.minutes * 60000 AS ends_at, a.place,
              m.person, p.display_name

@@ -31,9 +31,6 @@ pub fn of(
     db: &Connection,
     interview: InterviewId,
 ) -> Result<BTreeMap<PersonId, Invitation>, Fault> {
-    if !is_tracked(db)? {
-        return Ok(BTreeMap::new());
-    }
     let mut statement = db.prepare_cached("SELECT * FROM invitation WHERE interview = ?1")?;
     let rows = statement.query_map([interview], |row| {
         let details = InvitationDetails {

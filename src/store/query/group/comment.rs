@@ -7,7 +7,7 @@ use greenroom_domain::group::hand_in::{CoachComment, CommentContent};
 use greenroom_domain::id::{AnswerId, AssignmentId, CoachCommentId, InterviewId, PersonId};
 use rusqlite::{Connection, Row, params};
 
-use super::{has_terms, rows};
+use super::rows;
 use crate::Fault;
 use crate::query::{optional_time, word};
 
@@ -89,10 +89,6 @@ pub fn saved(
     db: &Connection,
     coach: PersonId,
 ) -> Result<Vec<(CoachCommentId, String, u32)>, Fault> {
-    if !has_terms(db)? {
-        return Ok(Vec::new());
-    }
-
     let sql =
         "WITH sent AS (SELECT text FROM coach_comment WHERE by = ?1 ORDER BY id DESC LIMIT ?2),
                     drafts AS (SELECT text FROM comment_draft WHERE by = ?1

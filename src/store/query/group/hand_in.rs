@@ -14,7 +14,7 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, Row, params};
 
 use super::wording::Wordings;
-use super::{added_column, assignment, has_terms, receipt, rows};
+use super::{added_column, assignment, receipt, rows};
 use crate::Fault;
 use crate::query::{optional_time, schema_version, time};
 
@@ -54,10 +54,6 @@ pub fn to_review(
 
 /// The coaches who have opened a hand-in, in that order.
 pub fn readers(db: &Connection, interview: InterviewId) -> Result<Vec<HandInReader>, Fault> {
-    if schema_version::current(db)? < IDENTITY {
-        return Ok(Vec::new());
-    }
-
     let sql = "SELECT r.by, r.at, p.display_name FROM hand_in_reader AS r
                LEFT JOIN person AS p ON p.id = r.by WHERE r.interview = ?1 ORDER BY r.at, r.by";
     rows(db, sql, [interview], |row| {
@@ -95,8 +91,7 @@ pub fn progress(
     let has_started = !rows(db, started, key, |_| Ok(()))?.is_empty();
 
     let sql = "SELECT due_at FROM assignment_extension WHERE assignment = ?1 AND person = ?2";
-    let extension =
-        if has_terms(db)? { rows(db, sql, key, |row| time(row, "due_at"))?.pop() } else { None };
+    let extension = rows(db, sql, key, |row| time(row, "due_at"))?.pop();
     Ok(Progress { has_started, receipt: receipt::find(db, assignment, person)?, extension })
 }
 

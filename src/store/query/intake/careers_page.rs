@@ -27,10 +27,9 @@ pub(crate) fn known(db: &Connection) -> Result<bool, Fault> {
 /// counts only while it is published, so that it leaves no trace.
 pub fn organisation(db: &Connection) -> Result<PublicOrganisation, Fault> {
     let mut found = PublicOrganisation::default();
-    if known(db)? {
-        let mut statement = db.prepare_cached("SELECT at FROM organisation_logo")?;
-        found.logo_set_at = statement.query_row([], |row| row.get(0)).optional()?.map(Time);
-    }
+    let mut statement = db.prepare_cached("SELECT at FROM organisation_logo")?;
+    found.logo_set_at = statement.query_row([], |row| row.get(0)).optional()?.map(Time);
+
     if super::known(db)? {
         let sql = "SELECT max(organisation) FROM cluster
             WHERE ?1 OR EXISTS (
@@ -44,18 +43,12 @@ pub fn organisation(db: &Connection) -> Result<PublicOrganisation, Fault> {
 
 /// The logo's media type and bytes.
 pub fn logo(db: &Connection) -> Result<Option<(String, Vec<u8>)>, Fault> {
-    if !known(db)? {
-        return Ok(None);
-    }
     let mut statement = db.prepare_cached("SELECT media_type, content FROM organisation_logo")?;
     Ok(statement.query_row([], |row| Ok((row.get(0)?, row.get(1)?))).optional()?)
 }
 
 /// A position's listing, or the default if none was saved.
 pub fn listing(db: &Connection, position: PositionId) -> Result<JobListing, Fault> {
-    if !known(db)? {
-        return Ok(JobListing::default());
-    }
     let mut statement = db.prepare_cached("SELECT body FROM job_listing WHERE position = ?1")?;
     let body: Option<String> = statement.query_row([position], |row| row.get(0)).optional()?;
     Ok(body.map(|body| serde_json::from_str(&body)).transpose()?.unwrap_or_default())

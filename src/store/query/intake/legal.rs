@@ -15,10 +15,6 @@ pub fn known(db: &Connection) -> Result<bool, Fault> {
 
 /// `None` until one of them is set.
 pub fn details(db: &Connection) -> Result<Option<LegalDetails>, Fault> {
-    if !known(db)? {
-        return Ok(None);
-    }
-
     let mut statement = db.prepare_cached("SELECT body FROM organisation_legal")?;
     let body: Option<String> = statement.query_row([], |row| row.get(0)).optional()?;
     let details: Option<LegalDetails> = body.map(|body| serde_json::from_str(&body)).transpose()?;

@@ -277,7 +277,7 @@ pub fn is_costly_to_rename(db: &Connection, person: PersonId) -> Result<bool, Fa
     let sql = "SELECT 1 FROM search_entry WHERE person = ?1 GROUP BY person
                HAVING count(terms) < count(*) OR sum(json_array_length(terms)) > ?2";
     let key = params![person, TERMS_PER_COMMAND as i64 / 2];
-    Ok(super::known(db)? && db.prepare_cached(sql)?.exists(key)?)
+    Ok(db.prepare_cached(sql)?.exists(key)?)
 }
 
 pub(crate) fn next_unindexed(db: &Connection) -> Result<Option<i64>, Fault> {
@@ -299,10 +299,6 @@ fn lookup(db: &Connection, segment: i64, term: &str, is_prefix: bool) -> Result<
 }
 
 fn lookup_infix(db: &Connection, segment: i64, infix: Infix<'_>) -> Result<Bitmap, Fault> {
-    if !documents::known(db)? {
-        return Ok(EMPTY);
-    }
-
     // The plus keeps SQLite from preparing the statement again for each pattern.
     let mut statement = db.prepare_cached(
         "SELECT block, bits FROM search_infix AS i CROSS JOIN search_term USING (segment, term)

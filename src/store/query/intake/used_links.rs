@@ -6,7 +6,7 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 use sha2::{Digest, Sha256};
 
-use super::{ApplicantState, applicant_state, careers_page};
+use super::{ApplicantState, applicant_state};
 use crate::Fault;
 
 /// Stands for the address, which must not outlast an erasure. A new link key ends the links too.
@@ -28,7 +28,6 @@ pub fn is_spent(
     issued_at: Time,
 ) -> Result<bool, Fault> {
     let sql = "SELECT 1 FROM used_application_link WHERE digest = ?1 AND issued_until >= ?2";
-    Ok(careers_page::known(db)?
-        && db.prepare_cached(sql)?.exists(params![digest(db, position, email)?, issued_at.0])?
+    Ok(db.prepare_cached(sql)?.exists(params![digest(db, position, email)?, issued_at.0])?
         && applicant_state(db, position, email, issued_at)? != ApplicantState::Applied)
 }

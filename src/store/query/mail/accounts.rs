@@ -23,7 +23,7 @@ const FORGOT_MAX: u32 = 600;
 pub fn is_approved(db: &Connection, person: &Person) -> Result<bool, Fault> {
     let sql = "SELECT 1 FROM approved_invitation WHERE person = ?1 AND generation = ?2";
     let id = person.id;
-    Ok(known(db)? && db.prepare_cached(sql)?.exists(params![id, person.invite_generation])?)
+    Ok(db.prepare_cached(sql)?.exists(params![id, person.invite_generation])?)
 }
 
 /// Whether the account has a password.
@@ -85,9 +85,6 @@ pub fn may_request_reset(db: &Connection, person: &Person, now: Time) -> Result<
 
 /// Why the email with a person's pending invitation or reset link failed.
 pub fn link_error(db: &Connection, person: PersonId) -> Result<Option<String>, Fault> {
-    if !known(db)? {
-        return Ok(None);
-    }
     let mut statement = db.prepare_cached(
         "SELECT e.error FROM person AS p CROSS JOIN email_log AS e
          WHERE p.id = ?1 AND e.person = ?1 AND e.position IS NULL AND e.state = 'failed'

@@ -1,13 +1,11 @@
 //! The notes that staff added to booking links and cancellations.
 
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::schema_version::SCREENING;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Params, params};
 use uuid::Uuid;
 
 use crate::Fault;
-use crate::query::schema_version;
 
 /// The note with which a candidate's link was sent at this time.
 pub fn of_link(
@@ -26,8 +24,5 @@ pub fn of_cancellation(db: &Connection, interview: InterviewId) -> Result<Option
 }
 
 fn select(db: &Connection, sql: &str, key: impl Params) -> Result<Option<String>, Fault> {
-    if schema_version::current(db)? < SCREENING {
-        return Ok(None);
-    }
     Ok(db.prepare_cached(sql)?.query_row(key, |row| row.get(0)).optional()?)
 }

@@ -1,19 +1,14 @@
 //! Queries for the delayed emails to addresses that have no account.
 
-use greenroom_domain::schema_version::DELETION_DATES;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension};
 use uuid::Uuid;
 
 use crate::Fault;
-use crate::query::{self, schema_version};
+use crate::query;
 
 /// The ids of the oldest ones.
 pub fn oldest(db: &Connection, limit: u32) -> Result<Vec<Uuid>, Fault> {
-    if schema_version::current(db)? < DELETION_DATES {
-        return Ok(Vec::new());
-    }
-
     let mut statement = db.prepare_cached("SELECT id FROM sealed_email ORDER BY at LIMIT ?1")?;
     let ids = statement.query_map([limit], |row| query::id(row, "id"))?;
     Ok(ids.collect::<Result<_, _>>()?)

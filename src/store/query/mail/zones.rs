@@ -11,7 +11,7 @@ use crate::Fault;
 pub fn of(db: &Connection, person: PersonId, part: MemberRole) -> Result<Option<String>, Fault> {
     let chosen = if part == MemberRole::Candidate { stored(db, person, "booked")? } else { None };
     let hours = "SELECT body ->> 'time_zone' FROM availability WHERE person = ?1";
-    let hours = if super::known(db)? { select(db, hours, person)? } else { None };
+    let hours = select(db, hours, person)?;
     Ok(chosen.or(hours).or(reported(db, person)?))
 }
 
@@ -21,9 +21,6 @@ pub fn reported(db: &Connection, person: PersonId) -> Result<Option<String>, Fau
 }
 
 fn stored(db: &Connection, person: PersonId, column: &str) -> Result<Option<String>, Fault> {
-    if !super::has_lifecycle(db)? {
-        return Ok(None);
-    }
     select(db, &format!("SELECT {column} FROM person_zone WHERE person = ?1"), person)
 }
 

@@ -72,8 +72,7 @@ pub fn may_change(db: &Connection, position: PositionId, viewer: &Person) -> Res
 /// Whether a person has handed this position over.
 pub fn is_former(db: &Connection, position: PositionId, person: PersonId) -> Result<bool, Fault> {
     let sql = "SELECT 1 FROM former_owner WHERE person = ?1 AND position = ?2";
-    Ok(schema_version::current(db)? >= PLAN_CHANGES
-        && db.prepare_cached(sql)?.exists(params![person, position])?)
+    Ok(db.prepare_cached(sql)?.exists(params![person, position])?)
 }
 
 /// Whether a person decides because they are in charge and no decision maker is left.

@@ -2,12 +2,10 @@
 
 use greenroom_domain::candidate_requests::{AdjustmentState, Adjustments};
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
-use greenroom_domain::schema_version::BOOKING;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 
 use crate::Fault;
-use crate::query::schema_version;
 
 /// The adjustments of one application.
 #[derive(Clone, Debug)]
@@ -31,9 +29,6 @@ pub fn of_application(
     position: PositionId,
     person: PersonId,
 ) -> Result<Option<AdjustmentRequest>, Fault> {
-    if schema_version::current(db)? < BOOKING {
-        return Ok(None);
-    }
     let key = params![person, position, alert_id(person, position)];
     let found: Option<(String, i64, bool)> = db
         .prepare_cached(
@@ -60,9 +55,6 @@ pub fn state(
 
 /// The length of an appointment before extra time was added; `None` if none was.
 pub fn planned_minutes(db: &Connection, interview: InterviewId) -> Result<Option<u32>, Fault> {
-    if schema_version::current(db)? < BOOKING {
-        return Ok(None);
-    }
     let mut statement = db.prepare_cached(
         "SELECT e.planned_minutes FROM extra_time AS e JOIN appointment AS a USING (interview)
          WHERE e.interview = ?1 AND e.planned_minutes < a.minutes",

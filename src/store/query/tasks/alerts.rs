@@ -5,7 +5,6 @@
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::interview::MemberRole;
 use greenroom_domain::person::{Person, Role};
-use greenroom_domain::schema_version::BOOKING;
 use greenroom_domain::tasks::AlertKind;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Params, Row, params};
@@ -15,8 +14,8 @@ use crate::Fault;
 use crate::query::booking::is_in_pipeline;
 use crate::query::staffing::{links, vacancies};
 use crate::query::{
-    application_history, person, pipeline, position, position_access, position_access::owner,
-    schema_version, time, word,
+    application_history, person, pipeline, position, position_access, position_access::owner, time,
+    word,
 };
 
 /// How long a calendar feed must have failed before its owner gets an email. Most outages are
@@ -213,9 +212,6 @@ fn select(
     keep: impl Fn(&Alert) -> Result<bool, Fault>,
 ) -> Result<Vec<Alert>, Fault> {
     let mut found = Vec::new();
-    if schema_version::current(db)? < BOOKING {
-        return Ok(found);
-    }
     let mut statement = db.prepare_cached(&format!(
         "SELECT *, (SELECT event FROM email_log AS e WHERE e.id = alert.delivery) AS event
          FROM alert WHERE {condition}"

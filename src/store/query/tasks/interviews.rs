@@ -44,12 +44,9 @@ pub fn upcoming(
     items_max: usize,
 ) -> Result<Vec<UpcomingInterview>, Fault> {
     let members = hiring_todos::open_memberships(db)?;
-    let minutes = if schema_version::has_scorecards(db)? {
-        let minutes = appointment::format::minutes_until_past(db)?;
-        format!("coalesce((SELECT {minutes} FROM appointment AS a WHERE a.interview = i.id), 60)")
-    } else {
-        "60".to_owned()
-    };
+    let minutes = appointment::format::minutes_until_past(db)?;
+    let minutes =
+        format!("coalesce((SELECT {minutes} FROM appointment AS a WHERE a.interview = i.id), 60)");
     let longest_ms = limit::INTERVIEW_MINUTES_MAX * 60_000;
     // The list of states selects the partial index of open interviews.
     let mut statement = db.prepare_cached(&format!(
