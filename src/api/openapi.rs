@@ -94,6 +94,9 @@ fn operation(route: &Route, schemas: &mut Schemas) -> Value {
         "parameters": parameters,
         "responses": responses(route, &mut schemas.derived),
     });
+    if let Some(version) = route.since {
+        operation["x-since-schema"] = version.into();
+    }
     if let IdempotencyMode::Never(why) = route.keyed {
         operation["x-unkeyed"] = why.into();
     }

@@ -43,6 +43,8 @@ pub struct Route {
     /// What a caller needs.
     pub permission: Permission,
     pub(crate) before_setup: bool,
+    /// The schema version that it needs, if it does not work at every version.
+    pub since: Option<u32>,
     /// Whether API tokens may use it. `None` is a write that does not say, and refuses them.
     pub tokens: Option<Tokens>,
     /// Whether it is audited.
@@ -100,6 +102,7 @@ where
             app: app.clone(),
             permission: route.permission,
             before_setup: route.before_setup,
+            since: route.since,
             in_person: matches!(route.tokens, None | Some(Tokens::Refused)),
             has_own_credentials: route.has_own_credentials,
             cross_site: route.cross_site,
@@ -148,6 +151,7 @@ impl Route {
             path,
             permission,
             before_setup: false,
+            since: None,
             tokens: method.is_safe().then_some(Tokens::Allowed),
             audit: Audit::None,
             has_own_credentials: false,
@@ -173,6 +177,12 @@ impl Route {
     pub fn allow_before_setup(mut self) -> Route {
         self.before_setup = true;
         self
+    }
+
+    /// Declares the schema version that the route needs. Below it, a caller who has the permission
+    /// is told to finalize the upgrade, and the handler does not run.
+    pub fn since(self, version: u32) -> Route {
+        Route { since: Some(version), ..self }
     }
 
     /// Declares whether API tokens may use the route, and whether it is audited. Every write must.

@@ -15,7 +15,6 @@ use greenroom_domain::id::PersonId;
 use greenroom_domain::legacy_import::{Import, ImportItem, ImportedPerson, NO_ADDRESS};
 use greenroom_domain::limit::import as limit;
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::schema_version::{self, OPERATIONS};
 use greenroom_domain::time::Time;
 use greenroom_http::error::ApiError;
 use greenroom_http::extract::pagination::{Page, Paging, page};
@@ -123,7 +122,7 @@ pub(crate) async fn take(
     };
     let batch = app.analyst.desk.compute(None, work).await??;
     let ImportPlan { results, people, items, addresses } =
-        app.replica.read(|db| plan_import(db, batch)).await??;
+        app.replica.read(|db| plan_import(db, batch)).await?;
     let has_changes = !people.is_empty() || !items.is_empty();
     if has_changes && !dry_run {
         let import = Import::Take { people, items };
@@ -149,14 +148,7 @@ fn issuer(app: &App, requested: Option<&str>) -> Option<LegacyIssuer> {
 }
 
 /// Plans the outcome of each row. The store checks again when it applies the command.
-fn plan_import(
-    db: &query::Connection,
-    batch: ImportBatch,
-) -> Result<Result<ImportPlan, Refusal>, Fault> {
-    let level = query::schema_version::current(db)?;
-    if level < OPERATIONS {
-        return Ok(Err(Refusal::conflict(schema_version::too_low(OPERATIONS, level))));
-    }
+fn plan_import(db: &query::Connection, batch: ImportBatch) -> Result<ImportPlan, Fault> {
     let mut matches: BTreeMap<&str, LegacyMatch> = BTreeMap::new();
     for imported in &batch.people {
         matches.insert(&imported.subject, query::legacy_import::who(db, imported)?);
@@ -197,7 +189,7 @@ fn plan_import(
             plan.people.push(imported.clone());
         }
     }
-    Ok(Ok(plan))
+    Ok(plan)
 }
 
 const DUPLICATE_ID: &str = "its id appears twice in the store; the first one is used";

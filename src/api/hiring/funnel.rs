@@ -9,7 +9,6 @@ use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::PositionId;
 use greenroom_domain::position::Position;
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::schema_version::{BOOKING, too_low};
 use greenroom_domain::search::fold;
 use greenroom_domain::standard_text::StandardText;
 use greenroom_domain::time::Time;
@@ -126,10 +125,6 @@ pub(crate) async fn show(
     let selected: Option<PositionId> =
         selected.transpose().map_err(|_| Refusal::not_found("position"))?;
     let read = move |db: &Connection| {
-        let version = query::schema_version::current(db)?;
-        if version < BOOKING {
-            return Ok(Err(Refusal::conflict(too_low(BOOKING, version))));
-        }
         let mut position = None;
         if let Some(id) = selected {
             position = query::position::by_id(db, id)?.map(|stored| stored.position);

@@ -12,7 +12,7 @@ use greenroom_domain::interview::MemberRole;
 use greenroom_domain::limit;
 use greenroom_domain::permission::RoomPermission;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
-use greenroom_domain::schema_version::{CERTIFICATES, RECRUITING, too_low};
+use greenroom_domain::schema_version::CERTIFICATES;
 use greenroom_http::error::ApiError;
 use greenroom_http::write::{Upload, WriteRequest};
 use greenroom_runtime::pool::Requester;
@@ -20,7 +20,7 @@ use greenroom_services::app::SharedApp;
 use greenroom_services::app::recording_imports::{ImportPhase, PartialUpload, RecordingImport};
 use greenroom_services::transcription;
 use greenroom_services::transcription::recording_import;
-use greenroom_store::{Fault, backup, disk_space, query};
+use greenroom_store::{Fault, backup, disk_space};
 use serde::Deserialize;
 use sha2::{Digest, Sha256};
 use tokio::sync::watch;
@@ -48,10 +48,6 @@ pub(crate) async fn start(
     let (interview, person, bytes) = (interview_id(&id)?, write.caller.person()?, write.body.bytes);
     let room = room_for(&app, interview, person, RoomPermission::Note).await?;
     // Whatever would refuse the import at its end is checked before the long upload.
-    let version = app.replica.read(query::schema_version::current).await?;
-    if version < RECRUITING {
-        return Err(Refusal::conflict(too_low(RECRUITING, version)).into());
-    }
     let speakers = room.members.iter().filter(|(_, role)| **role != MemberRole::Observer);
     let (key, speakers) = ((interview, person.id), speakers.map(|(id, _)| *id).collect::<Vec<_>>());
     recording_import::check(&app, key, &speakers).await??;
@@ -59,6 +55,8 @@ pub(crate) async fn start(
     transcription::check_available(&app)?;
     transcription::language::SpokenLanguage::of(&app, interview).await?.check()?;
     check_space(app.directory.root(), bytes)?;
+
+    let records_start = app.has_schema(CERTIFICATES).await?;
     let file = backup::unnamed_file(&app.work_folder())?;
     let import = Arc::new(RecordingImport {
         bytes,
@@ -72,7 +70,7 @@ pub(crate) async fn start(
         Refusal::new(RefusalCode::RateLimited, detail)
     })?;
     tokio::spawn(recording_import::run(app.clone(), key, import.clone(), Requester::current()));
-    if version >= CERTIFICATES {
+    if records_start {
         let begin = TranscriptFileCommand::BeginRecording { interview };
         let noted = write.prepare(&app, begin.into()).await;
         noted.inspect_err(|_| app.recording_imports.remove(key, &import))?;

@@ -2,6 +2,7 @@
 
 use greenroom_domain::permission::Permission::{Operate, Public};
 use greenroom_domain::revision::RecordKind;
+use greenroom_domain::schema_version;
 use greenroom_http::router::access::{Audit, Tokens};
 use greenroom_http::router::query::{CURSOR, LIMIT, PAGED, STALE, custom, flag, text};
 use greenroom_http::router::{Route, delete, get, post, put};
@@ -145,10 +146,12 @@ fn settings() -> Vec<Route> {
             .record(RecordKind::MailServer)
             .summary("Get the email settings"),
         put("/api/v1/admin/mail", Operate, server::save)
+            .since(schema_version::BOOKING)
             .record(RecordKind::MailServer)
             .summary("Set up the mail server")
             .access(Tokens::Refused, Audit::Handler(&["mail.server"])),
         delete("/api/v1/admin/mail", Operate, server::remove)
+            .since(schema_version::BOOKING)
             .record(RecordKind::MailServer)
             .summary("Remove the stored mail server")
             .access(Tokens::Refused, Audit::Handler(&["mail.remove"])),
@@ -169,6 +172,7 @@ fn settings() -> Vec<Route> {
             .record(RecordKind::RateLimits)
             .summary("Get the rate limits"),
         put("/api/v1/admin/limits", Operate, rate_limits::replace)
+            .since(schema_version::DOORS)
             .record(RecordKind::RateLimits)
             .summary("Update the rate limits")
             .access(Tokens::Allowed, Audit::Handler(&["limits.set"])),
@@ -176,6 +180,7 @@ fn settings() -> Vec<Route> {
             .record(RecordKind::Purpose)
             .summary("Get the organisation's purpose"),
         put("/api/v1/admin/purpose", Operate, purpose::replace)
+            .since(schema_version::PRACTICES)
             .record(RecordKind::Purpose)
             .summary("Choose practice, hiring or both")
             .access(Tokens::Allowed, Audit::Handler(&["purpose.set"])),
@@ -183,11 +188,13 @@ fn settings() -> Vec<Route> {
             .summary("List calibrations")
             .query(PAGED),
         post("/api/v1/calibrations", Operate, calibrations::create)
+            .since(schema_version::CALIBRATIONS)
             .summary("Add a calibration")
             .access(Tokens::Allowed, Audit::Handler(&["calibration.add"])),
         get("/api/v1/calibrations/{version}", Operate, calibrations::show)
             .summary("Get a calibration"),
         post("/api/v1/calibrations/{version}/activate", Operate, calibrations::activate)
+            .since(schema_version::CALIBRATIONS)
             .summary("Activate a calibration")
             .access(Tokens::Allowed, Audit::Handler(&["calibration.activate"])),
         get("/api/v1/calibrations/{version}/drift", Operate, calibrations::drift)
@@ -202,10 +209,12 @@ fn recovery() -> Vec<Route> {
             .record(RecordKind::Offsite)
             .summary("Get the state of off-site copies"),
         put("/api/v1/admin/offsite", Operate, offsite::save)
+            .since(schema_version::FILE_STORE)
             .record(RecordKind::Offsite)
             .summary("Set up off-site copies")
             .access(Tokens::Refused, Audit::Handler(&["backup.offsite"])),
         delete("/api/v1/admin/offsite", Operate, offsite::remove)
+            .since(schema_version::FILE_STORE)
             .record(RecordKind::Offsite)
             .summary("Stop off-site copies")
             .access(Tokens::Refused, Audit::Handler(&["backup.offsite_off"])),
@@ -218,6 +227,7 @@ fn recovery() -> Vec<Route> {
             .unkeyed("it only starts a job, of which one runs at a time")
             .access(Tokens::Allowed, Audit::None),
         delete("/api/v1/admin/damaged-files/{id}", Operate, damaged_files::remove)
+            .since(schema_version::DELETIONS)
             .summary("Delete a lost file")
             .access(Tokens::Refused, Audit::Handler(&["file.damaged_deleted"])),
         get("/api/v1/admin/clock", Operate, clock::show).summary("Show the server's date"),
@@ -228,9 +238,11 @@ fn recovery() -> Vec<Route> {
             .summary("List links a restore ended")
             .query(PAGED),
         post("/api/v1/admin/ended-links/send", Operate, ended_links::send)
+            .since(schema_version::FILE_STORE)
             .summary("Email new links")
             .access(Tokens::Refused, Audit::Handler(&["cluster.links_sent"])),
         delete("/api/v1/admin/ended-links", Operate, ended_links::dismiss)
+            .since(schema_version::FILE_STORE)
             .summary("Dismiss ended links")
             .access(Tokens::Allowed, Audit::Handler(&["cluster.links_dismissed"])),
         get("/api/v1/admin/backup", Operate, backups::download)
@@ -266,6 +278,7 @@ fn records() -> Vec<Route> {
             .record(RecordKind::Retention)
             .summary("Get the retention rules"),
         put("/api/v1/admin/retention", Operate, retention::replace)
+            .since(schema_version::TRUST)
             .record(RecordKind::Retention)
             .summary("Update the retention rules")
             .access(Tokens::Refused, Audit::Handler(&["retention.set"])),
@@ -278,6 +291,7 @@ fn records() -> Vec<Route> {
             .record(RecordKind::ConsentText)
             .summary("Get the consent text of a language"),
         put("/api/v1/admin/consent-texts/{language}", Operate, consent_texts::replace)
+            .since(schema_version::LANGUAGES)
             .record(RecordKind::ConsentText)
             .summary("Update the consent text of a language")
             .access(Tokens::Refused, Audit::Handler(&["consent.text"])),
@@ -285,6 +299,7 @@ fn records() -> Vec<Route> {
             .summary("List legal holds")
             .query(PAGED),
         post("/api/v1/admin/holds", Operate, retention::hold)
+            .since(schema_version::TRUST)
             .summary("Place a legal hold")
             .access(Tokens::Allowed, Audit::Handler(&["hold.add"])),
         delete("/api/v1/admin/holds/{id}", Operate, retention::release)
@@ -297,6 +312,7 @@ fn records() -> Vec<Route> {
             .summary("List imported records without an owner")
             .query(PAGED),
         post("/api/v1/admin/imports", Operate, legacy_import::take)
+            .since(schema_version::OPERATIONS)
             .summary("Import records")
             .unkeyed("what came over before does not come again")
             .access(Tokens::Refused, Audit::Handler(&["import.take", "person.import"])),
@@ -305,6 +321,7 @@ fn records() -> Vec<Route> {
             .summary("Assign an imported record to a person")
             .access(Tokens::Refused, Audit::Handler(&["import.assign"])),
         delete("/api/v1/admin/imports/{id}", Operate, legacy_import::discard)
+            .since(schema_version::OPERATIONS)
             .summary("Delete an imported record")
             .access(Tokens::Refused, Audit::Handler(&["import.discard"])),
     ]

@@ -2,6 +2,7 @@
 
 use greenroom_domain::permission::Permission::{ManagePeople, Person};
 use greenroom_domain::revision::RecordKind;
+use greenroom_domain::schema_version;
 use greenroom_http::router::access::{Audit, Tokens};
 use greenroom_http::router::query::{CURSOR, LIMIT, PAGED, Parameter, STALE, custom, index, text};
 use greenroom_http::router::{Route, delete, get, patch, post, put};
@@ -40,6 +41,7 @@ fn groups() -> Vec<Route> {
             .query(PAGED)
             .access(Tokens::Limited(BOUND), Audit::None),
         post("/api/v1/groups", Person, settings::create)
+            .since(schema_version::GROUPS)
             .summary("Create a group that you coach")
             .access(Tokens::Limited(BOUND), Audit::Handler(&["group.create"])),
         post("/api/v1/groups/join", Person, settings::join).summary("Join a group").access(
@@ -55,6 +57,7 @@ fn groups() -> Vec<Route> {
             .summary("Change or archive a group")
             .access(Tokens::Limited(BOUND), Audit::Handler(&["group.change"])),
         delete(GROUP, Person, settings::remove)
+            .since(schema_version::TERMS)
             .record(RecordKind::Group)
             .summary("Delete a group and its record")
             .access(Tokens::Refused, Audit::Router("group.delete")),
@@ -71,6 +74,7 @@ fn groups() -> Vec<Route> {
             .summary("Leave a group, or remove a member")
             .access(Tokens::Allowed, Audit::Router("group.member_remove")),
         put("/api/v1/groups/{id}/members/{person}", Person, people::restore_member)
+            .since(schema_version::TERMS)
             .unversioned(NO_BODY)
             .summary("Undo the removal of a member")
             .access(Tokens::Allowed, Audit::Router("group.member_restore")),
@@ -82,10 +86,12 @@ fn groups() -> Vec<Route> {
             .summary("List the people who may coach")
             .query(PAGED),
         put(COACH, ManagePeople, people::allow_coach)
+            .since(schema_version::GROUPS)
             .unversioned(NO_BODY)
             .summary("Allow a person to coach")
             .access(Tokens::Refused, Audit::Handler(&["coach.allow"])),
         delete(COACH, ManagePeople, people::allow_coach)
+            .since(schema_version::GROUPS)
             .summary("Stop a person from coaching")
             .access(Tokens::Allowed, Audit::Handler(&["coach.revoke"])),
     ]
@@ -135,15 +141,18 @@ fn hand_ins() -> Vec<Route> {
             Person,
             comments::withdraw,
         )
+        .since(schema_version::TERMS)
         .summary("Withdraw a comment that you sent")
         .access(Tokens::Allowed, Audit::None),
         get(SAVED_COMMENTS, Person, saved_comments::list)
             .summary("List the comments that you saved for reuse")
             .query(PAGED),
         post(SAVED_COMMENTS, Person, saved_comments::save)
+            .since(schema_version::TERMS)
             .summary("Save a comment for reuse")
             .access(Tokens::Allowed, Audit::None),
         delete("/api/v1/me/coach-comments/{id}", Person, saved_comments::remove)
+            .since(schema_version::TERMS)
             .summary("Delete a saved comment")
             .access(Tokens::Allowed, Audit::None),
         get("/api/v1/me/reviews", Person, reviews::waiting)
@@ -189,10 +198,12 @@ fn record() -> Vec<Route> {
             .summary("List your assignments")
             .query(PAGED),
         put(EXTENSION, Person, people::extend)
+            .since(schema_version::TERMS)
             .unversioned("it sets one date, and the latest decision counts")
             .summary("Give one member a later due date")
             .access(Tokens::Allowed, Audit::None),
         delete(EXTENSION, Person, people::remove_extension)
+            .since(schema_version::TERMS)
             .summary("Remove a member's later due date")
             .access(Tokens::Allowed, Audit::None),
         get("/api/v1/me/assignments/{id}", Person, own_answers::show)

@@ -3,6 +3,7 @@
 use greenroom_domain::limit::RECORDING_SPEAKERS_MAX;
 use greenroom_domain::permission::Permission::{Person, Public, Visit};
 use greenroom_domain::revision::RecordKind;
+use greenroom_domain::schema_version;
 use greenroom_http::router::access::{Audit, Tokens};
 use greenroom_http::router::query::{LIMIT, PAGED, Parameter, STALE, custom, index, text};
 use greenroom_http::router::{Route, delete, get, post, put};
@@ -91,9 +92,11 @@ fn lifecycle() -> Vec<Route> {
                 Audit::Handler(&["consent.give", "consent.decline", "consent.reverse"]),
             ),
         delete("/api/v1/interviews/{id}/start", Visit, room_commands::undo_start)
+            .since(schema_version::CODE_PAD)
             .summary("Undo a start")
             .access(Tokens::Allowed, Audit::None),
         post("/api/v1/interviews/{id}/held", Visit, held::mark)
+            .since(schema_version::CODE_PAD)
             .summary("Mark an interview as held")
             .access(Tokens::Allowed, Audit::None),
         post("/api/v1/interviews/{id}/observe", Visit, observers::join)
@@ -121,6 +124,7 @@ fn room() -> Vec<Route> {
             .unkeyed("it writes nothing")
             .access(Tokens::Allowed, Audit::None),
         post("/api/v1/interviews/{id}/messages", Visit, chat::send)
+            .since(schema_version::CODE_PAD)
             .summary("Send a chat message")
             .access(Tokens::Allowed, Audit::None),
         get("/api/v1/interviews/{id}/messages/delivery", Visit, chat::delivery)
@@ -129,6 +133,7 @@ fn room() -> Vec<Route> {
             .record(RecordKind::SpokenLanguage)
             .summary("Get the spoken language, and whether speech can be stored"),
         put("/api/v1/interviews/{id}/spoken-language", Visit, transcription::set_language)
+            .since(schema_version::EVIDENCE)
             .record(RecordKind::SpokenLanguage)
             .summary("Set the spoken language")
             .access(Tokens::Allowed, Audit::None),
@@ -138,6 +143,7 @@ fn room() -> Vec<Route> {
             .record(RecordKind::Notebook)
             .summary("Get your notes on a question"),
         put("/api/v1/interviews/{id}/notebook/{question_id}", Visit, notebook::save)
+            .since(schema_version::CODE_PAD)
             .record(RecordKind::Notebook)
             .summary("Save your notes on a question, or on the whole interview as `general`")
             .access(Tokens::Allowed, Audit::None),
@@ -150,6 +156,7 @@ fn pad_and_call() -> Vec<Route> {
             .record(RecordKind::Pad)
             .summary("Get the code pad"),
         put("/api/v1/interviews/{id}/pad", Visit, pad::replace)
+            .since(schema_version::CODE_PAD)
             .record(RecordKind::Pad)
             .summary("Replace the pad's text")
             .access(Tokens::Allowed, Audit::None),
@@ -161,12 +168,14 @@ fn pad_and_call() -> Vec<Route> {
         get("/api/v1/interviews/{id}/pad/questions", Visit, questions::list)
             .summary("List the code"),
         post("/api/v1/interviews/{id}/pad/drafts", Visit, questions::keep)
+            .since(schema_version::EVIDENCE)
             .summary("Keep unsaved code")
             .access(Tokens::Allowed, Audit::None),
         get("/api/v1/interviews/{id}/pad/runs", Visit, runs::list)
             .summary("List runs of the code")
             .query(&[AFTER_IN_PAD, AFTER_ALIAS, LIMIT, STALE]),
         post("/api/v1/interviews/{id}/pad/runs", Visit, runs::record)
+            .since(schema_version::CODE_PAD)
             .summary("Record a run of the code")
             .access(Tokens::Allowed, Audit::None),
         get("/api/v1/interviews/{id}/code-tasks", Visit, tasks::list)
@@ -217,6 +226,7 @@ fn transcripts() -> Vec<Route> {
         get("/api/v1/interviews/{id}/outline", Person, outline::show)
             .summary("Get the sections of a transcript, by question"),
         post("/api/v1/interviews/{id}/outline/corrections", Person, outline::correct)
+            .since(schema_version::EVIDENCE)
             .summary("Change, split or join a section of a transcript")
             .access(Tokens::Allowed, Audit::Handler(&["interview.outline_corrected"])),
         get("/api/v1/interviews/{id}/outline/sections/{seq}/key-points", Person, key_points::show)
@@ -226,6 +236,7 @@ fn transcripts() -> Vec<Route> {
             .form_fields(&[("speakers", SPEAKERS)])
             .access(Tokens::Allowed, Audit::Handler(&["interview.transcript"])),
         post("/api/v1/interviews/{id}/speakers", Person, transcript_import::speakers::name)
+            .since(schema_version::IDENTITY)
             .summary("Name the speaker of lines from a shared microphone or track")
             .access(Tokens::Allowed, Audit::Handler(&["interview.speaker_named"])),
         post("/api/v1/interviews/{id}/transcript/preview", Person, transcript_import::preview)
@@ -235,12 +246,14 @@ fn transcripts() -> Vec<Route> {
         get("/api/v1/interviews/{id}/transcript/imports", Person, removal::list)
             .summary("List the imported transcripts and recordings"),
         delete("/api/v1/interviews/{id}/transcript/imports/{import}", Person, removal::remove)
+            .since(schema_version::CERTIFICATES)
             .summary("Remove an imported transcript or recording")
             .access(
                 Tokens::Limited("removes only the imports of its own account"),
                 Audit::Handler(&["interview.transcript_removed"]),
             ),
         put(RECORDING, Person, recording_import::start)
+            .since(schema_version::RECRUITING)
             .unversioned(UPLOAD)
             .summary("Start the upload of a recording")
             .access(Tokens::Allowed, Audit::None),

@@ -2,6 +2,7 @@
 
 use greenroom_domain::permission::Permission::{ManagePeople, Person, Public};
 use greenroom_domain::rate_policy::RateClass;
+use greenroom_domain::schema_version;
 use greenroom_formats::tables;
 use greenroom_http::router::access::{Audit, Tokens};
 use greenroom_http::router::query::PAGED;
@@ -57,6 +58,7 @@ pub(super) fn table() -> Vec<Route> {
             .summary("Get whether reset links are emailed")
             .has_own_credentials(),
         delete("/api/v1/people/{id}/password-request", ManagePeople, password_requests::dismiss)
+            .since(schema_version::IDENTITY)
             .summary("Dismiss a request for help with signing in")
             .access(Tokens::Refused, Audit::None),
     ]

@@ -2,6 +2,7 @@
 
 use greenroom_domain::permission::Permission::{Person, Visit};
 use greenroom_domain::revision::RecordKind;
+use greenroom_domain::schema_version;
 use greenroom_http::router::access::{Audit, Tokens};
 use greenroom_http::router::query::{CURSOR, LIMIT, PAGED, Parameter, STALE, text};
 use greenroom_http::router::{Route, delete, get, patch, post, put};
@@ -86,6 +87,7 @@ fn practices() -> Vec<Route> {
             .access(Tokens::Refused, Audit::None),
         get("/api/v1/me/job-ads", Person, job_ads::list).summary("List your saved job ads"),
         post("/api/v1/me/job-ads", Person, job_ads::add)
+            .since(schema_version::JOB_ADS)
             .summary("Save a job ad")
             .access(Tokens::Allowed, Audit::None),
         get("/api/v1/me/job-ads/{id}", Person, job_ads::show)
@@ -215,6 +217,7 @@ fn questions() -> Vec<Route> {
                 text("kit", "Only the questions of the kit with this id"),
             ]),
         post(QUESTIONS, Person, saved::add)
+            .since(schema_version::QUESTIONS)
             .summary("Save your own questions")
             .access(Tokens::Allowed, Audit::None),
         get(QUESTION, Person, detail::show)
@@ -237,6 +240,7 @@ fn questions() -> Vec<Route> {
                 CURSOR,
             ]),
         put("/api/v1/me/questions/{id}/kept-answer", Person, kept::keep)
+            .since(schema_version::KEPT_ANSWERS)
             .record(RecordKind::Question)
             .summary("Choose or edit the answer that you keep")
             .access(Tokens::Allowed, Audit::None),
@@ -255,6 +259,7 @@ fn job_plans() -> Vec<Route> {
         get("/api/v1/me/job-ads/{id}/questions", Person, job_list::show)
             .summary("Get a job's list with the reason for each question"),
         put("/api/v1/me/job-ads/{id}/role", Person, job_role::change)
+            .since(schema_version::IDENTITY)
             .unversioned("it exchanges suggested questions in the list as it is now")
             .summary("Choose the role whose questions a job gets")
             .access(Tokens::Allowed, Audit::None),

@@ -1,6 +1,7 @@
 //! Routes for linking a provider's identity to an account, and for moving sign-in methods.
 
 use greenroom_domain::permission::Permission::{ManagePeople, Person, Public};
+use greenroom_domain::schema_version;
 use greenroom_http::router::access::{Audit, Tokens};
 use greenroom_http::router::query::PAGED;
 use greenroom_http::router::{Route, get, post};
@@ -49,6 +50,7 @@ pub(super) fn table() -> Vec<Route> {
             .summary("List the issuers that accounts sign in with")
             .query(PAGED),
         post("/api/v1/admin/issuers/move", ManagePeople, issuers::move_issuer)
+            .since(schema_version::IDENTITY)
             .summary("Move an issuer to a new address")
             .access(Tokens::Refused, Audit::Handler(&["issuer.move"])),
     ]

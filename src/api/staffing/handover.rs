@@ -216,10 +216,7 @@ impl Scope {
             interviews: Vec::new(),
             scorecards: Vec::new(),
         };
-        // The state machine refuses the command, and says how to upgrade.
-        if !staffing::known(db)? {
-            return Ok(part);
-        }
+
         for id in workload::position_ids(db, person)? {
             let Some(duties) = workload::duties(db, id, (person, viewer), now)? else { continue };
             let manager = body.manager.filter(|_| duties.needs_manager());

@@ -65,6 +65,8 @@ pub(crate) struct GuardConfig {
     pub(crate) permission: Permission,
     /// Whether the route is available before setup.
     pub(crate) before_setup: bool,
+    /// The schema version that the route needs.
+    pub(crate) since: Option<u32>,
     /// Whether API tokens are refused.
     pub(crate) in_person: bool,
     /// Whether the credentials are in the body, so that cookies are ignored.

@@ -7,7 +7,11 @@ use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use greenroom_auth::rate_limiter::RateStatus;
 use greenroom_domain::rate_policy::RateClass;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::schema_version;
 use greenroom_runtime::pool::{ClientNetwork, Requester, RequesterId};
+use greenroom_services::app::App;
+use greenroom_store::query;
 use hyper::body::Body;
 
 use super::position_filter;
@@ -116,7 +120,20 @@ async fn check(config: &GuardConfig, head: &GuardInput<'_>) -> Result<GuardResul
         Ok(caller) => position_filter::check(&config.app, caller, head.path).await,
         refused => refused,
     };
+    let admitted = match (admitted, config.since) {
+        (Ok(caller), Some(needed)) => require_schema(&config.app, needed).await.map(|()| caller),
+        (admitted, _) => admitted,
+    };
     Ok(GuardResult { who: requester_id, admitted, counted })
+}
+
+/// Refuses a route that is newer than the state, as the state machine refuses such a command.
+async fn require_schema(app: &App, needed: u32) -> Result<(), ApiError> {
+    let version = app.replica.read(query::schema_version::current).await?;
+    if version < needed {
+        return Err(Refusal::conflict(schema_version::too_low(needed, version)).into());
+    }
+    Ok(())
 }
 
 /// These steps are not layers of their own, because each layer slows every request down.

@@ -55,6 +55,7 @@ mod replays_of_staffing;
 mod reports;
 mod resources;
 pub(crate) mod routes;
+mod schema_versions;
 mod secrets;
 mod services;
 mod session_rules;

@@ -12,7 +12,7 @@ use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
 use greenroom_domain::person::Person;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_domain::room::Room;
-use greenroom_domain::schema_version::{self, APPLICATIONS, RECRUITING};
+use greenroom_domain::schema_version::APPLICATIONS;
 use greenroom_formats::documents::file_format::FileFormat;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
@@ -288,13 +288,9 @@ async fn check_upload(
         for scope in scopes {
             replaces |= candidate_profile::cv_in(db, person, Some(scope))?.is_some();
         }
-        let is_held = replaces && query::privacy::is_held(db, person)?;
-        Ok((query::schema_version::current(db)?, is_held))
+        Ok(replaces && query::privacy::is_held(db, person)?)
     };
-    let (version, is_held) = app.replica.read(read).await?;
-    if version < RECRUITING {
-        return Err(Refusal::conflict(schema_version::too_low(RECRUITING, version)).into());
-    }
+    let is_held = app.replica.read(read).await?;
     if is_held { Err(held("CV", "replaced or deleted").into()) } else { Ok(()) }
 }
 

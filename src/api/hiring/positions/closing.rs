@@ -18,7 +18,7 @@ use greenroom_domain::pipeline::PipelineStage;
 use greenroom_domain::position::Position;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_domain::rounds::{CONCLUDED_MAX, ClosingObstacle};
-use greenroom_domain::schema_version::{IDENTITY, PLAN_CHANGES, too_low};
+use greenroom_domain::schema_version::{IDENTITY, too_low};
 use greenroom_domain::text_validation::Email;
 use greenroom_domain::time::Time;
 use greenroom_http::auth::caller::Caller;
@@ -175,9 +175,8 @@ async fn check(
         Ok((query::schema_version::current(db)?, may_decide))
     };
     let (version, may_decide) = app.replica.read(read).await?;
-    let needed = if body.send_at.is_some() { IDENTITY } else { PLAN_CHANGES };
-    if version < needed {
-        return Err(Refusal::conflict(too_low(needed, version)).into());
+    if body.send_at.is_some() && version < IDENTITY {
+        return Err(Refusal::conflict(too_low(IDENTITY, version)).into());
     }
     if !may_decide {
         return Err(not_a_decider().into());
