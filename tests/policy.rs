@@ -7,8 +7,8 @@
 use std::path::Path;
 use std::sync::LazyLock;
 
-use greenroom_domain::analysis::{Analysis, SIGNAL_NAMES, ScoreStatus};
 use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::analysis::{Analysis, SIGNAL_NAMES, ScoreStatus};
 use greenroom_insight::{AnswerInput, Engine};
 use serde_json::Value;
 

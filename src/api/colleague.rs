@@ -1,8 +1,8 @@
 //! Colleagues and vacancies on a panel, as tasks and changes of staff show them.
 
+use greenroom_domain::accounts::person::Person;
+use greenroom_domain::hiring::staffing::VacancyReason;
 use greenroom_domain::id::PersonId;
-use greenroom_domain::person::Person;
-use greenroom_domain::staffing::VacancyReason;
 use greenroom_store::query::staffing::vacancies::Vacancy;
 use serde::Serialize;
 use utoipa::ToSchema;

@@ -2,12 +2,12 @@
 
 use axum::Json;
 use axum::extract::{Path, State};
-use greenroom_domain::analysis::Analysis;
-use greenroom_domain::content_check::{CheckMethod, Content, RedFlag, RubricPoint};
-use greenroom_domain::content_detail::AnswerSpan;
 use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::id::AnswerId;
-use greenroom_domain::interview::InterviewKind;
+use greenroom_domain::interviews::analysis::Analysis;
+use greenroom_domain::interviews::content_check::{CheckMethod, Content, RedFlag, RubricPoint};
+use greenroom_domain::interviews::content_detail::AnswerSpan;
+use greenroom_domain::interviews::interview::InterviewKind;
 use greenroom_domain::permission::{CardPermission, RoomPermission};
 use greenroom_domain::refusal::Refusal;
 use greenroom_feedback::review::{ReviewedAnswer, ReviewedPointStatus};

@@ -3,12 +3,12 @@
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use greenroom_cluster::fresh;
-use greenroom_domain::application::ProfileScope;
 use greenroom_domain::command::Command;
-use greenroom_domain::document::{DocumentCommand, NewDocument};
 use greenroom_domain::file::NewFile;
+use greenroom_domain::hiring::application::ProfileScope;
+use greenroom_domain::hiring::document::{DocumentCommand, NewDocument};
+use greenroom_domain::hiring::intake::IntakeCommand;
 use greenroom_domain::id::{FileId, PersonId, PositionId};
-use greenroom_domain::intake::IntakeCommand;
 use greenroom_domain::limit;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::{self, APPLICATION_FILES};

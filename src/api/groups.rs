@@ -17,12 +17,12 @@ pub(crate) mod table;
 use std::str::FromStr;
 
 use greenroom_auth::cluster_secrets::group_link;
+use greenroom_domain::accounts::person::Person;
 use greenroom_domain::command::{Command, CommandOutcome};
-use greenroom_domain::group::assignment::Assignment;
-use greenroom_domain::group::{Group, invalid_link};
+use greenroom_domain::groups::assignment::Assignment;
+use greenroom_domain::groups::{Group, invalid_link};
 use greenroom_domain::id::{AssignmentId, GroupId, SessionId};
 use greenroom_domain::permission::GroupPermission;
-use greenroom_domain::person::Person;
 use greenroom_domain::refusal::Refusal;
 use greenroom_http::auth::caller::login;
 use greenroom_http::error::ApiError;

@@ -5,14 +5,14 @@ mod view;
 
 use axum::Json;
 use axum::extract::{Path, State};
+use greenroom_domain::accounts::person::{Person, Role};
 use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::QuestionId;
-use greenroom_domain::interview::{InterviewKind, MemberRole};
-use greenroom_domain::outline::{OutlineCommand, OutlineCorrection, SectionTopic};
+use greenroom_domain::interviews::interview::{InterviewKind, MemberRole};
+use greenroom_domain::interviews::outline::{OutlineCommand, OutlineCorrection, SectionTopic};
+use greenroom_domain::interviews::room::Room;
 use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
-use greenroom_domain::person::{Person, Role};
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::room::Room;
 use greenroom_domain::schema_version::EVIDENCE;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;

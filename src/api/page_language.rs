@@ -10,7 +10,7 @@ use axum::http::HeaderMap;
 use greenroom_auth::cluster_secrets::TokenPurpose;
 use greenroom_auth::cluster_secrets::application_link::ApplicationLink;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
-use greenroom_domain::interview::MemberRole;
+use greenroom_domain::interviews::interview::MemberRole;
 use greenroom_domain::language::Language;
 use greenroom_export::message;
 use greenroom_http::auth::caller::Caller;

@@ -15,11 +15,11 @@ use greenroom_domain::command::{
 };
 use greenroom_domain::error_key::{ErrorKey, Reason};
 use greenroom_domain::id::PersonId;
+use greenroom_domain::interviews::speakers::{SpeakerAttribution, SpeakerCommand};
 use greenroom_domain::limit;
 use greenroom_domain::permission::RoomPermission;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_domain::schema_version::IDENTITY;
-use greenroom_domain::speakers::{SpeakerAttribution, SpeakerCommand};
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::NoContent;

@@ -54,7 +54,7 @@ pub(crate) fn table() -> Vec<Route> {
 #[cfg(test)]
 mod tests {
     use axum::http::Method;
-    use greenroom_domain::rate_policy::RateClass;
+    use greenroom_domain::operations::rate_policy::RateClass;
     use greenroom_http::middleware::versions::Versioning;
     use greenroom_http::router::access::Audit;
 

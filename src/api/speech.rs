@@ -6,7 +6,7 @@ use std::time::Instant;
 use axum::Json;
 use axum::extract::State;
 use greenroom_cluster::Unavailable;
-use greenroom_domain::analysis::TimedWord;
+use greenroom_domain::interviews::analysis::TimedWord;
 use greenroom_domain::limit;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_formats::documents::uploads::{self, wav};

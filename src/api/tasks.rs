@@ -8,7 +8,7 @@ mod waiting;
 
 use axum::Json;
 use axum::extract::{Query, State};
-use greenroom_domain::person::Role;
+use greenroom_domain::accounts::person::Role;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_http::extract::pagination::Paging;

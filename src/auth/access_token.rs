@@ -5,9 +5,9 @@
 
 use std::sync::Arc;
 
+use greenroom_domain::accounts::person::Role;
 use greenroom_domain::id::{InterviewId, PersonId, SessionId};
 use greenroom_domain::limit;
-use greenroom_domain::person::Role;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_domain::time::Time;
 use jsonwebtoken::{Algorithm, Header, Validation};

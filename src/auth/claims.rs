@@ -1,7 +1,7 @@
 //! The claims of an access token.
 
+use greenroom_domain::accounts::person::Role;
 use greenroom_domain::id::{InterviewId, PersonId, SessionId};
-use greenroom_domain::person::Role;
 use serde::{Deserialize, Serialize};
 
 /// The claims of an access token.

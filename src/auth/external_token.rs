@@ -9,10 +9,10 @@ use std::collections::BTreeMap;
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use greenroom_domain::accounts::person::Role;
+use greenroom_domain::accounts::sign_in_method::rank;
 use greenroom_domain::limit::{self, http as limit_http};
-use greenroom_domain::person::Role;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
-use greenroom_domain::sign_in_method::rank;
 use greenroom_domain::text_validation::{self, Email};
 use greenroom_domain::time::Time;
 use jsonwebtoken::crypto::aws_lc;

@@ -21,10 +21,12 @@ use governor::middleware::StateInformationMiddleware;
 use governor::nanos::Nanos;
 use governor::state::StateStore;
 use governor::{Quota, RateLimiter};
+use greenroom_domain::groups::joining::ACCOUNTS_PER_NETWORK;
 use greenroom_domain::id::PersonId;
-use greenroom_domain::joining::ACCOUNTS_PER_NETWORK;
 use greenroom_domain::limit::http as limit;
-use greenroom_domain::rate_policy::{RateClass, RatePolicy, RateRule, RateTier, by_default};
+use greenroom_domain::operations::rate_policy::{
+    RateClass, RatePolicy, RateRule, RateTier, by_default,
+};
 use greenroom_domain::text_validation::Email;
 pub use greenroom_runtime::pool::{ClientNetwork, RequesterId};
 use sha2::{Digest, Sha256};

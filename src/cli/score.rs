@@ -14,7 +14,7 @@ use std::{iter, thread};
 
 use greenroom_api::practice::llm_review;
 use greenroom_clients::llm::{LlmClient, LlmEndpoint};
-use greenroom_domain::analysis::Analysis;
+use greenroom_domain::interviews::analysis::Analysis;
 use greenroom_feedback::{AnswerContext, ContentModels};
 use greenroom_insight::{Engine, LINE_BYTES_MAX};
 use line_scorer::{LineScorer, ScoredLine, add_detail};

@@ -12,7 +12,9 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 pub use certificate::ServerCertificate;
 pub use error::AcmeError;
 use greenroom_config::acme::AcmeSettings;
-use greenroom_domain::acme::{AcmeCertificate, AcmeChallenge, FailureCause, KeyText, PendingOrder};
+use greenroom_domain::operations::acme::{
+    AcmeCertificate, AcmeChallenge, FailureCause, KeyText, PendingOrder,
+};
 use greenroom_domain::time::Time;
 use instant_acme::{
     Account, AccountBuilder, AuthorizationStatus, ChallengeStatus, ChallengeType, Error,

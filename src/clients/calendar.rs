@@ -12,7 +12,7 @@ use bytes::Bytes;
 use flate2::Compression;
 use flate2::bufread::GzEncoder;
 use greenroom_config::calendar::CalendarHost;
-use greenroom_domain::availability::{
+use greenroom_domain::hiring::availability::{
     CalendarProblem, FEED_BYTES_MAX, FEED_SECONDS_MAX, FEED_TEXT_BYTES_MAX, GZIP_MAGIC,
 };
 use http::{Request, StatusCode, header};

@@ -14,7 +14,7 @@ use std::time::{Duration, Instant};
 pub use email::OutgoingEmail;
 use greenroom_config::mail::MailServer;
 use greenroom_config::webhook::Webhook;
-use greenroom_domain::mail::MailSettings;
+use greenroom_domain::operations::mail::MailSettings;
 use smtp::SmtpClient;
 pub use smtp::{MailDelay, MailPriority, MailTurn};
 pub use webhook::WebhookPayload;

@@ -14,7 +14,7 @@ use std::io::Write;
 
 use bucket::BucketStore;
 use folder::FolderStore;
-use greenroom_domain::offsite::Destination;
+use greenroom_domain::operations::offsite::Destination;
 pub use transfer::{Content, OffsiteError, StoredFile};
 
 /// A folder or a bucket.

@@ -12,11 +12,11 @@ use std::sync::atomic::{AtomicI64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Instant, SystemTime, UNIX_EPOCH};
 
-use greenroom_domain::clock_jump::ClockJump;
 use greenroom_domain::limit::{
     CLOCK_BOOT_MS, CLOCK_DOUBT_MS, CLOCK_EARLIEST_MS, CLOCK_JUMP_MS, CLOCK_LEAP_MS,
     CLOCK_OBSERVED_JUMP_MS, CLOCK_REST_MS, CLOCK_STEP_MS,
 };
+use greenroom_domain::operations::clock_jump::ClockJump;
 use greenroom_domain::time::Time;
 
 /// A node's clock.

@@ -1,8 +1,9 @@
 //! Adapters for released programs that Rust allows only in this crate. The root crate's `compat`
 //! has the others. The product does not use them.
 
+use greenroom_domain::accounts::person::Session;
 use greenroom_domain::compat::{CommandOutcome, Envelope, Freeze, Person};
-use greenroom_domain::{id::SessionId, person::Session};
+use greenroom_domain::id::SessionId;
 use greenroom_store::Fault;
 use greenroom_store::compat::Applied;
 use tokio::sync::watch;

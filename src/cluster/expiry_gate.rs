@@ -6,9 +6,9 @@
 use std::time::Duration;
 
 use futures_util::future::BoxFuture;
-use greenroom_domain::clock_jump::{ADVICE, CONFIRM_COMMAND, ClockJump};
 use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::limit::{CLOCK_HEARTBEAT_MS, CLOCK_LOOK_MS};
+use greenroom_domain::operations::clock_jump::{ADVICE, CONFIRM_COMMAND, ClockJump};
 use greenroom_domain::time::Time;
 use greenroom_store::{Fault, query};
 

@@ -4,9 +4,9 @@
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use greenroom_domain::accounts::person::Role;
 use greenroom_domain::command::Envelope;
 use greenroom_domain::id::PersonId;
-use greenroom_domain::person::Role;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_store::disk_space::FreeSpace;
 use greenroom_store::{Fault, disk_space};

@@ -3,9 +3,9 @@
 use std::any::Any;
 
 use futures_util::future::BoxFuture;
+use greenroom_domain::accounts::person::{Person, Session};
+use greenroom_domain::accounts::sign_in_policy::SessionTerms;
 use greenroom_domain::id::{PersonId, SessionId};
-use greenroom_domain::person::{Person, Session};
-use greenroom_domain::sign_in_policy::SessionTerms;
 use greenroom_store::Fault;
 use greenroom_store::query::{self, Connection};
 use openraft::ServerState;

@@ -8,10 +8,10 @@ use std::path::Path;
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
+use greenroom_domain::accounts::person::Role;
 use greenroom_domain::id::PersonId;
 use greenroom_domain::limit;
 use greenroom_domain::limit::http::ADDED_BY_SIGNING_IN_FACTOR;
-use greenroom_domain::person::Role;
 use greenroom_store::disk_space;
 
 const DAY: Duration = Duration::from_secs(24 * 60 * 60);

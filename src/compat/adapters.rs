@@ -9,8 +9,8 @@ use greenroom_domain::compat::{
     released_only,
 };
 use greenroom_domain::id::PersonId;
-use greenroom_domain::room::{self, Room};
-use greenroom_domain::room_rules;
+use greenroom_domain::interviews::room::{self, Room};
+use greenroom_domain::interviews::room_rules;
 use greenroom_domain::time::Time;
 use greenroom_services::jobs::key_rotation;
 use greenroom_store::compat::Applied;

@@ -6,7 +6,7 @@ pub use self::{
     schema_version as level, text_validation as text,
 };
 pub mod analysis {
-    pub use greenroom_domain::analysis::{
+    pub use greenroom_domain::interviews::analysis::{
         Analysis, AnsweredLabel, CalibrationId, Conflict, ConflictState, Driver, Evidence, Hint,
         QuestionType as Asks, QuestionType, Quote, Responsiveness as Answered, Responsiveness,
         SIGNAL_NAMES, ScoreStatus, ScoreStatus as Status, Sentence, Severity, Signal,
@@ -14,27 +14,29 @@ pub mod analysis {
     };
 }
 pub mod appointment {
-    pub use greenroom_domain::appointment::{Appointment, is_link};
+    pub use greenroom_domain::hiring::appointment::{Appointment, is_link};
     pub mod invitation {
-        pub use greenroom_domain::appointment::invitation::{
+        pub use greenroom_domain::hiring::appointment::invitation::{
             EmailKind, Invitation, InvitationDetails,
         };
     }
 }
 pub mod candidate_profile {
     pub use crate::compat::refusals::not_correctable;
-    pub use greenroom_domain::candidate_profile::{
+    pub use greenroom_domain::compat::{CandidateDetails, CandidateDetailsPatch};
+    pub use greenroom_domain::hiring::candidate_profile::{
         CHANGES_MAX, COMMENT_BYTES_MAX, COMMENTS_MAX, CandidateField, FIELD_BYTES_MAX, FIELDS_MAX,
         INTERVIEWS_SHOWN_MAX, ImportedProfile, LINE_BYTES_MAX, LINK_BYTES_MAX, LINKS_MAX,
         ProfileChange, UNUSED_PROFILE_DAYS,
     };
-    pub use greenroom_domain::compat::{CandidateDetails, CandidateDetailsPatch};
 }
 pub mod candidate_requests {
-    pub use greenroom_domain::candidate_requests::{Adjustments, Demographics, Ethnicity, Sex};
+    pub use greenroom_domain::hiring::candidate_requests::{
+        Adjustments, Demographics, Ethnicity, Sex,
+    };
 }
 pub mod career {
-    pub use greenroom_domain::career::{
+    pub use greenroom_domain::practice::career::{
         Career, CareerStage, CareerStage as Stage, CareerStageKind, CareerStageKind as Kind, moment,
     };
 }
@@ -54,7 +56,7 @@ pub mod command {
     };
 }
 pub mod content_check {
-    pub use greenroom_domain::content_check::{
+    pub use greenroom_domain::interviews::content_check::{
         CheckMethod, Content, DRIVER, PointStatus, RedFlag, Rubric, RubricPoint,
     };
 }
@@ -64,7 +66,7 @@ pub mod csv {
 pub mod error_excerpt {}
 pub mod event {
     pub use greenroom_domain::compat::{Event, EventKind, EventKind as Happening};
-    pub use greenroom_domain::event::{AudioSpan, AudioSpan as Spoken};
+    pub use greenroom_domain::interviews::event::{AudioSpan, AudioSpan as Spoken};
 }
 pub mod file {
     pub use greenroom_domain::file::NewFile;
@@ -80,30 +82,30 @@ pub mod id {
     };
 }
 pub mod interview {
-    pub use greenroom_domain::interview::{
+    pub use greenroom_domain::interviews::interview::{
         InterviewKind, InterviewKind as Kind, InterviewPlan, InterviewPlan as Plan, InterviewState,
         InterviewState as State, Member, MemberRole, MemberRole as Part, Question,
         QuestionReason as Because, QuestionReason, QuestionState, QuestionState as Turn,
     };
 }
 pub mod job_ad {
-    pub use greenroom_domain::job_ad::{
+    pub use greenroom_domain::practice::job_ad::{
         AD_BYTES_MAX, ADS_MAX, JobAd, JobAdCommand, JobPractice, JobQuestion, Origin, Reason,
     };
 }
 pub mod kit {
-    pub use greenroom_domain::kit::{Competency, Kit, KitQuestion};
+    pub use greenroom_domain::interviews::kit::{Competency, Kit, KitQuestion};
 
     pub use self::diff as changes;
     pub mod diff {
-        pub use greenroom_domain::kit::diff::{
+        pub use greenroom_domain::interviews::kit::diff::{
             ChangeKind, ChangeTarget as ChangeOf, ChangeTarget, KitChange as Change, KitChange,
             changes,
         };
     }
 }
 pub mod legacy_import {
-    pub use greenroom_domain::legacy_import::{
+    pub use greenroom_domain::operations::legacy_import::{
         Import, ImportItem, ImportItem as Item, ImportedFeedback, ImportedFeedback as Judgement,
         ImportedPerson, ImportedPerson as Newcomer, ImportedPractice,
         ImportedPractice as PastPractice, NO_ADDRESS, NO_NAME,
@@ -212,13 +214,15 @@ pub mod limit {
     }
 }
 pub mod llm_review {
-    pub use greenroom_domain::llm_review::{
+    pub use greenroom_domain::practice::llm_review::{
         LlmReview, LlmReview as Reading, ReviewedAnswer as ReadAnswer, ReviewedAnswer,
         StrongPassage as Strong, StrongPassage,
     };
 }
 pub mod metrics_sample {
-    pub use greenroom_domain::metrics_sample::{MinuteMetrics as Minute, MinuteMetrics, beginning};
+    pub use greenroom_domain::operations::metrics_sample::{
+        MinuteMetrics as Minute, MinuteMetrics, beginning,
+    };
 }
 pub mod permission {
     pub use crate::compat::refusals::{AccessRequest, AccessRequest as Action, may};
@@ -228,22 +232,24 @@ pub mod permission {
     };
 }
 pub mod person {
+    pub use greenroom_domain::accounts::person::{
+        BY_INTERVIEW, CandidateContext, NewPerson, Role, Session,
+    };
     pub use greenroom_domain::compat::Person;
-    pub use greenroom_domain::person::{BY_INTERVIEW, CandidateContext, NewPerson, Role, Session};
 }
 pub mod pipeline {
-    pub use greenroom_domain::pipeline::{
+    pub use greenroom_domain::hiring::pipeline::{
         CandidateStatus, InterviewFacts, PipelineStage, Placement, SEARCH_WORDS_MAX, SELECTION_MAX,
         place,
     };
 }
 pub mod position {
     pub use crate::compat::refusals::minutes;
-    pub use greenroom_domain::position::{PinnedKit, Position, Round};
+    pub use greenroom_domain::hiring::position::{PinnedKit, Position, Round};
 }
 pub mod privacy {
     pub use crate::compat::refusals::{check_retention as check, under_hold};
-    pub use greenroom_domain::privacy::{
+    pub use greenroom_domain::operations::privacy::{
         DeletionCounts as Counts, DeletionCounts, ExpiredData as Expired, ExpiredData, HoldSubject,
         HoldSubject as Subject, RetentionKind as Kept, RetentionKind, RetentionRule,
         RetentionRule as Rule,
@@ -251,7 +257,7 @@ pub mod privacy {
 }
 pub mod rate_policy {
     pub use crate::compat::refusals::check_rates as check;
-    pub use greenroom_domain::rate_policy::{
+    pub use greenroom_domain::operations::rate_policy::{
         RateClass as Class, RateClass, RatePolicy as Policy, RatePolicy, RateRule,
         RateRule as Rule, RateTier, RateTier as Tier, by_default,
     };
@@ -265,7 +271,7 @@ pub mod room {
     pub use crate::compat::adapters::fold;
     pub use crate::compat::refusals::declined;
     pub use greenroom_domain::compat::{RoomCommand as Act, RoomCommand};
-    pub use greenroom_domain::room::{Room, follow_up_id};
+    pub use greenroom_domain::interviews::room::{Room, follow_up_id};
 }
 pub mod room_rules {
     pub use crate::compat::adapters::{acting_as, decide};
@@ -279,7 +285,7 @@ pub mod schema_version {
     };
 }
 pub mod scorecard {
-    pub use greenroom_domain::scorecard::{
+    pub use greenroom_domain::hiring::scorecard::{
         Amendment, Card, CardPatch, CardState, CardState as State, HiringDecision,
         HiringDecision as Outcome, Rating, RatingPatch, Recommendation,
     };

@@ -1,8 +1,10 @@
 //! The released queries that take or return frozen types.
 
+use greenroom_domain::command::KitPrecondition;
 use greenroom_domain::compat::{CandidateDetails, Freeze, Person, Refusal};
 use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::{command::KitPrecondition, room::Room, search::SearchQuery};
+use greenroom_domain::interviews::room::Room;
+use greenroom_domain::search::SearchQuery;
 use greenroom_store::Fault;
 use greenroom_store::query::candidate_access::{self, CandidateAccess, Viewer};
 use greenroom_store::query::{

@@ -4,14 +4,18 @@ use greenroom_auth::compat::VerifyError;
 use greenroom_auth::external_token::{self, ExternalClaims, ExternalUser};
 use greenroom_auth::password;
 use greenroom_domain::compat::{FieldError, Freeze, Refusal};
+use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::hiring::{candidate_profile, position};
+use greenroom_domain::interviews::analysis::TimedWord;
+use greenroom_domain::interviews::room::Room;
+use greenroom_domain::interviews::room_rules;
+use greenroom_domain::operations::privacy::{self, RetentionRule};
+use greenroom_domain::operations::rate_policy::{self, RateRule};
 use greenroom_domain::permission::{
     self, Actor, CardPermission, CardProgress, Permission, RoomPermission,
 };
-use greenroom_domain::privacy::{self, RetentionRule};
-use greenroom_domain::rate_policy::{self, RateRule};
-use greenroom_domain::room::Room;
-use greenroom_domain::{analysis::TimedWord, fixed_point::Milli, time::Time};
-use greenroom_domain::{candidate_profile, position, room_rules, text_validation};
+use greenroom_domain::text_validation;
+use greenroom_domain::time::Time;
 use greenroom_inference::speech::{self, audio::AudioError};
 use greenroom_room::compat::BadFrame;
 use greenroom_room::protocol::tunnel_frames::{self, TunnelOpening};

@@ -1,7 +1,7 @@
 //! The released readers of documents, kit files and lists of people.
 
 use greenroom_domain::compat::{FieldError, Freeze, Refusal};
-use greenroom_domain::kit::Kit;
+use greenroom_domain::interviews::kit::Kit;
 use greenroom_formats::compat::PeopleList;
 use greenroom_formats::documents::{self, DocumentKind, ExtractedText};
 use greenroom_formats::kits::file::{self, KitFormat};

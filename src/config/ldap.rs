@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 
+use greenroom_domain::accounts::person::Role;
 use greenroom_domain::limit::directory as limit;
-use greenroom_domain::person::Role;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 

@@ -29,12 +29,12 @@ pub use self::{
     key::*, kit::*, outbox::*, outcome::*, pipeline::*, position::*, privacy::*, rounds::*,
     schedule::*, scoring::*, session::*, share_link::*, transcript_import::*,
 };
+pub use crate::accounts::person::NewPerson;
 pub use crate::command_policy::Policy;
 use crate::id::{InterviewId, PersonId};
+use crate::interviews::room::RoomCommand;
 use crate::operations::OperationsCommand;
-pub use crate::person::NewPerson;
-use crate::questions::{QuestionChange, QuestionCommand};
-use crate::room::RoomCommand;
+use crate::practice::questions::{QuestionChange, QuestionCommand};
 use crate::schema_version::BATCHES;
 
 /// Declares [`Command`] with one variant for each subject, and `From` for that subject's type.
@@ -77,65 +77,65 @@ subjects! {
     // The installation
     Cluster(ClusterCommand),
     Key(KeyCommand),
-    Acme(crate::acme::AcmeCommand),
+    Acme(crate::operations::acme::AcmeCommand),
     Operations(OperationsCommand),
-    LegacyImport(crate::legacy_import::Import),
+    LegacyImport(crate::operations::legacy_import::Import),
 
     // People
     Account(AccountCommand),
-    Joining(crate::joining::JoiningCommand),
+    Joining(crate::groups::joining::JoiningCommand),
     Session(SessionCommand),
-    SignInMethod(crate::sign_in_method::SignInMethodCommand),
+    SignInMethod(crate::accounts::sign_in_method::SignInMethodCommand),
     Privacy(PrivacyCommand),
     Locale(crate::language::LocaleCommand),
 
     // Interviews
     Kit(KitCommand),
     Interview(InterviewCommand),
-    Pad(crate::pad::PadCommand),
+    Pad(crate::interviews::pad::PadCommand),
     TranscriptFile(TranscriptFileCommand),
-    Speaker(crate::speakers::SpeakerCommand),
-    Outline(crate::outline::OutlineCommand),
-    Quote(crate::quote::QuoteCommand),
-    Language(crate::spoken_language::LanguageCommand),
+    Speaker(crate::interviews::speakers::SpeakerCommand),
+    Outline(crate::interviews::outline::OutlineCommand),
+    Quote(crate::hiring::quote::QuoteCommand),
+    Language(crate::interviews::spoken_language::LanguageCommand),
     Scoring(ScoringCommand),
     ContentCheck(ContentCheck),
 
     // Practice
     Practice(crate::practice::PracticeCommand),
-    PracticePrivacy(crate::practice_privacy::PracticePrivacyCommand),
-    Coaching(crate::coaching::CoachingCommand),
+    PracticePrivacy(crate::practice::practice_privacy::PracticePrivacyCommand),
+    Coaching(crate::practice::coaching::CoachingCommand),
     Question(QuestionCommand),
     Cv(CvCommand),
-    JobAd(crate::job_ad::JobAdCommand),
+    JobAd(crate::practice::job_ad::JobAdCommand),
     ShareLink(ShareLinkCommand),
 
     // Groups
-    Group(crate::group::GroupCommand),
-    Assignment(crate::group::assignment::AssignmentCommand),
-    HandIn(crate::group::hand_in::HandInCommand),
+    Group(crate::groups::GroupCommand),
+    Assignment(crate::groups::assignment::AssignmentCommand),
+    HandIn(crate::groups::hand_in::HandInCommand),
 
     // Hiring
     Position(PositionCommand),
     Revision(crate::revision::RevisionCommand),
-    Intake(crate::intake::IntakeCommand),
+    Intake(crate::hiring::intake::IntakeCommand),
     Application(ApplicationCommand),
     Profile(ProfileCommand),
-    Document(crate::document::DocumentCommand),
+    Document(crate::hiring::document::DocumentCommand),
     Pipeline(PipelineCommand),
-    Screening(crate::screening::ScreeningCommand),
+    Screening(crate::hiring::screening::ScreeningCommand),
     Round(RoundCommand),
-    Staffing(crate::staffing::StaffingCommand),
-    Availability(crate::availability::AvailabilityCommand),
-    Booking(crate::booking::BookingCommand),
+    Staffing(crate::hiring::staffing::StaffingCommand),
+    Availability(crate::hiring::availability::AvailabilityCommand),
+    Booking(crate::hiring::booking::BookingCommand),
     Schedule(ScheduleCommand),
-    Format(crate::appointment::format::FormatCommand),
+    Format(crate::hiring::appointment::format::FormatCommand),
 
     // Notifications
-    Mail(crate::mail::MailCommand),
+    Mail(crate::operations::mail::MailCommand),
     Outbox(OutboxCommand),
-    Delivery(crate::mail::DeliveryCommand),
-    Task(crate::tasks::TaskCommand),
+    Delivery(crate::operations::mail::DeliveryCommand),
+    Task(crate::hiring::tasks::TaskCommand),
 }
 
 /// Commands of one request that are applied together or not at all.

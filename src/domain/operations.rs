@@ -1,12 +1,22 @@
 //! The commands that keep an installation running: files, replica checks, off-site backups, alerts
 //! for admins, and links after a restore.
 
+pub mod acme;
+pub mod backup_retention;
+pub mod clock_jump;
+pub mod legacy_import;
+pub mod mail;
+pub mod metrics_sample;
+pub mod offsite;
+pub mod privacy;
+pub mod rate_policy;
+
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::command_policy::Policy;
 use crate::id::{FileId, PersonId};
-use crate::offsite::{OffsiteCopy, OffsiteSettings};
+use crate::operations::offsite::{OffsiteCopy, OffsiteSettings};
 use crate::schema_version::{DELETIONS, FILE_STORE};
 
 /// The files that one command moves into or out of the database.

@@ -13,11 +13,11 @@ mod scorecards;
 pub use groups::{GroupAccess, GroupPermission};
 pub use scorecards::{CardPermission, CardProgress};
 
+use super::accounts::person::{Person, Role};
 use super::id::PersonId;
-use super::interview::{InterviewKind, MemberRole};
-use super::person::{Person, Role};
+use super::interviews::interview::{InterviewKind, MemberRole};
+use super::interviews::room::Room;
 use super::refusal::Refusal;
-use super::room::Room;
 
 /// A permission in the organisation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -266,7 +266,9 @@ fn as_non_member(actor: Actor, action: RoomPermission, room: &Room) -> Result<()
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::person::Role::{Admin, Candidate, Interviewer, Manager, Observer, Service};
+    use crate::accounts::person::Role::{
+        Admin, Candidate, Interviewer, Manager, Observer, Service,
+    };
 
     /// The columns of the table below, starting with the anonymous caller.
     const EVERYBODY: [Option<Role>; 7] = [

@@ -1,11 +1,19 @@
 //! How a person practises, what they claim to have said, and what the organisation is set up for.
 
+pub mod career;
+pub(super) mod chosen_rubric;
+pub mod coaching;
+pub mod job_ad;
+pub mod llm_review;
+pub mod practice_privacy;
+pub mod questions;
+
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::command_policy::Policy;
 use super::id::{AnswerId, InterviewId, PersonId};
-use super::job_ad::JobPractice;
+use super::practice::job_ad::JobPractice;
 use super::schema_version::{GROUPS, PRACTICES};
 
 /// The rule of a question that is asked again to replace its answer.

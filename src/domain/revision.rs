@@ -3,8 +3,8 @@
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
-use crate::application::ProfileScope;
 use crate::command_policy::Policy;
+use crate::hiring::application::ProfileScope;
 use crate::id::{InterviewId, PersonId, PositionId};
 use crate::refusal::{Refusal, RefusalCode};
 use crate::schema_version::{BOOKING, DELETION_DATES};

@@ -3,7 +3,7 @@
 //! The version is raised only when every node supports it, so no node receives a command that it
 //! cannot read.
 
-use super::kit::Kit;
+use super::interviews::kit::Kit;
 
 /// The schema version that adds skipped questions and abandoned interviews.
 pub const TURNS: u32 = 4;

@@ -108,7 +108,7 @@ impl SearchQuery {
 
     /// Whether it is this phone number, with or without the country code.
     pub fn is_phone(&self, phone: &str) -> bool {
-        self.number.as_ref().is_some_and(|number| crate::phone::is_same(number, phone))
+        self.number.as_ref().is_some_and(|number| crate::hiring::phone::is_same(number, phone))
     }
 
     /// Whether it has no words. Such a query matches everything.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use greenroom_domain::code_run::RunStatus;
+use greenroom_domain::interviews::code_run::RunStatus;
 use greenroom_domain::time::Time;
 use greenroom_insight::reports::report::Report;
 use greenroom_store::Fault;

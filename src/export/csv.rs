@@ -1,8 +1,8 @@
 //! A report as CSV (RFC 4180), one row per answer, for spreadsheets and statistics.
 
-use greenroom_domain::analysis::{Analysis, Driver, SIGNAL_NAMES};
 use greenroom_domain::csv::CsvWriter;
 use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::analysis::{Analysis, Driver, SIGNAL_NAMES};
 use greenroom_insight::reports::report::{Report, ReportAnswer};
 
 use super::labels;

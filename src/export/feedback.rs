@@ -2,7 +2,7 @@
 
 use std::borrow::Borrow;
 
-use greenroom_domain::coaching::RubricSource;
+use greenroom_domain::practice::coaching::RubricSource;
 use greenroom_feedback::BAND_SCOPE;
 use greenroom_feedback::review::{
     PointTotals, PracticeReview, ReviewedAnswer, ReviewedPoint, ReviewedPointStatus,

@@ -1,7 +1,7 @@
 //! Splits an answer at every sentence and evidence boundary, so that overlapping spans can be
 //! shown.
 
-use greenroom_domain::analysis::{Analysis, Evidence, Sentence};
+use greenroom_domain::interviews::analysis::{Analysis, Evidence, Sentence};
 
 /// A piece of the answer, with the rules that cover all of it.
 #[derive(Debug, PartialEq, Eq)]

@@ -1,9 +1,9 @@
 //! Labels and number formats for exported reports.
 
-use greenroom_domain::analysis::{
+use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::analysis::{
     Analysis, AnsweredLabel, Quote, SIGNAL_NAMES, ScoreStatus, Severity, Signal, StarPart,
 };
-use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::text_validation::in_one_line;
 use greenroom_domain::time::Time;
 use greenroom_insight::reports::readiness::legacy;

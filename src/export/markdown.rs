@@ -1,7 +1,7 @@
 //! A report as Markdown: headings, tables and quotes that also read well as plain text.
 
-use greenroom_domain::analysis::{Analysis, StarPart};
 use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::analysis::{Analysis, StarPart};
 use greenroom_insight::reports::report::{Finding, Report, ReportAnswer};
 
 use super::escape::{markdown as safe, markdown_lines};

@@ -12,7 +12,7 @@ use fluent_bundle::concurrent::FluentBundle;
 use fluent_bundle::{FluentArgs, FluentResource};
 pub use formats::{date, label, list, time_in_zone, yes_or_no};
 use greenroom_domain::language::Language;
-use greenroom_domain::mail::{EmailTemplate, TemplateText};
+use greenroom_domain::operations::mail::{EmailTemplate, TemplateText};
 use greenroom_domain::text_validation::in_one_line;
 
 /// The language code and the content of each file.

@@ -18,7 +18,8 @@ use serde_json::Value;
 use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
 
-use super::{self as export, ReportFormat};
+use super::ReportFormat;
+use crate as export;
 
 /// The archive's README. A file whose name says what it holds needs no line.
 const README: &str = "\

@@ -1,6 +1,6 @@
 //! Shows a scorecard's quotes in exports, with their time, a link and what has changed since.
 
-use greenroom_domain::speakers::SpeakerAttribution;
+use greenroom_domain::interviews::speakers::SpeakerAttribution;
 use serde::Deserialize;
 use serde_json::Value;
 

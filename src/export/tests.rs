@@ -5,8 +5,8 @@
 
 use std::path::PathBuf;
 
-use greenroom_domain::analysis::{SIGNAL_NAMES, TimedWord};
 use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::analysis::{SIGNAL_NAMES, TimedWord};
 use greenroom_insight::reports::report::{AnsweredItem, QuestionText, ReportInput, build};
 use greenroom_insight::{AnswerInput, Engine};
 use proptest::prelude::*;

@@ -2,11 +2,10 @@
 //!
 //! Integers only, so that a report gives the same drawing on every machine.
 
-use greenroom_domain::analysis::Driver;
 use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::analysis::Driver;
 
-use super::escape;
-use super::labels;
+use super::{escape, labels};
 
 /// One signal's step.
 #[derive(Debug, PartialEq, Eq)]

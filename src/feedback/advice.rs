@@ -1,7 +1,7 @@
 //! The wording of the advice on how an answer is told. It is model-written.
 
-use greenroom_domain::analysis::QuestionType;
-use greenroom_domain::content_detail::AnswerSpan;
+use greenroom_domain::interviews::analysis::QuestionType;
+use greenroom_domain::interviews::content_detail::AnswerSpan;
 
 use crate::faults::{Fault, Topic};
 use crate::feedback::{Dismissed, NextKind, NextStep, Prompt};

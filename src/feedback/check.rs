@@ -11,9 +11,9 @@ mod relevance;
 mod stages;
 mod warnings;
 
-use greenroom_domain::content_check::{Content, PointStatus, RubricPoint};
-use greenroom_domain::content_detail::{AnswerSpan, ContentDetail, PointDetail};
 use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::content_check::{Content, PointStatus, RubricPoint};
+use greenroom_domain::interviews::content_detail::{AnswerSpan, ContentDetail, PointDetail};
 use greenroom_inference::entailment::{Inference, ModelError};
 use greenroom_insight::coach::interviewer::{Exchange, Response};
 use greenroom_insight::{AnswerInput, ContentTask, Engine};

@@ -1,8 +1,8 @@
 //! What is known about an answer besides its analysis, and what follows for each key point.
 
-use greenroom_domain::content_check::{CheckMethod, Content, PointStatus};
-use greenroom_domain::content_detail::{AnswerSpan, ContentDetail, PointDetail};
 use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::content_check::{CheckMethod, Content, PointStatus};
+use greenroom_domain::interviews::content_detail::{AnswerSpan, ContentDetail, PointDetail};
 
 use crate::check::Verdict;
 use crate::measurements::MeasuredPoint;

@@ -5,8 +5,8 @@
 
 use std::ops::RangeInclusive;
 
-use greenroom_domain::analysis::{Analysis, QuestionType};
 use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::analysis::{Analysis, QuestionType};
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -108,7 +108,7 @@ fn fillers(analysis: &Analysis) -> Option<String> {
 
 #[cfg(test)]
 mod tests {
-    use greenroom_domain::analysis::TimedWord;
+    use greenroom_domain::interviews::analysis::TimedWord;
     use greenroom_insight::{AnswerInput, Engine};
 
     use super::*;

@@ -2,7 +2,7 @@
 //!
 //! **Invariant:** a fault that takes Good away has words that show it.
 
-use greenroom_domain::analysis::QuestionType::{Design, Fact, Knowledge, Story};
+use greenroom_domain::interviews::analysis::QuestionType::{Design, Fact, Knowledge, Story};
 use serde::Serialize;
 use utoipa::ToSchema;
 

@@ -1,6 +1,6 @@
 //! What a person is told about one answer, as the API has it.
 
-use greenroom_domain::content_detail::AnswerSpan;
+use greenroom_domain::interviews::content_detail::AnswerSpan;
 use serde::Serialize;
 use utoipa::ToSchema;
 

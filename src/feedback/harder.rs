@@ -1,6 +1,6 @@
 //! A built-in question's harder question, which a mock interview may ask as its follow-up.
 
-use greenroom_domain::content_check::Content;
+use greenroom_domain::interviews::content_check::Content;
 
 use crate::{NextStep, notes};
 

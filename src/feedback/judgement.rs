@@ -1,7 +1,7 @@
 //! The one judgement of an answer: it is measured, the rule grades it, and that is put into words.
 
-use greenroom_domain::analysis::Analysis;
-use greenroom_domain::content_check::{Content, PointStatus, RubricPoint};
+use greenroom_domain::interviews::analysis::Analysis;
+use greenroom_domain::interviews::content_check::{Content, PointStatus, RubricPoint};
 
 use crate::advice::{self, WARNING};
 use crate::clauses::Span;

@@ -3,9 +3,9 @@
 //! **Invariant:** measurements hold none of the answer's words, so those of real answers can be kept
 //! in `tests/eval/data/grades.ndjson`. A new field needs a default that suits those rows.
 
-use greenroom_domain::analysis::{Analysis, QuestionType, ScoreStatus};
-use greenroom_domain::content_check::Content;
 use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::analysis::{Analysis, QuestionType, ScoreStatus};
+use greenroom_domain::interviews::content_check::Content;
 use serde::{Deserialize, Serialize};
 
 use crate::check::Verdict;

@@ -3,7 +3,7 @@
 use std::path::Path;
 use std::sync::{Arc, Mutex};
 
-use greenroom_domain::content_check::Content;
+use greenroom_domain::interviews::content_check::Content;
 use greenroom_inference::embedding::{self, SentenceEncoder};
 use greenroom_inference::entailment::{EntailmentModel, Inference, ModelError};
 use greenroom_insight::{AnswerInput, Engine, EntailmentVerdict, StopSignal};

@@ -6,9 +6,9 @@
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-use greenroom_domain::analysis::QuestionType;
-use greenroom_domain::content_check::Content;
-use greenroom_domain::kit::KitQuestion;
+use greenroom_domain::interviews::analysis::QuestionType;
+use greenroom_domain::interviews::content_check::Content;
+use greenroom_domain::interviews::kit::KitQuestion;
 use greenroom_formats::kits::{self, question_bank};
 use serde::Deserialize;
 
@@ -216,7 +216,7 @@ pub(crate) fn label(content: &Content, at: usize) -> String {
 
 #[cfg(test)]
 mod tests {
-    use greenroom_domain::content_check::{PointStatus, RubricPoint};
+    use greenroom_domain::interviews::content_check::{PointStatus, RubricPoint};
     use greenroom_insight::Engine;
     use greenroom_insight::coach::job_questions::{Sources, choose};
 

@@ -2,13 +2,13 @@
 
 mod points;
 
-use greenroom_domain::analysis::{Analysis, Conflict};
-use greenroom_domain::coaching::RubricSource;
-use greenroom_domain::content_check::CheckMethod;
 use greenroom_domain::id::{AnswerId, InterviewId, QuestionId};
-use greenroom_domain::interview::InterviewState;
-use greenroom_domain::kit::KitQuestion;
+use greenroom_domain::interviews::analysis::{Analysis, Conflict};
+use greenroom_domain::interviews::content_check::CheckMethod;
+use greenroom_domain::interviews::interview::InterviewState;
+use greenroom_domain::interviews::kit::KitQuestion;
 use greenroom_domain::practice::PracticeStyle;
+use greenroom_domain::practice::coaching::RubricSource;
 use greenroom_domain::time::Time;
 use greenroom_insight::reports::report::QuestionText;
 pub use points::{ReviewedPoint, ReviewedPointStatus, example_of, point_labels};

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::{LazyLock, PoisonError};
 
-use greenroom_domain::kit::KitQuestion;
+use greenroom_domain::interviews::kit::KitQuestion;
 use greenroom_formats::kits::{self, question_bank};
 use greenroom_inference::embedding::cosine;
 use greenroom_inference::entailment::ModelError;

@@ -2,8 +2,8 @@
 
 use std::cmp::Reverse;
 
-use greenroom_domain::analysis::{Analysis, Hint, QuestionType};
-use greenroom_domain::content_check::{CheckMethod, Content, PointStatus, RubricPoint};
+use greenroom_domain::interviews::analysis::{Analysis, Hint, QuestionType};
+use greenroom_domain::interviews::content_check::{CheckMethod, Content, PointStatus, RubricPoint};
 
 use crate::advice::{self, HINT, RELEVANCE, WARNING};
 use crate::context::AnswerContext;

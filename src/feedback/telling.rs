@@ -6,9 +6,9 @@ mod copied;
 mod insults;
 mod phrases;
 
-use greenroom_domain::analysis::{Analysis, StarPart};
-use greenroom_domain::content_check::DRIVER;
 use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::analysis::{Analysis, StarPart};
+use greenroom_domain::interviews::content_check::DRIVER;
 use serde::{Deserialize, Serialize};
 
 use crate::clauses::Span;

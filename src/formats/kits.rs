@@ -9,8 +9,8 @@ pub mod question_bank;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-use greenroom_domain::kit::code::KitCode;
-use greenroom_domain::kit::{Kit, KitQuestion, essential};
+use greenroom_domain::interviews::kit::code::KitCode;
+use greenroom_domain::interviews::kit::{Kit, KitQuestion, essential};
 
 macro_rules! built_in {
     ($($name:literal)*; without_practice_questions: $($short:literal)*) => {
@@ -236,7 +236,7 @@ mod tests {
         assert_eq!(code.len(), kit.questions.len());
         for question in &kit.questions {
             let templates = &code[&question.id];
-            assert_eq!(greenroom_domain::kit::code::errors(0, templates), []);
+            assert_eq!(greenroom_domain::interviews::kit::code::errors(0, templates), []);
             assert!(templates.values().all(|one| one.tests.is_some() && one.solution.is_some()));
         }
     }

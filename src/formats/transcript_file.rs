@@ -28,7 +28,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 /// The label of speech that the file attributes to no one.
-pub const UNKNOWN_SPEAKER: &str = greenroom_domain::speakers::UNKNOWN_SPEAKER;
+pub const UNKNOWN_SPEAKER: &str = greenroom_domain::interviews::speakers::UNKNOWN_SPEAKER;
 
 /// One cue, or one speaker's turn.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -16,8 +16,8 @@ mod validate;
 use std::collections::BTreeMap;
 use std::fmt;
 
-use greenroom_domain::analysis::{CalibrationId, Driver};
 use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::analysis::{CalibrationId, Driver};
 pub use modes::Mode;
 use modes::ModeOverlay;
 use serde::{Deserialize, Serialize};

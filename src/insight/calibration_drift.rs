@@ -8,8 +8,8 @@
 
 use std::collections::BTreeMap;
 
-use greenroom_domain::analysis::{Analysis, CalibrationId, ScoreStatus};
 use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::analysis::{Analysis, CalibrationId, ScoreStatus};
 use serde::Serialize;
 use utoipa::ToSchema;
 

@@ -35,7 +35,7 @@ use degrees::Degrees;
 use denials::Denials;
 use employer_index::CvEmployers;
 use employment_dates::EmploymentDates;
-use greenroom_domain::analysis::{Conflict, ConflictState, Quote, Severity};
+use greenroom_domain::interviews::analysis::{Conflict, ConflictState, Quote, Severity};
 use greenroom_domain::limit;
 use negated_sentences::SentencePolarity;
 pub(super) use resolution::ConflictResolver;

@@ -14,9 +14,11 @@ mod tests;
 
 use std::ops::Range;
 
-use greenroom_domain::analysis::QuestionType;
-use greenroom_domain::content_check::{CheckMethod, Content, PointStatus, Rubric, RubricPoint};
 use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::analysis::QuestionType;
+use greenroom_domain::interviews::content_check::{
+    CheckMethod, Content, PointStatus, Rubric, RubricPoint,
+};
 use greenroom_domain::limit;
 pub use verdicts::{ContentTask, EntailmentVerdict};
 

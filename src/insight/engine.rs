@@ -8,14 +8,14 @@ mod parsed_answer;
 use std::collections::BTreeMap;
 use std::sync::{Arc, LazyLock, OnceLock};
 
-use greenroom_domain::analysis::{
+use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::analysis::{
     Analysis, AnsweredLabel, Conflict, QuestionType, Responsiveness, SIGNAL_NAMES, ScoreStatus,
     TimedWord, UNMETERED_SIGNAL_NAMES,
 };
-use greenroom_domain::career::Career;
-use greenroom_domain::content_check::Rubric;
-use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::content_check::Rubric;
 use greenroom_domain::limit;
+use greenroom_domain::practice::career::Career;
 pub use language::is_foreign;
 pub(crate) use parsed_answer::ParsedAnswer;
 use serde::Deserialize;

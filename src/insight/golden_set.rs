@@ -5,8 +5,8 @@
 
 use std::collections::BTreeMap;
 
-use greenroom_domain::analysis::Analysis;
 use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::analysis::Analysis;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

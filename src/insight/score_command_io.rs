@@ -4,10 +4,10 @@
 
 use std::fmt;
 
-use greenroom_domain::analysis::{Analysis, QuestionType, TimedWord};
-use greenroom_domain::content_check::Rubric;
 use greenroom_domain::fixed_point::Milli;
-use greenroom_domain::kit::{Kit, KitQuestion};
+use greenroom_domain::interviews::analysis::{Analysis, QuestionType, TimedWord};
+use greenroom_domain::interviews::content_check::Rubric;
+use greenroom_domain::interviews::kit::{Kit, KitQuestion};
 use serde::de::{DeserializeOwned, Deserializer as _, IgnoredAny, MapAccess, Visitor};
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;

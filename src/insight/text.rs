@@ -18,7 +18,7 @@ mod unpunctuated_speech;
 use std::collections::HashSet;
 use std::ops::Range;
 
-use greenroom_domain::analysis::TimedWord;
+use greenroom_domain::interviews::analysis::TimedWord;
 use lexicon::{Lexicon, PhraseList, WordClass, stem_hash};
 use metered_tokens::MeteredTokens;
 use spelling::{belongs, fold_into, is_abbreviation, is_drawn_out_sound};

@@ -5,7 +5,7 @@
 
 use std::time::Instant;
 
-use greenroom_domain::interview::MemberRole;
+use greenroom_domain::interviews::interview::MemberRole;
 use str0m::rtp::RtpPacket;
 
 use super::active_speaker::ActiveSpeaker;

@@ -1,7 +1,7 @@
 //! The JSON messages on a participant's data channel, and the reasons for refusing a join.
 
 use greenroom_domain::id::PersonId;
-use greenroom_domain::interview::MemberRole;
+use greenroom_domain::interviews::interview::MemberRole;
 use serde::{Deserialize, Serialize};
 
 /// Who a participant is.

@@ -6,15 +6,14 @@
 
 use std::collections::BTreeMap;
 
-use greenroom_domain::content_check::Content;
 use greenroom_domain::id::{InterviewId, QuestionId};
-use greenroom_domain::interview::QuestionReason;
+use greenroom_domain::interviews::content_check::Content;
+use greenroom_domain::interviews::interview::QuestionReason;
+use greenroom_domain::interviews::room::Room;
 pub use greenroom_domain::practice::{RETRY, STRETCH};
-use greenroom_domain::room::Room;
 use greenroom_insight::Calibration;
-use greenroom_store::Fault;
-use greenroom_store::query;
 use greenroom_store::query::interview::StoredAnswer;
+use greenroom_store::{Fault, query};
 
 /// The rule of a rubric's follow-up question is this prefix and the index of the point.
 pub const POINT: &str = "rubric.";

@@ -2,7 +2,7 @@
 
 use std::sync::{Arc, Mutex, PoisonError};
 
-use greenroom_domain::interview::InterviewKind;
+use greenroom_domain::interviews::interview::InterviewKind;
 use greenroom_insight::calibration::built_in;
 use greenroom_insight::{Calibration, Engine};
 use greenroom_store::{Fault, query};

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use greenroom_domain::id::{ConnectionId, PersonId, SessionId};
-use greenroom_domain::interview::MemberRole;
+use greenroom_domain::interviews::interview::MemberRole;
 use greenroom_domain::refusal::Refusal;
 use tokio::sync::oneshot;
 

@@ -6,11 +6,11 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Instant;
 
+use greenroom_domain::accounts::person::CandidateContext;
 use greenroom_domain::id::{PersonId, QuestionId};
-use greenroom_domain::interview::InterviewKind;
+use greenroom_domain::interviews::interview::InterviewKind;
+use greenroom_domain::interviews::room::Room;
 use greenroom_domain::limit;
-use greenroom_domain::person::CandidateContext;
-use greenroom_domain::room::Room;
 use greenroom_insight::coach::{LiveHint, PartialAnswer, ShownHint, next_hint};
 use greenroom_insight::{AnswerInput, Engine};
 use greenroom_store::{Fault, query};

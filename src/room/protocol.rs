@@ -16,10 +16,10 @@ pub use encode::{
     HeardFrame, WelcomeFrame, ack, bye, heard, hearing, hint, hushed, partial, pong, refused,
     signal, welcome,
 };
-use greenroom_domain::analysis::TimedWord;
 use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::id::{PersonId, QuestionId};
-use greenroom_domain::pad::PadEdit;
+use greenroom_domain::interviews::analysis::TimedWord;
+use greenroom_domain::interviews::pad::PadEdit;
 use greenroom_domain::refusal::Refusal;
 pub use pad_frames::PadCursor;
 use serde_json::value::RawValue;

@@ -4,9 +4,9 @@
 use std::sync::Arc;
 
 use greenroom_domain::id::QuestionId;
-use greenroom_domain::interview::{InterviewKind, InterviewPlan};
-use greenroom_domain::kit::{Kit, KitQuestion};
-use greenroom_domain::room::Room;
+use greenroom_domain::interviews::interview::{InterviewKind, InterviewPlan};
+use greenroom_domain::interviews::kit::{Kit, KitQuestion};
+use greenroom_domain::interviews::room::Room;
 use greenroom_insight::coach::BankQuestion;
 use greenroom_store::{Fault, query};
 

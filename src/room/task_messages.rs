@@ -1,10 +1,10 @@
 //! The inputs of a room's loop.
 
 use greenroom_auth::socket_ticket::TicketHolder;
-use greenroom_domain::event::Event;
 use greenroom_domain::id::{ConnectionId, InterviewId, PersonId, QuestionId, SessionId};
+use greenroom_domain::interviews::event::Event;
+use greenroom_domain::interviews::room::Room;
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::room::Room;
 use greenroom_store::query::pad::StoredEdit;
 use serde::Serialize;
 use tokio::sync::oneshot;

@@ -3,9 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use greenroom_domain::id::{AnswerId, InterviewId, PersonId, QuestionId};
-use greenroom_domain::interview::{InterviewKind, InterviewState, MemberRole, QuestionState};
+use greenroom_domain::interviews::interview::{
+    InterviewKind, InterviewState, MemberRole, QuestionState,
+};
+use greenroom_domain::interviews::room::Room;
 use greenroom_domain::permission::{AccessRequest, Actor, RoomPermission, may};
-use greenroom_domain::room::Room;
 use greenroom_domain::time::Time;
 use greenroom_store::Fault;
 use greenroom_store::query::{self, Connection};

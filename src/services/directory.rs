@@ -9,13 +9,13 @@ use std::time::Duration;
 use greenroom_auth::external_token::{ExternalClaims, ExternalUser, external_user};
 use greenroom_clients::ldap::{Entry, Finding, KnownEntry, LdapClient, LdapFailure};
 use greenroom_cluster::{LeaderLocation, fresh};
+use greenroom_domain::accounts::directory::{DirectoryStatus, ISSUER};
+use greenroom_domain::accounts::person::Role;
 use greenroom_domain::command::{
     AccountCommand, Command, Envelope, ExternalSubject, NewPerson, SessionCommand,
 };
-use greenroom_domain::directory::{DirectoryStatus, ISSUER};
 use greenroom_domain::id::PersonId;
 use greenroom_domain::limit::directory as limit;
-use greenroom_domain::person::Role;
 use greenroom_domain::time::Time;
 use greenroom_store::query::directory::DirectoryAccount;
 use greenroom_store::{Fault, query};

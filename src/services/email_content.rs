@@ -4,14 +4,14 @@ mod html;
 mod sender;
 mod template_language;
 
-use greenroom_domain::appointment::format::InterviewFormat;
-use greenroom_domain::appointment::is_link;
+use greenroom_domain::accounts::person::Person;
+use greenroom_domain::hiring::appointment::format::InterviewFormat;
+use greenroom_domain::hiring::appointment::is_link;
 use greenroom_domain::id::PositionId;
 use greenroom_domain::language::Language;
-use greenroom_domain::mail::{
+use greenroom_domain::operations::mail::{
     EmailTemplate, QueuedEmail, TemplateText, TemplateValues, first_name, full_name,
 };
-use greenroom_domain::person::Person;
 use greenroom_domain::text_validation::in_one_line;
 use greenroom_export::{message, messages};
 use greenroom_store::Fault;

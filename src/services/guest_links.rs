@@ -1,10 +1,10 @@
 //! The links with which guests enter one interview.
 
 use greenroom_auth::cluster_secrets::TokenPurpose;
+use greenroom_domain::accounts::person::Person;
 use greenroom_domain::id::InterviewId;
-use greenroom_domain::interview::MemberRole;
+use greenroom_domain::interviews::interview::MemberRole;
 use greenroom_domain::permission::{AccessRequest, Permission, may};
-use greenroom_domain::person::Person;
 
 use crate::app::App;
 

@@ -16,7 +16,7 @@ mod transcript;
 pub mod worker;
 
 use greenroom_domain::id::QuestionId;
-use greenroom_domain::room::Room;
+use greenroom_domain::interviews::room::Room;
 use greenroom_domain::time::Time;
 use greenroom_outline::Exchange;
 use greenroom_store::Fault;

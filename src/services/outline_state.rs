@@ -6,8 +6,8 @@ use std::collections::{HashMap, VecDeque};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::interview::InterviewState;
-use greenroom_domain::room::Room;
+use greenroom_domain::interviews::interview::InterviewState;
+use greenroom_domain::interviews::room::Room;
 use greenroom_feedback::PointPlace;
 use greenroom_outline::Exchange;
 use tokio::sync::Notify;

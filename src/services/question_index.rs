@@ -14,7 +14,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
 use greenroom_domain::id::PersonId;
-use greenroom_domain::questions::JobPlan;
+use greenroom_domain::practice::questions::JobPlan;
 use greenroom_store::query::practice_change::Revision;
 
 use self::catalog::OrganisationKit;

@@ -3,7 +3,7 @@
 pub(crate) mod email;
 
 use greenroom_domain::command::Envelope;
-use greenroom_domain::tasks::{AlertEmail, AlertKind, TaskCommand};
+use greenroom_domain::hiring::tasks::{AlertEmail, AlertKind, TaskCommand};
 use greenroom_store::Fault;
 use greenroom_store::query::Connection;
 use greenroom_store::query::tasks::{alerts, messages};

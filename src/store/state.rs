@@ -416,9 +416,9 @@ fn guard<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 
 #[cfg(test)]
 mod tests {
+    use greenroom_domain::accounts::person::Role;
     use greenroom_domain::command::{AccountCommand, NewPerson};
     use greenroom_domain::id::PersonId;
-    use greenroom_domain::person::Role;
     use greenroom_domain::text_validation::Email;
 
     use super::*;

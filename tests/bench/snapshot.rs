@@ -13,9 +13,9 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc::channel;
 use std::time::{Duration, Instant};
 
+use greenroom_domain::accounts::person::{CandidateContext, Role};
 use greenroom_domain::command::{AccountCommand, Command, CvCommand, Envelope, NewPerson};
 use greenroom_domain::id::PersonId;
-use greenroom_domain::person::{CandidateContext, Role};
 use greenroom_domain::text_validation::Email;
 use greenroom_domain::time::Time;
 use greenroom_store::journal::Journal;

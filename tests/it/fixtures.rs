@@ -89,7 +89,7 @@ pub(crate) fn check_analysis(analysis: &Value) {
     let drivers = analysis["drivers"].as_array().expect("drivers");
     let sum: i64 = drivers.iter().map(|driver| milli(&driver["points"])).sum();
     assert_eq!(milli(&analysis["baseline"]) + sum, milli(&analysis["score"]), "{analysis}");
-    for name in greenroom_domain::analysis::SIGNAL_NAMES {
+    for name in greenroom_domain::interviews::analysis::SIGNAL_NAMES {
         assert!(analysis["signals"][name].is_object(), "{name} is missing in {analysis}");
     }
     assert_eq!(text(&analysis["calibration"]["sha256"]).len(), 64);

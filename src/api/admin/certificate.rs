@@ -2,8 +2,8 @@
 
 use axum::Json;
 use axum::extract::State;
-use greenroom_domain::acme::AcmeCommand;
 use greenroom_domain::command::Envelope;
+use greenroom_domain::operations::acme::AcmeCommand;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Time;
 use greenroom_http::error::ApiError;

@@ -2,8 +2,8 @@
 
 use axum::Json;
 use axum::extract::State;
-use greenroom_domain::clock_jump::{ClockJump, KEY_PREFIX};
 use greenroom_domain::operations::OperationsCommand;
+use greenroom_domain::operations::clock_jump::{ClockJump, KEY_PREFIX};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Day;
 use greenroom_http::error::ApiError;

@@ -68,7 +68,7 @@ pub(crate) async fn metrics(
     let local = is_direct && peer.is_some_and(|ConnectInfo(peer)| peer.is_loopback())
         || request.extensions().get::<ThroughOperatorSocket>().is_some();
     let admin = matches!(&caller, Caller::Person(person, _)
-        if person.role == greenroom_domain::person::Role::Admin);
+        if person.role == greenroom_domain::accounts::person::Role::Admin);
     if !local && !admin && !has_token(&app, &request) {
         let detail = "metrics need a direct request from this machine (not through a proxy), an \
              admin, or the token in metrics.token_file";

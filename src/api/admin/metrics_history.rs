@@ -3,7 +3,7 @@
 use axum::Json;
 use axum::extract::State;
 use greenroom_domain::limit::admin::MINUTE_MS;
-use greenroom_domain::metrics_sample::MinuteMetrics;
+use greenroom_domain::operations::metrics_sample::MinuteMetrics;
 use greenroom_domain::time::Time;
 use greenroom_http::error::ApiError;
 use greenroom_services::app::SharedApp;

@@ -5,7 +5,7 @@ use axum::extract::State;
 use greenroom_auth::rate_limiter::PolicyOrigin;
 use greenroom_domain::command::ClusterCommand;
 use greenroom_domain::limit::http as limit;
-use greenroom_domain::rate_policy::{self, RateClass, RateRule, RateTier};
+use greenroom_domain::operations::rate_policy::{self, RateClass, RateRule, RateTier};
 use greenroom_http::error::ApiError;
 use greenroom_http::middleware::rate_limit::refresh;
 use greenroom_http::router::reply::Reply;

@@ -2,7 +2,7 @@
 
 use greenroom_auth::external_token::is_placeholder;
 use greenroom_config::identity_providers::GOOGLE;
-use greenroom_domain::person::{Person, Role};
+use greenroom_domain::accounts::person::{Person, Role};
 use greenroom_http::error::ApiError;
 use greenroom_services::app::App;
 use greenroom_services::app::config_warnings::ProxyNotice;

@@ -7,20 +7,19 @@ use axum::Json;
 use axum::extract::State;
 use greenroom_auth::cluster_secrets::{LinkClaims, TokenPurpose};
 use greenroom_auth::password::check_strength;
-use greenroom_domain::booking::standing::LinkEndReason;
+use greenroom_domain::accounts::person::{BY_INTERVIEW, Person};
 use greenroom_domain::command::{
     AccountCommand, ApplicationCommand, Command, CommandOutcome, SessionCommand,
 };
 use greenroom_domain::error_key::ErrorKey;
+use greenroom_domain::hiring::booking::standing::LinkEndReason;
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::interview::InterviewState;
-use greenroom_domain::limit;
-use greenroom_domain::person::{BY_INTERVIEW, Person};
+use greenroom_domain::interviews::interview::InterviewState;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_domain::schema_version::APPLICATIONS;
-use greenroom_domain::text_validation;
 use greenroom_domain::text_validation::Email;
 use greenroom_domain::time::Time;
+use greenroom_domain::{limit, text_validation};
 use greenroom_http::auth::guest_session;
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::Reply;

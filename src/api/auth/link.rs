@@ -11,12 +11,12 @@ use greenroom_auth::cluster_secrets::sign_on_link::{EmailedLink, PendingLink, Si
 use greenroom_auth::external_token::ExternalUser;
 use greenroom_auth::external_token::claim_rules::ClaimedRole;
 use greenroom_auth::rate_limiter::{AuthAttempt, ClientNetwork};
+use greenroom_domain::accounts::person::Person;
+use greenroom_domain::accounts::sign_in_method::SignInMethodCommand;
 use greenroom_domain::command::ExternalSubject;
 use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::PersonId;
-use greenroom_domain::person::Person;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
-use greenroom_domain::sign_in_method::SignInMethodCommand;
 use greenroom_domain::text_validation::Email;
 use greenroom_http::audit;
 use greenroom_http::auth::credentials::cookie;

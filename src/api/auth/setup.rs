@@ -9,15 +9,15 @@ use greenroom_auth::cluster_secrets::hash_token;
 use greenroom_auth::password::check_strength;
 use greenroom_cluster::fresh;
 use greenroom_config::models::{Deployment, ModelKind, PinnedModel};
+use greenroom_domain::accounts::person::Role;
+use greenroom_domain::accounts::sign_in_policy::SignInPolicy;
 use greenroom_domain::command::{
     AccountCommand, Command, CommandOutcome, Envelope, NewPerson, ScoringCommand, SessionCommand,
 };
 use greenroom_domain::id::PersonId;
-use greenroom_domain::person::Role;
 use greenroom_domain::practice::{PracticeCommand, Purpose};
 use greenroom_domain::refusal::{FieldError, Refusal, RefusalCode};
 use greenroom_domain::schema_version::IDENTITY;
-use greenroom_domain::sign_in_policy::SignInPolicy;
 use greenroom_domain::text_validation::{self, Email};
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::Created;
@@ -28,8 +28,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::auth::session::{self, Proof};
-use crate::auth::sign_in;
-use crate::auth::sign_in::SignInResponse;
+use crate::auth::sign_in::{self, SignInResponse};
 use crate::models::choice::ModelChoice;
 
 /// The organisation and its first admin.

@@ -2,10 +2,10 @@
 
 use axum::Json;
 use axum::extract::State;
+use greenroom_domain::accounts::sign_in_policy::SignInPolicy;
 use greenroom_domain::command::SessionCommand;
 use greenroom_domain::id::PersonId;
 use greenroom_domain::schema_version::IDENTITY;
-use greenroom_domain::sign_in_policy::SignInPolicy;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::Reply;

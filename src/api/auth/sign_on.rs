@@ -5,11 +5,11 @@
 use axum::http::HeaderMap;
 use greenroom_auth::cluster_secrets::sign_on_link::{PendingLink, SignOnToken};
 use greenroom_auth::rate_limiter::AuthAttempt;
+use greenroom_domain::accounts::person::{Person, Role, Session};
+use greenroom_domain::accounts::sign_in_method::{LINK_MS, SignInMethodCommand};
 use greenroom_domain::command::{Command, CommandOutcome, Envelope, IdempotencyKey};
 use greenroom_domain::id::PersonId;
-use greenroom_domain::person::{Person, Role, Session};
 use greenroom_domain::schema_version::IDENTITY;
-use greenroom_domain::sign_in_method::{LINK_MS, SignInMethodCommand};
 use greenroom_domain::text_validation::Email;
 use greenroom_http::auth::external_identity::{ClaimedIdentity, disabled, identified};
 use greenroom_http::error::ApiError;
@@ -176,7 +176,7 @@ pub(crate) fn providers(app: &App) -> Vec<(String, String)> {
         all.push((client.provider.issuer.clone(), client.provider.name.clone()));
     }
     if app.ldap.get().is_some() {
-        all.push((greenroom_domain::directory::ISSUER.to_owned(), "LDAP".to_owned()));
+        all.push((greenroom_domain::accounts::directory::ISSUER.to_owned(), "LDAP".to_owned()));
     }
     for (settings, _) in app.outside.issuers.iter() {
         all.push((settings.issuer.clone(), settings.issuer.clone()));

@@ -4,11 +4,13 @@
 
 use axum::Json;
 use axum::extract::State;
-use greenroom_domain::availability::{AvailabilityCommand, CalendarProblem, CalendarSummary};
+use greenroom_domain::accounts::person::Person;
 use greenroom_domain::command::Command;
 use greenroom_domain::error_key::ErrorKey;
+use greenroom_domain::hiring::availability::{
+    AvailabilityCommand, CalendarProblem, CalendarSummary,
+};
 use greenroom_domain::id::PersonId;
-use greenroom_domain::person::Person;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_domain::time::Time;
 use greenroom_http::auth::caller::Caller;

@@ -2,8 +2,8 @@
 
 use axum::Json;
 use axum::extract::State;
-use greenroom_domain::availability::{AvailabilityCommand, DAYS_OFF_MAX, DayOff};
 use greenroom_domain::error_key::ErrorKey;
+use greenroom_domain::hiring::availability::{AvailabilityCommand, DAYS_OFF_MAX, DayOff};
 use greenroom_domain::refusal::Refusal;
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::Reply;

@@ -3,8 +3,8 @@
 use axum::Json;
 use axum::extract::State;
 use greenroom_config::calendar::CalendarHost;
-use greenroom_domain::availability::{AvailabilityCommand, CALENDAR_HOSTS_MAX};
 use greenroom_domain::error_key::ErrorKey;
+use greenroom_domain::hiring::availability::{AvailabilityCommand, CALENDAR_HOSTS_MAX};
 use greenroom_domain::refusal::Refusal;
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::Reply;

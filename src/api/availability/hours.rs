@@ -2,7 +2,7 @@
 
 use axum::Json;
 use axum::extract::State;
-use greenroom_domain::availability::{
+use greenroom_domain::hiring::availability::{
     Availability, AvailabilityCommand, HoursException, WeeklyHours,
 };
 use greenroom_domain::refusal::Refusal;

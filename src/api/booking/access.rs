@@ -3,8 +3,8 @@
 //! **Invariant:** a token that staff could copy is never the candidate's own if the candidate can
 //! be emailed, or once one of its senders has lost access to the position.
 
-use greenroom_domain::booking::standing::LinkEndReason;
-use greenroom_domain::person::Person;
+use greenroom_domain::accounts::person::Person;
+use greenroom_domain::hiring::booking::standing::LinkEndReason;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Time;
 use greenroom_http::error::ApiError;

@@ -2,13 +2,15 @@
 
 use std::collections::BTreeSet;
 
-use greenroom_domain::appointment::Appointment;
-use greenroom_domain::booking::{BookingOffer, DAYS_AHEAD_MAX, NOTICE_HOURS_MAX, TIMES_MAX};
+use greenroom_domain::accounts::person::Person;
 use greenroom_domain::error_key::ErrorKey;
+use greenroom_domain::hiring::appointment::Appointment;
+use greenroom_domain::hiring::booking::{
+    BookingOffer, DAYS_AHEAD_MAX, NOTICE_HOURS_MAX, TIMES_MAX,
+};
+use greenroom_domain::hiring::pipeline::SELECTION_MAX;
+use greenroom_domain::hiring::position::Round;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
-use greenroom_domain::person::Person;
-use greenroom_domain::pipeline::SELECTION_MAX;
-use greenroom_domain::position::Round;
 use greenroom_domain::refusal::{FieldError, Refusal};
 use greenroom_domain::text_validation::{without_direction_marks, wrong};
 use greenroom_domain::time::{Day, Time};

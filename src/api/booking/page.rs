@@ -2,13 +2,13 @@
 
 use axum::Json;
 use axum::extract::State;
-use greenroom_domain::appointment::format::{InterviewFormat, RoundFormat};
-use greenroom_domain::appointment::is_link;
-use greenroom_domain::booking::BookingState;
-use greenroom_domain::booking::standing::LinkEndReason;
-use greenroom_domain::candidate_requests::Adjustments;
+use greenroom_domain::hiring::appointment::format::{InterviewFormat, RoundFormat};
+use greenroom_domain::hiring::appointment::is_link;
+use greenroom_domain::hiring::booking::BookingState;
+use greenroom_domain::hiring::booking::standing::LinkEndReason;
+use greenroom_domain::hiring::candidate_requests::Adjustments;
 use greenroom_domain::id::InterviewId;
-use greenroom_domain::interview::MemberRole;
+use greenroom_domain::interviews::interview::MemberRole;
 use greenroom_domain::time::Time;
 use greenroom_export::message;
 use greenroom_http::error::ApiError;

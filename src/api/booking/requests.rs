@@ -1,8 +1,8 @@
 //! Handlers with which a candidate asks for other times or adjustments, or withdraws.
 
 use axum::extract::State;
-use greenroom_domain::booking::BookingCommand;
-use greenroom_domain::candidate_requests::Adjustments;
+use greenroom_domain::hiring::booking::BookingCommand;
+use greenroom_domain::hiring::candidate_requests::Adjustments;
 use greenroom_domain::limit;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::text_validation::optional_prose;

@@ -4,11 +4,11 @@
 use axum::Json;
 use axum::extract::State;
 use greenroom_cluster::fresh;
-use greenroom_domain::appointment::Appointment;
-use greenroom_domain::appointment::format::{FormatCommand, InterviewFormat, phone_number};
-use greenroom_domain::booking::{BookingCommand, ChosenSlot, InterviewDraft, not_free};
 use greenroom_domain::command::{Command, CommandOutcome, InterviewCommand};
 use greenroom_domain::error_key::ErrorKey;
+use greenroom_domain::hiring::appointment::Appointment;
+use greenroom_domain::hiring::appointment::format::{FormatCommand, InterviewFormat, phone_number};
+use greenroom_domain::hiring::booking::{BookingCommand, ChosenSlot, InterviewDraft, not_free};
 use greenroom_domain::id::InterviewId;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Time;

@@ -6,16 +6,16 @@ pub(crate) mod key_points;
 use axum::Json;
 use axum::extract::{Path, Query, State};
 use greenroom_cluster::fresh;
+use greenroom_domain::accounts::person::Person;
 use greenroom_domain::error_key::ErrorKey;
-use greenroom_domain::group::assignment::{
+use greenroom_domain::groups::assignment::{
     Assignment, AssignmentCommand, AssignmentRevision, NOTE_BYTES_MAX,
 };
 use greenroom_domain::id::{AssignmentId, GroupId, PersonId};
-use greenroom_domain::job_ad::AD_BYTES_MAX;
 use greenroom_domain::limit::QUESTION_BYTES_MAX;
 use greenroom_domain::permission::GroupPermission;
-use greenroom_domain::person::Person;
 use greenroom_domain::practice::PracticeStyle;
+use greenroom_domain::practice::job_ad::AD_BYTES_MAX;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::text_validation::{self, in_one_line};
 use greenroom_domain::time::Time;

@@ -4,12 +4,12 @@ use axum::Json;
 use axum::extract::{Path, State};
 use axum::http::Extensions;
 use greenroom_cluster::fresh;
-use greenroom_domain::band::Band;
 use greenroom_domain::error_key::ErrorKey;
-use greenroom_domain::group::hand_in::{
+use greenroom_domain::groups::hand_in::{
     COMMENT_BYTES_MAX, CoachComment, CommentContent, HandInCommand,
 };
 use greenroom_domain::id::{AnswerId, CoachCommentId, InterviewId, PersonId};
+use greenroom_domain::interviews::band::Band;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::text_validation;
 use greenroom_feedback::review::PracticeReview;

@@ -3,13 +3,13 @@
 use axum::Json;
 use axum::extract::{Path, State};
 use axum::http::Extensions;
+use greenroom_domain::accounts::person::Person;
 use greenroom_domain::command::CommandOutcome;
-use greenroom_domain::group::assignment::Assignment;
-use greenroom_domain::group::hand_in::{CoachComment, HandIn, HandInCommand, Round};
-use greenroom_domain::group::progress::WorkStatus;
+use greenroom_domain::groups::assignment::Assignment;
+use greenroom_domain::groups::hand_in::{CoachComment, HandIn, HandInCommand, Round};
+use greenroom_domain::groups::progress::WorkStatus;
 use greenroom_domain::id::{AssignmentId, InterviewId, PersonId};
-use greenroom_domain::person::Person;
-use greenroom_domain::practice_privacy::ShareScope;
+use greenroom_domain::practice::practice_privacy::ShareScope;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Time;
 use greenroom_feedback::review::{PracticeReview, ReviewSummary, ReviewedAnswer};

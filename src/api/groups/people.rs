@@ -3,10 +3,10 @@
 use axum::Json;
 use axum::extract::{Path, Query, State};
 use axum::http::Method;
-use greenroom_domain::group::{GroupCommand, GroupRole};
+use greenroom_domain::accounts::person::Person;
+use greenroom_domain::groups::{GroupCommand, GroupRole};
 use greenroom_domain::id::PersonId;
 use greenroom_domain::permission::GroupPermission;
-use greenroom_domain::person::Person;
 use greenroom_domain::text_validation::Email;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;

@@ -2,15 +2,14 @@
 
 use axum::Json;
 use axum::extract::{Path, State};
-use greenroom_domain::coaching::{ChosenRubric, RubricSource};
+use greenroom_domain::accounts::person::{Person, Role};
 use greenroom_domain::error_key::ErrorKey;
-use greenroom_domain::group::assignment::QUESTIONS_MAX;
+use greenroom_domain::groups::assignment::QUESTIONS_MAX;
 use greenroom_domain::id::PersonId;
-use greenroom_domain::job_ad::{AD_BYTES_MAX, JobQuestion, Origin, Reason};
-use greenroom_domain::kit::KitQuestion;
+use greenroom_domain::interviews::kit::KitQuestion;
 use greenroom_domain::permission::GroupPermission;
-use greenroom_domain::person::Person;
-use greenroom_domain::person::Role;
+use greenroom_domain::practice::coaching::{ChosenRubric, RubricSource};
+use greenroom_domain::practice::job_ad::{AD_BYTES_MAX, JobQuestion, Origin, Reason};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::text_validation;
 use greenroom_formats::kits::for_practice;

@@ -3,8 +3,8 @@
 use axum::Json;
 use axum::extract::{Path, State};
 use greenroom_domain::error_key::ErrorKey;
-use greenroom_domain::group::GroupRole;
-use greenroom_domain::group::hand_in::{HandInCommand, Round, SEEN_MAX};
+use greenroom_domain::groups::GroupRole;
+use greenroom_domain::groups::hand_in::{HandInCommand, Round, SEEN_MAX};
 use greenroom_domain::id::{AnswerId, InterviewId, PersonId};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::TERMS;

@@ -4,7 +4,7 @@
 use axum::Json;
 use axum::extract::{Path, Query, State};
 use greenroom_cluster::fresh;
-use greenroom_domain::group::hand_in::{COMMENT_BYTES_MAX, HandInCommand};
+use greenroom_domain::groups::hand_in::{COMMENT_BYTES_MAX, HandInCommand};
 use greenroom_domain::id::CoachCommentId;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::text_validation;

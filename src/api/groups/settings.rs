@@ -4,17 +4,15 @@ use axum::Json;
 use axum::extract::{Path, Query, State};
 use axum::http::Method;
 use greenroom_cluster::fresh;
+use greenroom_domain::accounts::person::Person;
 use greenroom_domain::error_key::ErrorKey;
-use greenroom_domain::group::{
+use greenroom_domain::groups::{
     DOMAINS_MAX, Group, GroupChange, GroupCommand, GroupRole, SEATS, SEATS_MAX,
 };
 use greenroom_domain::id::{GroupId, SessionId};
-use greenroom_domain::permission::GroupPermission;
-use greenroom_domain::permission::{AccessRequest, Permission, may};
-use greenroom_domain::person::Person;
+use greenroom_domain::permission::{AccessRequest, GroupPermission, Permission, may};
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::text_validation;
-use greenroom_domain::text_validation::Email;
+use greenroom_domain::text_validation::{self, Email};
 use greenroom_domain::time::Time;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;

@@ -5,11 +5,11 @@ use std::collections::btree_map::Entry;
 
 use axum::Json;
 use axum::extract::{Query, State};
-use greenroom_domain::appointment::format::InterviewFormat;
-use greenroom_domain::availability::{DAY_MS, Period};
+use greenroom_domain::hiring::appointment::format::InterviewFormat;
+use greenroom_domain::hiring::availability::{DAY_MS, Period};
+use greenroom_domain::hiring::position::Position;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
-use greenroom_domain::interview::{InterviewState, MemberRole};
-use greenroom_domain::position::Position;
+use greenroom_domain::interviews::interview::{InterviewState, MemberRole};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Time;
 use greenroom_http::auth::caller::Caller;

@@ -9,11 +9,11 @@ use std::num::NonZeroUsize;
 
 use axum::Json;
 use axum::extract::{Query, State};
+use greenroom_domain::accounts::person::Person;
 use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::limit;
 use greenroom_domain::permission::{AccessRequest, CardPermission, may};
-use greenroom_domain::person::Person;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Time;
 use greenroom_http::auth::caller::Caller;
@@ -203,7 +203,7 @@ fn rows(
 }
 
 fn ratings(card: &StoredCard) -> RatingRows {
-    let rows_of = |counted: &greenroom_domain::scorecard::Card| -> RatingRows {
+    let rows_of = |counted: &greenroom_domain::hiring::scorecard::Card| -> RatingRows {
         let rated = counted.ratings.iter().filter_map(|rating| {
             let (interview, rater) = (card.interview, card.person);
             Some(RatingRow {

@@ -5,11 +5,13 @@ use std::collections::BTreeMap;
 
 use axum::Json;
 use axum::extract::{Path, State};
-use greenroom_domain::analysis::{Analysis, Conflict, Evidence, Sentence, Signal, StarPart};
-use greenroom_domain::content_check::PointStatus;
 use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::id::{AnswerId, PersonId, QuestionId};
-use greenroom_domain::interview::MemberRole;
+use greenroom_domain::interviews::analysis::{
+    Analysis, Conflict, Evidence, Sentence, Signal, StarPart,
+};
+use greenroom_domain::interviews::content_check::PointStatus;
+use greenroom_domain::interviews::interview::MemberRole;
 use greenroom_domain::permission::{CardPermission, RoomPermission};
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;

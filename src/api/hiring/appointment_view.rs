@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use greenroom_domain::appointment::format::InterviewFormat;
 use greenroom_domain::command::AuditedAction;
+use greenroom_domain::hiring::appointment::format::InterviewFormat;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
-use greenroom_domain::interview::{InterviewState, MemberRole};
+use greenroom_domain::interviews::interview::{InterviewState, MemberRole};
 use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::revision::TaggedRecord;

@@ -1,8 +1,8 @@
 //! Request bodies that wrap a type of `domain`. Their released schemas differ from what those types
 //! would derive, so they are written by hand.
 
-use greenroom_domain::candidate_requests::{Adjustments, Demographics};
-use greenroom_domain::scorecard::CardPatch;
+use greenroom_domain::hiring::candidate_requests::{Adjustments, Demographics};
+use greenroom_domain::hiring::scorecard::CardPatch;
 use greenroom_http::router::body::{JsonSchema, RequestBody};
 use serde::Deserialize;
 use serde_json::{Value, json};

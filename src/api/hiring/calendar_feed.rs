@@ -10,7 +10,7 @@ use greenroom_auth::rate_limiter::{AuthAttempt, ClientNetwork};
 use greenroom_cluster::fresh;
 use greenroom_domain::command::AccountCommand;
 use greenroom_domain::id::SessionId;
-use greenroom_domain::interview::InterviewState;
+use greenroom_domain::interviews::interview::InterviewState;
 use greenroom_domain::limit;
 use greenroom_domain::refusal::Refusal;
 use greenroom_export::icalendar::{FeedEvent, feed_in, uid};

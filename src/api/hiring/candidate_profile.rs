@@ -10,11 +10,11 @@ mod responses;
 
 use axum::Json;
 use axum::extract::{Path, Query, State};
-use greenroom_domain::application::ProfileScope;
-use greenroom_domain::candidate_profile::CandidateDetailsPatch;
+use greenroom_domain::accounts::person::Person;
 use greenroom_domain::command::{ApplicationCommand, Command, ProfileCommand};
+use greenroom_domain::hiring::application::ProfileScope;
+use greenroom_domain::hiring::candidate_profile::CandidateDetailsPatch;
 use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::person::Person;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::revision::TaggedRecord;
 use greenroom_domain::schema_version::APPLICATIONS;

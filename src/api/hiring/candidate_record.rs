@@ -1,15 +1,15 @@
 //! Exports one candidate's full record for a position as JSON, CSV or printable HTML.
 
 use axum::extract::{Path, Query, State};
+use greenroom_domain::accounts::person::Person;
 use greenroom_domain::error_key::ErrorKey;
+use greenroom_domain::hiring::scorecard::{Card, CardState, HiringDecision};
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::interview::InterviewState;
-use greenroom_domain::kit::Competency;
+use greenroom_domain::interviews::interview::InterviewState;
+use greenroom_domain::interviews::kit::Competency;
+use greenroom_domain::interviews::room::Room;
 use greenroom_domain::permission::{AccessRequest, CardPermission, may};
-use greenroom_domain::person::Person;
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::room::Room;
-use greenroom_domain::scorecard::{Card, CardState, HiringDecision};
 use greenroom_domain::text_validation::Email;
 use greenroom_domain::time::Time;
 use greenroom_export::candidate_record;

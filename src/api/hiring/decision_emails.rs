@@ -6,18 +6,18 @@ use std::collections::BTreeSet;
 use axum::Json;
 use axum::extract::{Path, Query, State};
 use greenroom_cluster::fresh;
+use greenroom_domain::accounts::person::Person;
 use greenroom_domain::command::{DecisionEmail, ScheduleCommand};
 use greenroom_domain::error_key::ErrorKey;
+use greenroom_domain::hiring::pipeline::CandidateStatus;
+use greenroom_domain::hiring::scorecard::HiringDecision;
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::language::Language;
-use greenroom_domain::mail::{
+use greenroom_domain::operations::mail::{
     MailCommand, TemplateValues, WrittenKind, check_send_at, first_name, full_name,
 };
-use greenroom_domain::person::Person;
-use greenroom_domain::pipeline::CandidateStatus;
 use greenroom_domain::refusal::{FieldError, Refusal};
 use greenroom_domain::schema_version::IDENTITY;
-use greenroom_domain::scorecard::HiringDecision;
 use greenroom_domain::text_validation::{self, Email, in_one_line, wrong};
 use greenroom_domain::time::Time;
 use greenroom_http::auth::caller::Caller;

@@ -2,26 +2,24 @@
 
 use axum::Json;
 use axum::extract::{Path, State};
-use greenroom_domain::application::not_a_decider;
+use greenroom_domain::accounts::person::Person;
 use greenroom_domain::command::{InterviewCommand, ScorecardCommand};
+use greenroom_domain::hiring::application::not_a_decider;
+use greenroom_domain::hiring::scorecard::{Card, CardState, HiringDecision, Recommendation};
+use greenroom_domain::hiring::screening::Expectation;
 use greenroom_domain::id::PersonId;
-use greenroom_domain::interview::MemberRole;
-use greenroom_domain::limit;
+use greenroom_domain::interviews::interview::MemberRole;
+use greenroom_domain::interviews::room::Room;
 use greenroom_domain::permission::{AccessRequest, CardPermission, CardProgress, may};
-use greenroom_domain::person::Person;
-use greenroom_domain::room::Room;
-use greenroom_domain::scorecard::{Card, CardState, HiringDecision, Recommendation};
-use greenroom_domain::screening::Expectation;
-use greenroom_domain::text_validation;
 use greenroom_domain::time::Time;
+use greenroom_domain::{limit, text_validation};
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::Reply;
 use greenroom_http::write::WriteRequest;
 use greenroom_services::app::SharedApp;
-use greenroom_store::Fault;
-use greenroom_store::query;
 use greenroom_store::query::scorecard::{StoredCard, StoredDecision};
+use greenroom_store::{Fault, query};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 
 use axum::Json;
 use axum::extract::{Query, State};
-use greenroom_domain::appointment::is_link;
+use greenroom_domain::hiring::appointment::is_link;
+use greenroom_domain::hiring::position;
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::interview::MemberRole;
-use greenroom_domain::position;
+use greenroom_domain::interviews::interview::MemberRole;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::text_validation::wrong;
 use greenroom_domain::time::Time;

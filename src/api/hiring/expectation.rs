@@ -1,9 +1,9 @@
 //! Makes a decision on candidates depend on what its author saw.
 
+use greenroom_domain::hiring::screening::{Expectation, ExpectedCandidate, ScreeningCommand};
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::DELETION_DATES;
-use greenroom_domain::screening::{Expectation, ExpectedCandidate, ScreeningCommand};
 use greenroom_http::error::ApiError;
 use greenroom_http::write::WriteRequest;
 use greenroom_services::app::SharedApp;

@@ -8,7 +8,7 @@ mod sample;
 use std::collections::BTreeMap;
 
 use axum::extract::{Query, State};
-use greenroom_domain::candidate_requests::Demographics;
+use greenroom_domain::hiring::candidate_requests::Demographics;
 use greenroom_domain::limit;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::download::attachment;

@@ -2,16 +2,16 @@
 
 use std::collections::BTreeSet;
 
-use greenroom_domain::application::PositionRole;
+use greenroom_domain::accounts::person::Person;
 use greenroom_domain::command::ScheduleCommand;
 use greenroom_domain::error_key::ErrorKey;
+use greenroom_domain::hiring::application::PositionRole;
+use greenroom_domain::hiring::position::Round;
 use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::interview::MemberRole;
+use greenroom_domain::interviews::interview::MemberRole;
+use greenroom_domain::interviews::room::Room;
 use greenroom_domain::limit;
-use greenroom_domain::person::Person;
-use greenroom_domain::position::Round;
 use greenroom_domain::refusal::FieldError;
-use greenroom_domain::room::Room;
 use greenroom_domain::text_validation::wrong;
 use greenroom_http::error::ApiError;
 use greenroom_services::app::SharedApp;

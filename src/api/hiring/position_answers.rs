@@ -7,10 +7,10 @@ mod passages;
 
 use axum::Json;
 use axum::extract::{Path, Query, State};
+use greenroom_domain::accounts::person::Person;
+use greenroom_domain::hiring::position::Position;
 use greenroom_domain::id::{InterviewId, PersonId, QuestionId};
 use greenroom_domain::permission::{AccessRequest, CardPermission, may};
-use greenroom_domain::person::Person;
-use greenroom_domain::position::Position;
 use greenroom_domain::refusal::Refusal;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;

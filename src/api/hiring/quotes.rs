@@ -3,9 +3,11 @@
 use axum::extract::{Path, State};
 use greenroom_cluster::fresh;
 use greenroom_domain::error_key::ErrorKey;
+use greenroom_domain::hiring::quote::{
+    QUOTE_CHARS_MAX, QUOTE_PARTS_MAX, Quote, QuoteCommand, QuotePart,
+};
 use greenroom_domain::id::{InterviewId, QuoteId};
 use greenroom_domain::permission::CardPermission;
-use greenroom_domain::quote::{QUOTE_CHARS_MAX, QUOTE_PARTS_MAX, Quote, QuoteCommand, QuotePart};
 use greenroom_domain::refusal::Refusal;
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::Reply;

@@ -4,14 +4,16 @@
 use std::collections::BTreeSet;
 
 use greenroom_cluster::fresh;
-use greenroom_domain::appointment::Appointment;
 use greenroom_domain::command::{Command, Delivery, InterviewCommand, OutboxCommand};
+use greenroom_domain::hiring::appointment::Appointment;
+use greenroom_domain::hiring::position::Round;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
-use greenroom_domain::interview::{InterviewKind, InterviewPlan, Member, MemberRole, Question};
-use greenroom_domain::kit::Kit;
-use greenroom_domain::position::Round;
+use greenroom_domain::interviews::interview::{
+    InterviewKind, InterviewPlan, Member, MemberRole, Question,
+};
+use greenroom_domain::interviews::kit::Kit;
+use greenroom_domain::interviews::room::RoomCommand;
 use greenroom_domain::refusal::RefusalCode;
-use greenroom_domain::room::RoomCommand;
 use greenroom_http::error::ApiError;
 use greenroom_http::write::WriteRequest;
 use greenroom_services::app::SharedApp;

@@ -6,15 +6,16 @@ use std::collections::BTreeSet;
 use axum::Json;
 use axum::extract::{Path, State};
 use greenroom_domain::command::{InterviewCommand, ScorecardCommand};
-use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::interview::MemberRole;
-use greenroom_domain::permission::CardPermission;
-use greenroom_domain::refusal::Refusal;
-use greenroom_domain::scorecard::{
+use greenroom_domain::hiring::quote;
+use greenroom_domain::hiring::scorecard::{
     Amendment, Card, CardPatch, CardState, Rating, RatingPatch, Recommendation,
 };
+use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::interviews::interview::MemberRole;
+use greenroom_domain::permission::CardPermission;
+use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Time;
-use greenroom_domain::{limit, quote, text_validation};
+use greenroom_domain::{limit, text_validation};
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::Reply;

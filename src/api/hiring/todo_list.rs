@@ -5,12 +5,12 @@ use std::str::FromStr;
 
 use axum::Json;
 use axum::extract::{Query, State};
-use greenroom_domain::appointment::format::InterviewFormat;
+use greenroom_domain::accounts::person::Person;
+use greenroom_domain::hiring::appointment::format::InterviewFormat;
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::interview::{InterviewState, MemberRole};
+use greenroom_domain::interviews::interview::{InterviewState, MemberRole};
 use greenroom_domain::limit;
 use greenroom_domain::permission::{AccessRequest, CardPermission, may};
-use greenroom_domain::person::Person;
 use greenroom_domain::time::Time;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;

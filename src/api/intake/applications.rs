@@ -14,17 +14,17 @@ use greenroom_auth::cluster_secrets::hash_token;
 use greenroom_auth::rate_limiter::ClientNetwork;
 use greenroom_auth::rate_limiter::applications::{ApplicationLimit, mailbox, with_plain_domain};
 use greenroom_cluster::fresh;
-use greenroom_domain::appointment::format::phone_number;
-use greenroom_domain::document::NewDocument;
 use greenroom_domain::error_key::ErrorKey;
-use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::intake::{
+use greenroom_domain::hiring::appointment::format::phone_number;
+use greenroom_domain::hiring::document::NewDocument;
+use greenroom_domain::hiring::intake::{
     ANSWER_CHARS_MAX, ApplicationAnswer, ApplicationQuestion, CandidateWithCv, IntakeCommand,
     LINK_MS, SOURCE_CHARS_MAX, used_link,
 };
+use greenroom_domain::hiring::standard_text::StandardText;
+use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_domain::schema_version::{LANGUAGES, SCREENING};
-use greenroom_domain::standard_text::StandardText;
 use greenroom_domain::text_validation::{self, Email, in_one_line};
 use greenroom_http::connection::client_ip;
 use greenroom_http::error::{ApiError, Problem};

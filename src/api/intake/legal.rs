@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 
 use axum::Json;
 use axum::extract::State;
+use greenroom_domain::accounts::person::Role;
+use greenroom_domain::hiring::intake::{IntakeCommand, LegalDetails};
 use greenroom_domain::id::PersonId;
-use greenroom_domain::intake::{IntakeCommand, LegalDetails};
 use greenroom_domain::language::Language;
-use greenroom_domain::person::Role;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::Reply;

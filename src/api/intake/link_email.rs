@@ -2,9 +2,9 @@
 
 use greenroom_auth::cluster_secrets::application_link::ApplicationLink;
 use greenroom_auth::rate_limiter::ClientNetwork;
-use greenroom_domain::intake::LINK_DAYS;
+use greenroom_domain::hiring::intake::LINK_DAYS;
 use greenroom_domain::language::Language;
-use greenroom_domain::mail::{EmailTemplate, TemplateValues};
+use greenroom_domain::operations::mail::{EmailTemplate, TemplateValues};
 use greenroom_export::message;
 use greenroom_services::app::SharedApp;
 use greenroom_services::email_content::{EmailContent, TemplateLanguage, base_url};

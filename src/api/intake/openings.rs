@@ -3,8 +3,8 @@
 use axum::Json;
 use axum::extract::{Path, Query, State};
 use axum::http::{HeaderMap, HeaderValue, header};
+use greenroom_domain::hiring::intake::{ApplicationQuestion, no_page};
 use greenroom_domain::id::PositionId;
-use greenroom_domain::intake::{ApplicationQuestion, no_page};
 use greenroom_domain::language::Language;
 use greenroom_domain::time::Time;
 use greenroom_http::auth::caller::Caller;

@@ -7,11 +7,11 @@ use axum::Json;
 use axum::extract::{Path, State};
 use greenroom_domain::command::{Command, PipelineCommand};
 use greenroom_domain::error_key::ErrorKey;
-use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::intake::{
+use greenroom_domain::hiring::intake::{
     ApplicationAnswer, ApplicationPage, ApplicationQuestion, IntakeCommand, NOTICE_CHARS_MAX,
     OPTION_CHARS_MAX, OPTIONS_MAX, QUESTION_CHARS_MAX, QUESTIONS_MAX,
 };
+use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::language::Language;
 use greenroom_domain::limit;
 use greenroom_domain::refusal::{FieldError, Refusal};

@@ -1,11 +1,11 @@
 //! Validates a requested appointment and pins a kit.
 
 use greenroom_auth::cluster_secrets::hash_token;
-use greenroom_domain::appointment::Appointment;
 use greenroom_domain::error_key::ErrorKey;
+use greenroom_domain::hiring::appointment::Appointment;
+use greenroom_domain::hiring::position::PinnedKit;
 use greenroom_domain::id::{InterviewId, PositionId};
-use greenroom_domain::kit::Kit;
-use greenroom_domain::position::PinnedKit;
+use greenroom_domain::interviews::kit::Kit;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::text_validation::{without_direction_marks, wrong};
 use greenroom_domain::time::Time;

@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+use greenroom_domain::hiring::quote::{QUOTE_CHARS_MAX, Quote, QuotePart};
 use greenroom_domain::id::{PersonId, QuoteId};
-use greenroom_domain::interview::MemberRole;
-use greenroom_domain::quote::{QUOTE_CHARS_MAX, Quote, QuotePart};
-use greenroom_domain::room::Room;
-use greenroom_domain::speakers::{SpeakerAttribution, UNKNOWN_SPEAKER};
+use greenroom_domain::interviews::interview::MemberRole;
+use greenroom_domain::interviews::room::Room;
+use greenroom_domain::interviews::speakers::{SpeakerAttribution, UNKNOWN_SPEAKER};
 use greenroom_domain::time::Time;
 use greenroom_services::outline;
 use greenroom_store::Fault;

@@ -2,20 +2,19 @@
 
 use std::collections::BTreeMap;
 
+use greenroom_domain::accounts::person::Person;
+use greenroom_domain::hiring::scorecard::{Amendment, CardState, Rating, Recommendation};
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::kit::{Competency, Kit};
+use greenroom_domain::interviews::kit::{Competency, Kit};
+use greenroom_domain::interviews::room::Room;
 use greenroom_domain::permission::{AccessRequest, CardPermission, CardProgress, may};
-use greenroom_domain::person::Person;
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::room::Room;
-use greenroom_domain::scorecard::{Amendment, CardState, Rating, Recommendation};
 use greenroom_domain::time::Time;
 use greenroom_http::error::ApiError;
 use greenroom_services::app::{App, SharedApp};
-use greenroom_store::Fault;
-use greenroom_store::query;
 use greenroom_store::query::Connection;
 use greenroom_store::query::scorecard::StoredCard;
+use greenroom_store::{Fault, query};
 use serde::Serialize;
 use utoipa::ToSchema;
 

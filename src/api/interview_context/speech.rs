@@ -1,7 +1,7 @@
 //! Turns an interview's outline into spoken answers, and into headings for exports.
 
 use greenroom_domain::id::QuestionId;
-use greenroom_domain::room::Room;
+use greenroom_domain::interviews::room::Room;
 use greenroom_domain::time::Time;
 use greenroom_domain::word_spacing;
 use greenroom_export::outline::{ExportedOutline, ExportedSection};

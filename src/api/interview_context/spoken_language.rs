@@ -3,8 +3,8 @@
 use greenroom_domain::command::Command;
 use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{InterviewId, PositionId};
+use greenroom_domain::interviews::spoken_language::LanguageCommand;
 use greenroom_domain::refusal::FieldError;
-use greenroom_domain::spoken_language::LanguageCommand;
 use greenroom_domain::text_validation::wrong;
 use greenroom_http::error::ApiError;
 use greenroom_inference::speech::ANY_LANGUAGE;

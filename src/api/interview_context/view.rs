@@ -1,9 +1,9 @@
 //! Loads an interview as one viewer sees it.
 
 use greenroom_domain::id::InterviewId;
+use greenroom_domain::interviews::room::Room;
 use greenroom_domain::permission::{AccessRequest, Actor, RoomPermission, may};
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::room::Room;
 use greenroom_http::error::ApiError;
 use greenroom_room::view::{self, InterviewView};
 use greenroom_services::app::SharedApp;

@@ -3,8 +3,8 @@
 use axum::Json;
 use axum::extract::{Path, State};
 use greenroom_domain::command::CommandOutcome;
-use greenroom_domain::mail::EmailState;
-use greenroom_domain::room::RoomCommand;
+use greenroom_domain::interviews::room::RoomCommand;
+use greenroom_domain::operations::mail::EmailState;
 use greenroom_domain::{limit, text_validation};
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;

@@ -5,20 +5,19 @@ use std::collections::BTreeSet;
 use axum::Json;
 use axum::extract::{Path, Query, State};
 use greenroom_cluster::fresh;
+use greenroom_domain::accounts::person::Person;
 use greenroom_domain::command::{Command, CommandOutcome, InterviewCommand};
 use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::id::{InterviewId, PersonId, QuestionId};
-use greenroom_domain::interview::{
+use greenroom_domain::interviews::interview::{
     InterviewKind, InterviewPlan, InterviewState, Member, MemberRole, Question,
 };
-use greenroom_domain::kit::Kit;
-use greenroom_domain::limit;
+use greenroom_domain::interviews::kit::Kit;
 use greenroom_domain::permission::{AccessRequest, Permission, may};
-use greenroom_domain::person::Person;
 use greenroom_domain::refusal::{FieldError, Refusal};
-use greenroom_domain::text_validation;
 use greenroom_domain::time::Time;
+use greenroom_domain::{limit, text_validation};
 use greenroom_export::message;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;

@@ -2,12 +2,12 @@
 
 use axum::Json;
 use axum::extract::{Path, State};
+use greenroom_domain::accounts::person::Person;
 use greenroom_domain::command::InterviewCommand;
 use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{InterviewId, QuestionId};
-use greenroom_domain::notebook::NotebookSave;
+use greenroom_domain::interviews::notebook::NotebookSave;
 use greenroom_domain::permission::{AccessRequest, CardPermission, RoomPermission, may};
-use greenroom_domain::person::Person;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Time;
 use greenroom_domain::{limit, text_validation};

@@ -6,9 +6,9 @@
 use axum::Json;
 use axum::extract::{Path, State};
 use greenroom_domain::command::CommandOutcome;
-use greenroom_domain::interview::MemberRole;
+use greenroom_domain::interviews::interview::MemberRole;
+use greenroom_domain::interviews::room::RoomCommand;
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::room::RoomCommand;
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::Reply;
 use greenroom_http::write::{EmptyBody, WriteRequest};

@@ -2,14 +2,14 @@
 
 use axum::Json;
 use axum::extract::{Path, State};
+use greenroom_domain::accounts::person::Person;
 use greenroom_domain::budget::room::RoomBudget;
+use greenroom_domain::interviews::room::Room;
+use greenroom_domain::interviews::spoken_language::LanguageCommand;
 use greenroom_domain::limit;
 use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
-use greenroom_domain::person::Person;
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::room::Room;
 use greenroom_domain::schema_version::PLAN_CHANGES;
-use greenroom_domain::spoken_language::LanguageCommand;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::Reply;

@@ -8,8 +8,8 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 
 use greenroom_clients::llm::{LlmClient, LlmPrompt, ReplySchema, object_in};
-use greenroom_domain::job_ad::{JobQuestion, Origin};
-use greenroom_domain::kit::KitQuestion;
+use greenroom_domain::interviews::kit::KitQuestion;
+use greenroom_domain::practice::job_ad::{JobQuestion, Origin};
 use greenroom_insight::Engine;
 use greenroom_insight::coach::job_questions::GAP_OPENING;
 use greenroom_insight::coach::rephrasing_check::{is_plain, place_of};

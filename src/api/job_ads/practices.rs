@@ -2,13 +2,13 @@
 
 use axum::Json;
 use axum::extract::{Path, State};
-use greenroom_domain::career::Career;
 use greenroom_domain::command::{Command, CommandOutcome};
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::interview::{InterviewPlan, Question};
-use greenroom_domain::job_ad::{JobAd, JobAdCommand, JobPractice, JobQuestion, Origin};
-use greenroom_domain::kit::{Kit, KitQuestion};
+use greenroom_domain::interviews::interview::{InterviewPlan, Question};
+use greenroom_domain::interviews::kit::{Kit, KitQuestion};
 use greenroom_domain::practice::PracticeStyle;
+use greenroom_domain::practice::career::Career;
+use greenroom_domain::practice::job_ad::{JobAd, JobAdCommand, JobPractice, JobQuestion, Origin};
 use greenroom_domain::refusal::Refusal;
 use greenroom_formats::kits::for_practice;
 use greenroom_http::auth::caller::Caller;

@@ -3,7 +3,7 @@
 use axum::Json;
 use axum::extract::{Path, State};
 use greenroom_domain::error_key::ErrorKey;
-use greenroom_domain::job_ad::Reason;
+use greenroom_domain::practice::job_ad::Reason;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::{limit, text_validation};
 use greenroom_formats::kits::for_practice;

@@ -2,9 +2,9 @@
 
 use greenroom_auth::cluster_secrets::invitation_link;
 use greenroom_domain::command::Command;
-use greenroom_domain::group::{Group, GroupCommand, ended_invitation};
+use greenroom_domain::groups::joining::{Invitee, JoiningCommand};
+use greenroom_domain::groups::{Group, GroupCommand, ended_invitation};
 use greenroom_domain::id::PersonId;
-use greenroom_domain::joining::{Invitee, JoiningCommand};
 use greenroom_http::error::ApiError;
 use greenroom_services::app::SharedApp;
 use greenroom_store::query::{self, Connection};

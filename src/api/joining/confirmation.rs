@@ -5,8 +5,8 @@
 
 use axum::extract::State;
 use greenroom_auth::cluster_secrets::address_link;
-use greenroom_domain::joining::JoiningCommand;
-use greenroom_domain::person::Person;
+use greenroom_domain::accounts::person::Person;
+use greenroom_domain::groups::joining::JoiningCommand;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::NoContent;

@@ -1,8 +1,8 @@
 //! Keeps an admin's invitation from giving a second account to a person who has joined a group.
 
+use greenroom_domain::accounts::person::Person;
+use greenroom_domain::groups::joining::JoiningCommand;
 use greenroom_domain::id::PersonId;
-use greenroom_domain::joining::JoiningCommand;
-use greenroom_domain::person::Person;
 use greenroom_http::error::ApiError;
 use greenroom_http::write::StagedCommands;
 use greenroom_services::app::{App, SharedApp};

@@ -1,10 +1,10 @@
 //! The request body that creates or replaces a kit.
 
-use greenroom_domain::analysis::QuestionType;
 use greenroom_domain::error_key::ErrorKey;
-use greenroom_domain::kit::code::{self, KitCode, QuestionCode};
-use greenroom_domain::kit::essential::{self, EssentialPoints};
-use greenroom_domain::kit::{Competency, Kit, KitQuestion};
+use greenroom_domain::interviews::analysis::QuestionType;
+use greenroom_domain::interviews::kit::code::{self, KitCode, QuestionCode};
+use greenroom_domain::interviews::kit::essential::{self, EssentialPoints};
+use greenroom_domain::interviews::kit::{Competency, Kit, KitQuestion};
 use greenroom_domain::limit;
 use greenroom_domain::refusal::FieldError;
 use greenroom_domain::text_validation::wrong;

@@ -1,7 +1,7 @@
 //! Finds the starter code of a kit, which is stored beside it.
 
-use greenroom_domain::kit::Kit;
-use greenroom_domain::kit::code::{KitCode, QuestionCode};
+use greenroom_domain::interviews::kit::Kit;
+use greenroom_domain::interviews::kit::code::{KitCode, QuestionCode};
 use greenroom_store::{Fault, query};
 
 /// The code of this version of a kit. The organisation's kit hides a built-in one with its id.

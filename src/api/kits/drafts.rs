@@ -6,7 +6,7 @@ use axum::http::HeaderMap;
 use axum::response::Response;
 use greenroom_domain::command::KitCommand;
 use greenroom_domain::error_key::ErrorKey;
-use greenroom_domain::kit::diff::KitChange;
+use greenroom_domain::interviews::kit::diff::KitChange;
 use greenroom_domain::limit;
 use greenroom_domain::refusal::{FieldError, Refusal};
 use greenroom_domain::text_validation::{slug, wrong};

@@ -3,9 +3,9 @@
 use std::iter::repeat;
 
 use greenroom_domain::error_key::ErrorKey;
-use greenroom_domain::kit::diff::{self, KitChange};
-use greenroom_domain::kit::essential::{self, EssentialPoints};
-use greenroom_domain::kit::{self, Kit, KitExtras};
+use greenroom_domain::interviews::kit::diff::{self, KitChange};
+use greenroom_domain::interviews::kit::essential::{self, EssentialPoints};
+use greenroom_domain::interviews::kit::{self, Kit, KitExtras};
 use greenroom_domain::refusal::FieldError;
 use greenroom_domain::text_validation::wrong;
 use greenroom_formats::kits::built_in_essential;

@@ -3,7 +3,7 @@
 use axum::Json;
 use axum::extract::State;
 use axum::http::HeaderMap;
-use greenroom_domain::kit::diff::KitChange;
+use greenroom_domain::interviews::kit::diff::KitChange;
 use greenroom_domain::refusal::{FieldError, Refusal};
 use greenroom_domain::schema_version::COACHING;
 use greenroom_export::message;

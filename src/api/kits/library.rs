@@ -2,7 +2,7 @@
 
 use axum::Json;
 use axum::extract::{Query, State};
-use greenroom_domain::kit::{Competency, KitExtras};
+use greenroom_domain::interviews::kit::{Competency, KitExtras};
 use greenroom_domain::language::Language;
 use greenroom_domain::{limit, text_validation};
 use greenroom_formats::kits::{built_in_code, essential_points, for_practice};

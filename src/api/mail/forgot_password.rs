@@ -6,8 +6,8 @@
 use axum::Json;
 use axum::extract::State;
 use greenroom_domain::command::{Command, CommandOutcome, Envelope};
-use greenroom_domain::joining::JoiningCommand;
-use greenroom_domain::mail::{EmailState, MailCommand};
+use greenroom_domain::groups::joining::JoiningCommand;
+use greenroom_domain::operations::mail::{EmailState, MailCommand};
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_domain::schema_version::{BOOKING, IDENTITY};
 use greenroom_domain::text_validation::Email;

@@ -7,11 +7,11 @@ use greenroom_auth::cluster_secrets::sign_on_link::{SignOnToken, TypedAddressLin
 use greenroom_auth::password::check_strength;
 use greenroom_auth::rate_limiter::AuthAttempt;
 use greenroom_cluster::fresh;
+use greenroom_domain::accounts::person::Person;
 use greenroom_domain::command::CommandOutcome;
+use greenroom_domain::groups::joining::JoiningCommand;
 use greenroom_domain::id::PersonId;
-use greenroom_domain::joining::JoiningCommand;
-use greenroom_domain::mail::MailCommand;
-use greenroom_domain::person::Person;
+use greenroom_domain::operations::mail::MailCommand;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_domain::text_validation::{self, Email};
 use greenroom_http::error::ApiError;

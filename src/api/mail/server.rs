@@ -11,7 +11,7 @@ use credentials::MailOAuthBody;
 use greenroom_clients::notifications::Notifier;
 use greenroom_config::mail::{fingerprint, with_ascii_domain};
 use greenroom_domain::error_key::ErrorKey;
-use greenroom_domain::mail::{MailCommand, MailEncryption, MailSettings};
+use greenroom_domain::operations::mail::{MailCommand, MailEncryption, MailSettings};
 use greenroom_domain::refusal::{FieldError, Refusal};
 use greenroom_domain::text_validation::{Email, wrong};
 use greenroom_http::connection::info::is_loopback;

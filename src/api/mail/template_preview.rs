@@ -1,7 +1,7 @@
 //! Sample data for the template editor's preview, in the template's language.
 
 use greenroom_domain::language::Language;
-use greenroom_domain::mail::EmailTemplate;
+use greenroom_domain::operations::mail::EmailTemplate;
 use greenroom_domain::time::Time;
 use greenroom_export::{message, messages};
 use serde::Serialize;

@@ -2,9 +2,9 @@
 
 use axum::Json;
 use axum::extract::{Path, Query, State};
+use greenroom_domain::accounts::person::{Person, Role};
 use greenroom_domain::language::Language;
-use greenroom_domain::mail::{EmailTemplate, MailCommand, TemplateText};
-use greenroom_domain::person::{Person, Role};
+use greenroom_domain::operations::mail::{EmailTemplate, MailCommand, TemplateText};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::revision::{RecordKind, TaggedRecord};
 use greenroom_domain::schema_version::SCREENING;

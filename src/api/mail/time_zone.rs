@@ -3,9 +3,9 @@
 use axum::extract::State;
 use greenroom_domain::command::Command;
 use greenroom_domain::error_key::ErrorKey;
+use greenroom_domain::hiring::intake::IntakeCommand;
 use greenroom_domain::id::PersonId;
-use greenroom_domain::intake::IntakeCommand;
-use greenroom_domain::mail::DeliveryCommand;
+use greenroom_domain::operations::mail::DeliveryCommand;
 use greenroom_domain::refusal::Refusal;
 use greenroom_export::icalendar::is_zone;
 use greenroom_http::error::ApiError;

@@ -2,16 +2,15 @@
 
 use axum::Json;
 use axum::extract::State;
+use greenroom_domain::accounts::person::{CandidateContext, Person};
+use greenroom_domain::accounts::sign_in_policy::Compliance;
 use greenroom_domain::command::{AccountCommand, Command, CommandOutcome, CvCommand};
 use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::language::{Language, LocaleCommand};
-use greenroom_domain::limit;
-use greenroom_domain::person::{CandidateContext, Person};
 use greenroom_domain::practice::Purpose;
 use greenroom_domain::refusal::{FieldError, Refusal};
-use greenroom_domain::sign_in_policy::Compliance;
-use greenroom_domain::text_validation;
+use greenroom_domain::{limit, text_validation};
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::auth::session_terms;
 use greenroom_http::error::ApiError;
@@ -23,8 +22,7 @@ use greenroom_store::query;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::auth::sign_in;
-use crate::auth::sign_in::AccountResponse;
+use crate::auth::sign_in::{self, AccountResponse};
 use crate::{language, rename_limit};
 
 /// Changes to the caller's account. Omitted fields are unchanged.

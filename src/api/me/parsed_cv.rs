@@ -5,9 +5,9 @@ mod schema;
 
 use axum::Json;
 use axum::extract::State;
-use greenroom_domain::career::{Career, CareerStage, CareerStageKind};
 use greenroom_domain::command::{CareerUpdate, CvCommand};
 use greenroom_domain::id::PersonId;
+use greenroom_domain::practice::career::{Career, CareerStage, CareerStageKind};
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::Reply;
@@ -91,7 +91,7 @@ async fn stored(app: &SharedApp, person: PersonId) -> Result<ProfileResponse, Ap
         Ok((context, query::person::career(db, person)?))
     };
     let work = move |(context, career): (_, Option<Career>), stop: &StopSignal| {
-        let context: greenroom_domain::person::CandidateContext = context;
+        let context: greenroom_domain::accounts::person::CandidateContext = context;
         let engine = engine.until(stop);
         let cv = engine.reviewed_profile(&context.cv_text, career.as_ref()).into();
         ProfileResponse { cv, job: engine.job(&context.job_description) }

@@ -1,7 +1,7 @@
 //! An outline as the API returns it.
 
 use greenroom_domain::id::QuestionId;
-use greenroom_domain::outline::SectionTopic;
+use greenroom_domain::interviews::outline::SectionTopic;
 use greenroom_domain::time::Time;
 use greenroom_services::outline::{Outline, Section, SectionSource};
 use serde::{Deserialize, Serialize};

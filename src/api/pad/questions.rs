@@ -4,7 +4,7 @@ use axum::Json;
 use axum::extract::{Path, State};
 use greenroom_domain::command::InterviewCommand;
 use greenroom_domain::error_key::ErrorKey;
-use greenroom_domain::pad::{self, PadDraft, TextChange};
+use greenroom_domain::interviews::pad::{self, PadDraft, TextChange};
 use greenroom_domain::refusal::Refusal;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;

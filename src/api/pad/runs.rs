@@ -2,10 +2,10 @@
 
 use axum::Json;
 use axum::extract::{Path, Query, State};
-use greenroom_domain::code_run::{CodeRun, RunStatus, TestCounts};
 use greenroom_domain::id::QuestionId;
+use greenroom_domain::interviews::code_run::{CodeRun, RunStatus, TestCounts};
+use greenroom_domain::interviews::room::RoomCommand;
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::room::RoomCommand;
 use greenroom_domain::{limit, text_validation};
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;

@@ -2,12 +2,12 @@
 
 use axum::Json;
 use axum::extract::{Path, State};
+use greenroom_domain::accounts::person::Role;
 use greenroom_domain::id::QuestionId;
-use greenroom_domain::interview::InterviewKind;
-use greenroom_domain::kit::code::{CodeTemplate, QuestionCode};
+use greenroom_domain::interviews::interview::InterviewKind;
+use greenroom_domain::interviews::kit::code::{CodeTemplate, QuestionCode};
+use greenroom_domain::interviews::room::Room;
 use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
-use greenroom_domain::person::Role;
-use greenroom_domain::room::Room;
 use greenroom_formats::kits::for_practice;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;

@@ -1,7 +1,7 @@
 //! Corrections of a candidate's name or email address, which managers may make as well as admins.
 
-use greenroom_domain::candidate_profile::not_correctable;
 use greenroom_domain::command::{AccountCommand, Command, ProfileCommand};
+use greenroom_domain::hiring::candidate_profile::not_correctable;
 use greenroom_domain::permission::{AccessRequest, Permission, may};
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;

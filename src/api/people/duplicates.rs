@@ -3,10 +3,10 @@
 use axum::Json;
 use axum::extract::{Query, State};
 use greenroom_auth::external_token::is_placeholder;
+use greenroom_domain::accounts::person::{Person, Role};
+use greenroom_domain::accounts::sign_in_method::{SignInMethod, SignInMethodCommand};
 use greenroom_domain::id::PersonId;
-use greenroom_domain::person::{Person, Role};
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::sign_in_method::{SignInMethod, SignInMethodCommand};
 use greenroom_domain::text_validation::Email;
 use greenroom_domain::time::Time;
 use greenroom_http::auth::caller::Caller;

@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use axum::Json;
 use axum::extract::{Query, State};
-use greenroom_domain::directory;
+use greenroom_domain::accounts::directory;
+use greenroom_domain::accounts::sign_in_method::SignInMethodCommand;
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::sign_in_method::SignInMethodCommand;
 use greenroom_http::error::ApiError;
 use greenroom_http::extract::pagination::{Page, Paging};
 use greenroom_http::router::reply::NoContent;

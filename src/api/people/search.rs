@@ -2,9 +2,9 @@
 
 use axum::Json;
 use axum::extract::{Query, State};
+use greenroom_domain::accounts::person::{Person, Role};
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::permission::{AccessRequest, Permission, may};
-use greenroom_domain::person::{Person, Role};
 use greenroom_domain::search::SearchQuery;
 use greenroom_domain::text_validation::Email;
 use greenroom_http::auth::caller::Caller;

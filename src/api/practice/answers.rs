@@ -5,13 +5,13 @@
 
 use std::collections::BTreeMap;
 
-use greenroom_domain::band::Band;
-use greenroom_domain::code_run::RunStatus;
-use greenroom_domain::content_check::Content;
-use greenroom_domain::content_detail::PointDetail;
 use greenroom_domain::id::AnswerId;
-use greenroom_domain::kit::KitQuestion;
-use greenroom_domain::room::{Room, follow_up_id};
+use greenroom_domain::interviews::band::Band;
+use greenroom_domain::interviews::code_run::RunStatus;
+use greenroom_domain::interviews::content_check::Content;
+use greenroom_domain::interviews::content_detail::PointDetail;
+use greenroom_domain::interviews::kit::KitQuestion;
+use greenroom_domain::interviews::room::{Room, follow_up_id};
 use greenroom_domain::time::Time;
 use greenroom_feedback::review::{AnswerToReview, ReviewedAnswer, ReviewedFollowUp};
 use greenroom_feedback::{AnswerContext, is_built_in};

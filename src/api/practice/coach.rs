@@ -6,11 +6,11 @@ use greenroom_cluster::fresh;
 use greenroom_domain::command::{Command, CommandOutcome};
 use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::id::{PersonId, QuestionId};
-use greenroom_domain::interview::QuestionReason;
+use greenroom_domain::interviews::interview::QuestionReason;
+use greenroom_domain::interviews::room::{Room, RoomCommand, follow_up_id};
 use greenroom_domain::limit;
 use greenroom_domain::permission::RoomPermission;
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::room::{Room, RoomCommand, follow_up_id};
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::Created;
 use greenroom_http::write::{EmptyBody, WriteRequest};
@@ -108,7 +108,7 @@ fn turns(db: &query::Connection, room: &Room) -> Result<Vec<PracticeTurn>, Fault
     let answers = query::interview::answers(db, room.plan.id)?;
     let mut asked: Vec<_> = room.questions.iter().filter(|q| q.asked_seq.is_some()).collect();
     asked.sort_by_key(|question| question.asked_seq);
-    let turn = |question: &&greenroom_domain::interview::Question| PracticeTurn {
+    let turn = |question: &&greenroom_domain::interviews::interview::Question| PracticeTurn {
         question_id: question.id,
         text: question.text.clone(),
         competency: question.competency.clone(),

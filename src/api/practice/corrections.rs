@@ -4,11 +4,11 @@
 use axum::Json;
 use axum::extract::{Path, State};
 use axum::http::Method;
-use greenroom_domain::coaching::CoachingCommand;
 use greenroom_domain::command::Command;
 use greenroom_domain::id::{AnswerId, InterviewId};
 use greenroom_domain::permission::RoomPermission;
 use greenroom_domain::practice::PracticeCommand;
+use greenroom_domain::practice::coaching::CoachingCommand;
 use greenroom_domain::refusal::Refusal;
 use greenroom_feedback::Feedback;
 use greenroom_feedback::review::{

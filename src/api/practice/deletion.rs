@@ -3,7 +3,7 @@
 use axum::extract::{Path, State};
 use greenroom_domain::command::Command;
 use greenroom_domain::id::{AnswerId, InterviewId};
-use greenroom_domain::practice_privacy::{PracticePrivacyCommand, may_delete};
+use greenroom_domain::practice::practice_privacy::{PracticePrivacyCommand, may_delete};
 use greenroom_domain::refusal::Refusal;
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::NoContent;

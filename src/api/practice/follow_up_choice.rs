@@ -2,12 +2,12 @@
 //!
 //! **Invariant:** a mock interview asks the same question with or without a model.
 
-use greenroom_domain::analysis::Analysis;
-use greenroom_domain::content_check::{CheckMethod, Content, PointStatus};
-use greenroom_domain::interview::QuestionReason;
-use greenroom_domain::kit::KitQuestion;
+use greenroom_domain::interviews::analysis::Analysis;
+use greenroom_domain::interviews::content_check::{CheckMethod, Content, PointStatus};
+use greenroom_domain::interviews::interview::QuestionReason;
+use greenroom_domain::interviews::kit::KitQuestion;
+use greenroom_domain::interviews::room::Room;
 use greenroom_domain::practice::PracticeStyle;
-use greenroom_domain::room::Room;
 use greenroom_feedback::{AnswerContext, NextKind, decide, harder_question, is_built_in};
 use greenroom_http::error::ApiError;
 use greenroom_insight::coach::interviewer::{Exchange, Response};

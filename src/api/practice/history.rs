@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use axum::Json;
 use axum::extract::{Query, State};
 use greenroom_domain::id::{AnswerId, InterviewId};
-use greenroom_domain::interview::InterviewState;
+use greenroom_domain::interviews::interview::InterviewState;
 use greenroom_domain::practice::PracticeStyle;
 use greenroom_domain::time::Time;
 use greenroom_feedback::Band;

@@ -1,6 +1,6 @@
 //! Why a question was chosen for a job, as responses show it.
 
-use greenroom_domain::job_ad::Reason;
+use greenroom_domain::practice::job_ad::Reason;
 use serde::Serialize;
 use utoipa::ToSchema;
 

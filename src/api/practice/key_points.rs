@@ -2,14 +2,14 @@
 
 use axum::Json;
 use axum::extract::{Path, State};
-use greenroom_domain::analysis::{Analysis, QuestionType};
-use greenroom_domain::coaching::{ChosenRubric, CoachingCommand, RubricSource};
 use greenroom_domain::command::Command;
 use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{AnswerId, InterviewId, PersonId, QuestionId};
-use greenroom_domain::interview::Question;
-use greenroom_domain::kit::KitQuestion;
+use greenroom_domain::interviews::analysis::{Analysis, QuestionType};
+use greenroom_domain::interviews::interview::Question;
+use greenroom_domain::interviews::kit::KitQuestion;
 use greenroom_domain::permission::RoomPermission;
+use greenroom_domain::practice::coaching::{ChosenRubric, CoachingCommand, RubricSource};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::COACHING;
 use greenroom_domain::text_validation::{in_one_line, prose};

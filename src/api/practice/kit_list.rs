@@ -2,8 +2,8 @@
 
 use axum::Json;
 use axum::extract::State;
-use greenroom_domain::kit::Kit;
-use greenroom_domain::kit::code::KitCode;
+use greenroom_domain::interviews::kit::Kit;
+use greenroom_domain::interviews::kit::code::KitCode;
 use greenroom_formats::kits::for_practice;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;

@@ -5,12 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use axum::Json;
 use axum::extract::{Query, State};
-use greenroom_domain::analysis::{CalibrationId, Conflict};
-use greenroom_domain::career::Career;
 use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::id::{AnswerId, FeedbackId, InterviewId, PersonId};
-use greenroom_domain::interview::InterviewKind;
+use greenroom_domain::interviews::analysis::{CalibrationId, Conflict};
+use greenroom_domain::interviews::interview::InterviewKind;
 use greenroom_domain::limit;
+use greenroom_domain::practice::career::Career;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Time;
 use greenroom_http::auth::caller::Caller;

@@ -2,13 +2,15 @@
 
 use axum::Json;
 use axum::extract::{Path, State};
-use greenroom_domain::coaching::{ChosenRubric, RubricSource, conflict_id};
 use greenroom_domain::id::{InterviewId, QuestionId};
-use greenroom_domain::interview::{InterviewKind, InterviewState, Question, QuestionState};
-use greenroom_domain::kit::KitQuestion;
+use greenroom_domain::interviews::interview::{
+    InterviewKind, InterviewState, Question, QuestionState,
+};
+use greenroom_domain::interviews::kit::KitQuestion;
+use greenroom_domain::interviews::room::Room;
 use greenroom_domain::permission::RoomPermission;
+use greenroom_domain::practice::coaching::{ChosenRubric, RubricSource, conflict_id};
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::room::Room;
 use greenroom_domain::schema_version::COACHING;
 use greenroom_feedback::BAND_SCOPE;
 use greenroom_feedback::review::{PracticeReview, ReviewSummary, ReviewedAnswer, ReviewedConflict};

@@ -1,8 +1,8 @@
 //! Selects the questions of a practice with a kit.
 
+use greenroom_domain::accounts::person::Person;
 use greenroom_domain::error_key::ErrorKey;
-use greenroom_domain::kit::{Kit, KitQuestion};
-use greenroom_domain::person::Person;
+use greenroom_domain::interviews::kit::{Kit, KitQuestion};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version;
 use greenroom_formats::kits::for_practice;

@@ -6,16 +6,18 @@ mod chosen;
 use axum::Json;
 use axum::extract::State;
 use greenroom_cluster::fresh;
-use greenroom_domain::coaching::CoachingCommand;
+use greenroom_domain::accounts::person::Person;
 use greenroom_domain::command::{Command, CommandOutcome, InterviewCommand};
 use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{InterviewId, PersonId, QuestionId};
-use greenroom_domain::interview::{InterviewKind, InterviewPlan, Member, MemberRole, Question};
-use greenroom_domain::kit::KitQuestion;
+use greenroom_domain::interviews::interview::{
+    InterviewKind, InterviewPlan, Member, MemberRole, Question,
+};
+use greenroom_domain::interviews::kit::KitQuestion;
 use greenroom_domain::limit;
 use greenroom_domain::permission::GroupPermission::Practise;
 use greenroom_domain::permission::RoomPermission;
-use greenroom_domain::person::Person;
+use greenroom_domain::practice::coaching::CoachingCommand;
 use greenroom_domain::practice::{PracticeCommand, PracticeStyle};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::{COACHING, PRACTICES};

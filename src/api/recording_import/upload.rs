@@ -8,7 +8,7 @@ use axum::Json;
 use axum::extract::{Path, State};
 use greenroom_domain::command::TranscriptFileCommand;
 use greenroom_domain::error_key::ErrorKey;
-use greenroom_domain::interview::MemberRole;
+use greenroom_domain::interviews::interview::MemberRole;
 use greenroom_domain::limit;
 use greenroom_domain::permission::RoomPermission;
 use greenroom_domain::refusal::{Refusal, RefusalCode};

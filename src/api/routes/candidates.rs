@@ -1,9 +1,9 @@
 //! Routes for candidates: their profiles, their applications and their side of an interview.
 
+use greenroom_domain::operations::rate_policy::RateClass;
 use greenroom_domain::permission::Permission::{
     CreateLive, ManageHiring, Operate, Person, Public, Visit,
 };
-use greenroom_domain::rate_policy::RateClass;
 use greenroom_domain::revision::RecordKind;
 use greenroom_domain::schema_version;
 use greenroom_formats::documents::file_format::MEDIA_TYPES;
@@ -17,9 +17,9 @@ use greenroom_http::router::{Route, delete, get, patch, post, put};
 use super::{BY_APPLICATION, ONLY_ADDS, UPLOAD};
 use crate::hiring::candidate_profile::{comments, cv, documents};
 use crate::hiring::{candidate_profile, candidate_record, candidates, guest_links, guests};
-use crate::intake::description_preview;
 use crate::intake::{
-    applications, candidate_list, careers_page, cv_import, legal, openings, own_application, page,
+    applications, candidate_list, careers_page, cv_import, description_preview, legal, openings,
+    own_application, page,
 };
 use crate::people_list;
 

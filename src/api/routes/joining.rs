@@ -1,7 +1,7 @@
 //! Routes for a group's join page, a coach's list of people, and help with signing in.
 
+use greenroom_domain::operations::rate_policy::RateClass;
 use greenroom_domain::permission::Permission::{ManagePeople, Person, Public};
-use greenroom_domain::rate_policy::RateClass;
 use greenroom_domain::schema_version;
 use greenroom_formats::tables;
 use greenroom_http::router::access::{Audit, Tokens};

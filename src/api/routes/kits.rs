@@ -1,7 +1,7 @@
 //! Routes for kits, their drafts and their files.
 
+use greenroom_domain::operations::rate_policy::RateClass;
 use greenroom_domain::permission::Permission::{ManageKits, Person};
-use greenroom_domain::rate_policy::RateClass;
 use greenroom_domain::schema_version;
 use greenroom_formats::tables;
 use greenroom_http::router::access::{Audit, Tokens};

@@ -1,8 +1,8 @@
 //! Routes for positions, their pipelines and their statistics.
 
+use greenroom_domain::hiring::pipeline::PipelineStage;
 use greenroom_domain::language::Language;
 use greenroom_domain::permission::Permission::{ManageHiring, Person};
-use greenroom_domain::pipeline::PipelineStage;
 use greenroom_domain::revision::RecordKind;
 use greenroom_domain::schema_version;
 use greenroom_http::router::access::{Audit, Tokens};

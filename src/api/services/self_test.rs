@@ -9,7 +9,7 @@ use axum::extract::State;
 use greenroom_clients::diagnosis::{self, TestResult};
 use greenroom_clients::notifications::{Notifier, OutgoingEmail, WebhookPayload};
 use greenroom_cluster::fresh;
-use greenroom_domain::person::Person;
+use greenroom_domain::accounts::person::Person;
 use greenroom_domain::refusal::Refusal;
 use greenroom_export::message;
 use greenroom_http::error::ApiError;

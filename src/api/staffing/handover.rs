@@ -3,10 +3,12 @@
 use axum::Json;
 use axum::extract::{Path, Query, State};
 use greenroom_domain::error_key::ErrorKey;
+use greenroom_domain::hiring::staffing::{
+    HANDOVER_ITEMS_MAX, Handover, StaffingCommand, SubstituteStatus,
+};
 use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::interview::MemberRole;
+use greenroom_domain::interviews::interview::MemberRole;
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::staffing::{HANDOVER_ITEMS_MAX, Handover, StaffingCommand, SubstituteStatus};
 use greenroom_domain::time::Time;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;

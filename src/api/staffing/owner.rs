@@ -2,9 +2,9 @@
 
 use axum::Json;
 use axum::extract::{Path, State};
+use greenroom_domain::accounts::person::Person;
+use greenroom_domain::hiring::staffing::StaffingCommand;
 use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::person::Person;
-use greenroom_domain::staffing::StaffingCommand;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::Reply;

@@ -2,11 +2,11 @@
 
 use axum::Json;
 use axum::extract::{Path, State};
+use greenroom_domain::hiring::staffing::{StaffingCommand, SubstituteStatus};
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::interview::MemberRole;
+use greenroom_domain::interviews::interview::MemberRole;
 use greenroom_domain::permission::RoomPermission;
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::staffing::{StaffingCommand, SubstituteStatus};
 use greenroom_domain::time::Time;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;

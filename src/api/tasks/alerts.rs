@@ -2,12 +2,12 @@
 
 use axum::Json;
 use axum::extract::{Path, State};
-use greenroom_domain::candidate_requests::Adjustments;
+use greenroom_domain::accounts::person::Person;
+use greenroom_domain::hiring::candidate_requests::Adjustments;
+use greenroom_domain::hiring::tasks::{AlertKind, TaskCommand};
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
-use greenroom_domain::interview::MemberRole;
-use greenroom_domain::person::Person;
+use greenroom_domain::interviews::interview::MemberRole;
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::tasks::{AlertKind, TaskCommand};
 use greenroom_domain::time::Time;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;

@@ -1,9 +1,9 @@
 //! The interviews on the Today page: those that need something, and those that are ahead.
 
-use greenroom_domain::appointment::format::InterviewFormat;
+use greenroom_domain::accounts::person::Person;
+use greenroom_domain::hiring::appointment::format::InterviewFormat;
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::interview::{InterviewState, MemberRole};
-use greenroom_domain::person::Person;
+use greenroom_domain::interviews::interview::{InterviewState, MemberRole};
 use greenroom_domain::time::Time;
 use greenroom_store::Fault;
 use greenroom_store::query::staffing::{self, vacancies};

@@ -1,9 +1,9 @@
 //! The admins' tasks to help a person sign in, where "Forgot password" could not email a link.
 
 use axum::extract::{Path, State};
+use greenroom_domain::accounts::person::{Person, Role};
+use greenroom_domain::groups::joining::JoiningCommand;
 use greenroom_domain::id::PersonId;
-use greenroom_domain::joining::JoiningCommand;
-use greenroom_domain::person::{Person, Role};
 use greenroom_domain::text_validation::Email;
 use greenroom_domain::time::Time;
 use greenroom_http::error::ApiError;

@@ -1,7 +1,7 @@
 //! The tasks of screening: rejected candidates to tell, and colleagues' questions.
 
+use greenroom_domain::hiring::screening::Opinion;
 use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::screening::Opinion;
 use greenroom_domain::time::Time;
 use greenroom_store::Fault;
 use greenroom_store::query::closing::UnfinishedClosing;

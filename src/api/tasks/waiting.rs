@@ -1,7 +1,7 @@
 //! The candidates who wait for the hiring team, grouped by position and stage.
 
+use greenroom_domain::hiring::pipeline::PipelineStage;
 use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::pipeline::PipelineStage;
 use greenroom_domain::time::Time;
 use greenroom_store::Fault;
 use greenroom_store::query::closing::UnfinishedClosing;

@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use axum::extract::{Path, State};
 use greenroom_domain::id::PersonId;
+use greenroom_domain::interviews::speakers::{NAMED_LINES_MAX, SpeakerCommand};
 use greenroom_domain::permission::RoomPermission;
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::speakers::{NAMED_LINES_MAX, SpeakerCommand};
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::NoContent;
 use greenroom_http::write::WriteRequest;

@@ -1,7 +1,7 @@
 //! Checks that what a ticket was issued for still holds.
 
 use greenroom_auth::socket_ticket::TicketHolder;
-use greenroom_domain::person::Session;
+use greenroom_domain::accounts::person::Session;
 use greenroom_http::auth::caller::login;
 use greenroom_services::app::SharedApp;
 

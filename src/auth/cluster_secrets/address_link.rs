@@ -4,7 +4,7 @@
 use aws_lc_rs::hmac;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use greenroom_domain::person::Person;
+use greenroom_domain::accounts::person::Person;
 use greenroom_domain::time::Time;
 
 use super::Secrets;

@@ -3,12 +3,12 @@
 use aws_lc_rs::hmac;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use greenroom_domain::accounts::person::Role;
+use greenroom_domain::accounts::sign_in_method::LINK_MS;
 use greenroom_domain::command::ExternalSubject;
 use greenroom_domain::id::PersonId;
 use greenroom_domain::limit::directory::{KNOWN_BROWSER_ENTRIES_MAX, KNOWN_BROWSER_MS};
-use greenroom_domain::mail::FORGOT_PASSWORD_MS;
-use greenroom_domain::person::Role;
-use greenroom_domain::sign_in_method::LINK_MS;
+use greenroom_domain::operations::mail::FORGOT_PASSWORD_MS;
 use greenroom_domain::text_validation::Email;
 use greenroom_domain::time::Time;
 use serde::de::DeserializeOwned;

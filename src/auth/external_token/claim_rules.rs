@@ -3,7 +3,7 @@
 //! **Invariant:** a role claim that is missing or cut off is not an empty list of groups.
 
 use greenroom_config::identity_providers::{ClaimRules, GOOGLE};
-use greenroom_domain::person::Role;
+use greenroom_domain::accounts::person::Role;
 use greenroom_domain::text_validation::Email;
 use serde_json::Value;
 

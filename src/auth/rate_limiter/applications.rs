@@ -1,7 +1,7 @@
 //! The rate limits of applications, with which anyone can cause emails, parsing and indexing.
 
 use greenroom_domain::id::PersonId;
-use greenroom_domain::rate_policy::RatePolicy;
+use greenroom_domain::operations::rate_policy::RatePolicy;
 use greenroom_domain::text_validation::Email;
 use greenroom_runtime::pool::ClientNetwork;
 use sha2::{Digest, Sha256};

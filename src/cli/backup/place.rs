@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::time::{SystemTime, UNIX_EPOCH};
 
 use greenroom_clients::offsite::{StoredFile, names};
-use greenroom_domain::backup_retention::{self, is_in_future};
+use greenroom_domain::operations::backup_retention::{self, is_in_future};
 use greenroom_domain::time::Time;
 use greenroom_store::backup::directory::BackupDir;
 use serde::Serialize;

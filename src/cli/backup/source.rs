@@ -7,9 +7,9 @@ use std::path::{Path, PathBuf};
 
 use greenroom_clients::offsite::encryption::{self, OpenError};
 use greenroom_clients::offsite::{self, OffsiteError, OffsiteStore, StoredFile, names};
-use greenroom_domain::acme::KeyText;
 use greenroom_domain::id::PersonId;
-use greenroom_domain::offsite::{BucketSettings, Destination};
+use greenroom_domain::operations::acme::KeyText;
+use greenroom_domain::operations::offsite::{BucketSettings, Destination};
 use greenroom_store::{Fault, backup};
 use serde_json::Value;
 

@@ -8,15 +8,17 @@ use bytes::Bytes;
 use futures_util::{StreamExt, TryStreamExt};
 use greenroom_cluster::{Replica, fresh};
 use greenroom_config::settings::{SettingFlags, Settings};
+use greenroom_domain::accounts::person::Role;
 use greenroom_domain::command::{
     AccountCommand, Command, CommandOutcome, ENVELOPE_VERSION, Envelope, IdempotencyKey,
     InterviewCommand, NewPerson,
 };
 use greenroom_domain::id::{InterviewId, PersonId, QuestionId};
-use greenroom_domain::interview::{InterviewKind, InterviewPlan, Member, MemberRole, Question};
+use greenroom_domain::interviews::interview::{
+    InterviewKind, InterviewPlan, Member, MemberRole, Question,
+};
+use greenroom_domain::interviews::room::RoomCommand;
 use greenroom_domain::limit;
-use greenroom_domain::person::Role;
-use greenroom_domain::room::RoomCommand;
 use greenroom_domain::text_validation::Email;
 use http_body_util::{BodyExt, Full};
 use hyper::Request;

@@ -2,11 +2,11 @@
 
 use std::fmt::Display;
 
-use greenroom_domain::coaching::CoachingCommand;
 use greenroom_domain::command::{CommandOutcome, Envelope};
-use greenroom_domain::content_check::Content;
-use greenroom_domain::content_detail::ContentDetail;
 use greenroom_domain::id::InterviewId;
+use greenroom_domain::interviews::content_check::Content;
+use greenroom_domain::interviews::content_detail::ContentDetail;
+use greenroom_domain::practice::coaching::CoachingCommand;
 use greenroom_insight::Engine;
 use greenroom_services::app::App;
 use greenroom_store::query;
@@ -59,7 +59,7 @@ fn failed(why: impl Display) -> CliError {
 
 #[cfg(test)]
 mod tests {
-    use greenroom_domain::content_check::{CheckMethod, Rubric};
+    use greenroom_domain::interviews::content_check::{CheckMethod, Rubric};
 
     use super::super::class::ClassScript;
     use super::super::script::DemoScript;

@@ -1,6 +1,6 @@
 //! The demo's embedded positions and candidates.
 
-use greenroom_domain::candidate_requests::Demographics;
+use greenroom_domain::hiring::candidate_requests::Demographics;
 use serde::Deserialize;
 
 #[derive(Deserialize)]

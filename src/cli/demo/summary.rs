@@ -5,8 +5,8 @@
 use std::fmt::Write;
 use std::time::Duration;
 
-use greenroom_domain::analysis::{AnsweredLabel, Driver, Quote, ScoreStatus, Severity};
 use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::analysis::{AnsweredLabel, Driver, Quote, ScoreStatus, Severity};
 use greenroom_insight::reports::report::{Report, ReportAnswer, ReportConflict};
 
 use super::replay::ReplayStats;

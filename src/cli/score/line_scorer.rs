@@ -1,8 +1,8 @@
 //! Scores one line of `greenroom score`, with its content check and feedback.
 
-use greenroom_domain::analysis::Analysis;
-use greenroom_domain::content_detail::ContentDetail;
-use greenroom_domain::kit::Kit;
+use greenroom_domain::interviews::analysis::Analysis;
+use greenroom_domain::interviews::content_detail::ContentDetail;
+use greenroom_domain::interviews::kit::Kit;
 use greenroom_feedback::{AnswerContext, ContentModels, check, decide, measure};
 use greenroom_formats::kits;
 use greenroom_insight::{AnswerInput, Engine, score_line_with};

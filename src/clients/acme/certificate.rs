@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use greenroom_domain::acme::{AcmeCertificate, KeyText};
+use greenroom_domain::operations::acme::{AcmeCertificate, KeyText};
 use greenroom_domain::time::Time;
 use instant_acme::CertificateIdentifier;
 use rustls::client::verify_server_name;

@@ -3,8 +3,8 @@
 use std::fmt::Display;
 use std::time::Duration;
 
-use greenroom_domain::acme::{AcmeFailure, FailureCause};
 use greenroom_domain::error_excerpt;
+use greenroom_domain::operations::acme::{AcmeFailure, FailureCause};
 use instant_acme::{Error, Problem};
 
 /// A failed exchange with the issuer.

@@ -7,8 +7,8 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use greenroom_config::identity_providers::is_safe_url;
-use greenroom_domain::acme::{FailureCause, RETRY_AFTER_MS_MAX};
 use greenroom_domain::error_excerpt;
+use greenroom_domain::operations::acme::{FailureCause, RETRY_AFTER_MS_MAX};
 use http::header::RETRY_AFTER;
 use http::{Method, Request, Response, StatusCode, Uri};
 use http_body_util::BodyExt;

@@ -5,8 +5,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use greenroom_auth::external_token::{self, ExternalClaims};
+use greenroom_domain::accounts::person::Role;
 use greenroom_domain::limit::directory::GROUPS_MAX;
-use greenroom_domain::person::Role;
 use ldap3::{Scope, ldap_escape};
 use serde::{Deserialize, Serialize};
 

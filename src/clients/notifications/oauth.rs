@@ -9,7 +9,7 @@ use greenroom_auth::service_account::ServiceAccount;
 use greenroom_config::identity_providers::is_safe_url;
 use greenroom_config::mail::MailOAuth;
 use greenroom_domain::limit::http::{OUTSIDE_ANSWER_BYTES_MAX, OUTSIDE_ANSWER_SECONDS};
-use greenroom_domain::mail::MailOAuthLogin;
+use greenroom_domain::operations::mail::MailOAuthLogin;
 use serde_json::Value;
 use tokio::sync::Mutex;
 

@@ -16,7 +16,7 @@ use std::time::Duration;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use greenroom_config::mail::{MailSecurity, MailServer};
-use greenroom_domain::mail::{MailEncryption, MailSettings};
+use greenroom_domain::operations::mail::{MailEncryption, MailSettings};
 use greenroom_domain::{error_excerpt, limit};
 use lettre::address::Address;
 use lettre::message::Message;

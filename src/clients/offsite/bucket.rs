@@ -7,7 +7,7 @@ use std::time::Duration;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use bytes::Bytes;
-use greenroom_domain::offsite::BucketSettings;
+use greenroom_domain::operations::offsite::BucketSettings;
 use http::{Method, Request, Response, StatusCode, header};
 use md5::{Digest, Md5};
 use reqwest::Url;

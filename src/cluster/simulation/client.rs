@@ -8,10 +8,9 @@ use greenroom_domain::command::{
     AccountCommand, Command, CommandOutcome, ENVELOPE_VERSION, Envelope, IdempotencyKey,
 };
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::room::RoomCommand;
+use greenroom_domain::interviews::room::RoomCommand;
 use greenroom_domain::time::Time;
-use greenroom_store::Fault;
-use greenroom_store::query;
+use greenroom_store::{Fault, query};
 use openraft::ReadPolicy;
 use openraft::errors::{ClientWriteError, RaftError};
 use uuid::Uuid;

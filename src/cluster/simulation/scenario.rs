@@ -7,13 +7,13 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::time::Duration;
 
+use greenroom_domain::accounts::person::{Role, Session};
 use greenroom_domain::command::{
     AccountCommand, ClusterCommand, Command, CommandOutcome, InterviewCommand, NewPerson,
 };
 use greenroom_domain::id::{ClusterId, SessionId};
-use greenroom_domain::interview::{InterviewKind, InterviewPlan, Member, MemberRole};
-use greenroom_domain::person::{Role, Session};
-use greenroom_domain::room::RoomCommand;
+use greenroom_domain::interviews::interview::{InterviewKind, InterviewPlan, Member, MemberRole};
+use greenroom_domain::interviews::room::RoomCommand;
 use greenroom_domain::text_validation::Email;
 use greenroom_domain::time::Time;
 use greenroom_store::{query, schema};

@@ -4,8 +4,8 @@ use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
 use super::Policy;
+use crate::accounts::person::{NewPerson, Role, Session};
 use crate::id::{PersonId, SessionId};
-use crate::person::{NewPerson, Role, Session};
 use crate::refusal::{Refusal, RefusalCode};
 use crate::schema_version::{DOORS, HIRING, KEYS, OPERATIONS, TRUST};
 use crate::text_validation::Email;
@@ -90,7 +90,7 @@ pub enum AccountCommand {
         /// The entry's id.
         subject: String,
         /// Its status.
-        status: crate::directory::DirectoryStatus,
+        status: crate::accounts::directory::DirectoryStatus,
     },
     /// Begins TOTP enrolment.
     BeginTotp {

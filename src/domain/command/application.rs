@@ -2,9 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::Policy;
-use super::ProfileCommand;
-use crate::application::{PositionAccess, ProfileScope};
+use super::{Policy, ProfileCommand};
+use crate::hiring::application::{PositionAccess, ProfileScope};
 use crate::id::{FileId, InterviewId, PersonId, PositionId, SessionId};
 use crate::schema_version::APPLICATIONS;
 use crate::time::Time;

@@ -4,9 +4,9 @@ use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
 use super::Policy;
-use crate::candidate_profile::CandidateDetailsPatch;
-pub use crate::candidate_profile::ImportedProfile;
 use crate::file::NewFile;
+use crate::hiring::candidate_profile::CandidateDetailsPatch;
+pub use crate::hiring::candidate_profile::ImportedProfile;
 use crate::id::{InterviewId, PersonId, PositionId};
 use crate::schema_version::{IDENTITY, RECRUITING};
 

@@ -5,8 +5,8 @@ use uuid::Uuid;
 
 use super::Policy;
 use crate::id::ClusterId;
-use crate::metrics_sample::MinuteMetrics;
-use crate::rate_policy::RateRule;
+use crate::operations::metrics_sample::MinuteMetrics;
+use crate::operations::rate_policy::RateRule;
 use crate::schema_version::{DOORS, LOCKS, OPERATIONS};
 use crate::time::Time;
 

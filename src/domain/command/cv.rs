@@ -3,10 +3,10 @@
 use serde::{Deserialize, Serialize};
 
 use super::Policy;
-use crate::career::Career;
+use crate::accounts::person::CandidateContext;
 use crate::file::NewFile;
 use crate::id::{FileId, PersonId};
-use crate::person::CandidateContext;
+use crate::practice::career::Career;
 use crate::schema_version::CAREERS;
 
 /// A command on the CV and career that a person practises with.

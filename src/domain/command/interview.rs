@@ -3,15 +3,15 @@
 use serde::{Deserialize, Serialize};
 
 use super::{Delivery, Policy, TranscriptImport};
-use crate::appointment::Appointment;
-use crate::candidate_requests::{Adjustments, Demographics};
+use crate::hiring::appointment::Appointment;
+use crate::hiring::candidate_requests::{Adjustments, Demographics};
+use crate::hiring::position::PinnedKit;
+use crate::hiring::scorecard::{CardPatch, HiringDecision};
 use crate::id::{ContestId, InterviewId, PersonId, SessionId};
-use crate::interview::{InterviewPlan, Member, Question};
-use crate::notebook::NotebookSave;
-use crate::pad::PadDraft;
-use crate::position::PinnedKit;
+use crate::interviews::interview::{InterviewPlan, Member, Question};
+use crate::interviews::notebook::NotebookSave;
+use crate::interviews::pad::PadDraft;
 use crate::schema_version::{ACCESS, CODE_PAD, EVIDENCE, HIRING, KINDS, RECRUITING, RUBRICS};
-use crate::scorecard::{CardPatch, HiringDecision};
 
 /// A command on an interview, outside its room.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

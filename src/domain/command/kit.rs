@@ -3,8 +3,8 @@
 use serde::{Deserialize, Serialize};
 
 use super::Policy;
-use crate::kit::Kit;
-use crate::kit::essential::EssentialPoints;
+use crate::interviews::kit::Kit;
+use crate::interviews::kit::essential::EssentialPoints;
 use crate::schema_version::{ACCESS, COACHING, HIRING, KINDS, LOCKS, RECRUITING, RUBRICS};
 
 /// A command on kits and their drafts.

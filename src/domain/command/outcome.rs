@@ -3,9 +3,9 @@
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
+use crate::accounts::person::{Person, Session};
 use crate::id::{AnswerId, FeedbackId, FileId, InterviewId, JobAdId, NoteId, QuestionId, ShareId};
-use crate::person::{Person, Session};
-use crate::privacy::DeletionCounts;
+use crate::operations::privacy::DeletionCounts;
 use crate::refusal::Refusal;
 use crate::time::Time;
 
@@ -147,8 +147,8 @@ impl CommandOutcome {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::accounts::person::Role;
     use crate::limit;
-    use crate::person::Role;
     use crate::text_validation::Email;
 
     /// Whether it holds only ids, times and counts. The match is exhaustive, so that the size of a

@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use super::Policy;
+use crate::hiring::pipeline::CandidateStatus::{self, Hired, New, OfferDeclined};
+use crate::hiring::position::PinnedKit;
 use crate::id::{PersonId, PositionId};
-use crate::pipeline::CandidateStatus::{self, Hired, New, OfferDeclined};
-use crate::position::PinnedKit;
 use crate::schema_version::{BOOKING, RECRUITING};
 
 /// A command on a position's pipeline and rounds.

@@ -3,8 +3,8 @@
 use serde::{Deserialize, Serialize};
 
 use super::Policy;
+use crate::hiring::position::{PinnedKit, Position};
 use crate::id::{PersonId, PositionId};
-use crate::position::{PinnedKit, Position};
 use crate::schema_version::{HIRING, KINDS, RUBRICS};
 
 /// A command on positions and their candidates.

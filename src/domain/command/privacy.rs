@@ -5,8 +5,8 @@ use uuid::Uuid;
 
 use super::Policy;
 use crate::id::{InterviewId, PersonId, SessionId};
-use crate::pad::MaskCode;
-use crate::privacy::{ExpiredData, HoldSubject, RetentionRule};
+use crate::interviews::pad::MaskCode;
+use crate::operations::privacy::{ExpiredData, HoldSubject, RetentionRule};
 use crate::schema_version::{ACCESS, DELETION_DATES, HIRING, PLAN_CHANGES, SUCCESSORS, TRUST};
 
 /// A command on consent, retention, legal holds, erasure and the audit log.

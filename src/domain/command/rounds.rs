@@ -4,8 +4,8 @@ use serde::{Deserialize, Serialize};
 
 use super::Policy;
 use super::schedule::DecisionEmail;
+use crate::hiring::rounds::RoundChange;
 use crate::id::{PersonId, PositionId};
-use crate::rounds::RoundChange;
 use crate::schema_version::{IDENTITY, PLAN_CHANGES};
 use crate::time::Time;
 

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::Policy;
 use crate::id::{InterviewId, PersonId, PositionId};
-pub use crate::mail::DecisionEmail;
+pub use crate::operations::mail::DecisionEmail;
 use crate::schema_version::RECRUITING;
 use crate::time::Time;
 

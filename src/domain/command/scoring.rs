@@ -3,10 +3,10 @@
 use serde::{Deserialize, Serialize};
 
 use super::Policy;
-use crate::analysis::Analysis;
 use crate::fixed_point::Milli;
 use crate::id::{AnswerId, FeedbackId, InterviewId};
-use crate::llm_review::ReviewedAnswer;
+use crate::interviews::analysis::Analysis;
+use crate::practice::llm_review::ReviewedAnswer;
 use crate::schema_version::{CALIBRATIONS, CAREERS, RUBRICS};
 
 /// A command on calibrations, LLM reviews and feedback on reports.

@@ -3,10 +3,10 @@
 use serde::{Deserialize, Serialize};
 
 use super::Policy;
+use crate::accounts::person::Session;
+use crate::accounts::sign_in_policy::{SessionMethod, SignInPolicy};
 use crate::id::{PersonId, SessionId};
-use crate::person::Session;
 use crate::schema_version::{IDENTITY, KEYS, SUCCESSORS, TRUST};
-use crate::sign_in_policy::{SessionMethod, SignInPolicy};
 use crate::time::{Day, Time};
 
 /// A command on sessions and API tokens.

@@ -5,16 +5,24 @@ use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
 use super::{CandidateDetailsPatch, RoomCommand};
+use crate::accounts::person::{self, Session};
 use crate::command::*;
 use crate::file::{self, NewFile};
+use crate::hiring::appointment::Appointment;
+use crate::hiring::availability::AvailabilityCommand;
+use crate::hiring::booking::BookingCommand;
+use crate::hiring::candidate_requests::Demographics;
+use crate::hiring::intake::IntakeCommand;
+use crate::hiring::position::{self, PinnedKit, Position};
+use crate::hiring::tasks::TaskCommand;
 use crate::id::*;
-use crate::person::{self, Session};
-use crate::position::{self, PinnedKit, Position};
+use crate::interviews::{interview, kit};
+use crate::operations::mail::MailCommand;
+use crate::operations::{legacy_import, metrics_sample, privacy};
+use crate::practice::llm_review;
+use crate::revision::RevisionCommand;
+use crate::text_validation;
 use crate::time::{Day, Time};
-use crate::{appointment::Appointment, candidate_requests::Demographics};
-use crate::{availability::AvailabilityCommand, booking::BookingCommand, intake::IntakeCommand};
-use crate::{interview, kit, legacy_import, llm_review, metrics_sample, privacy, text_validation};
-use crate::{mail::MailCommand, revision::RevisionCommand, tasks::TaskCommand};
 
 #[rustfmt::skip]
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -57,10 +65,10 @@ pub enum Command {
     TellCareer(Box<CareerUpdate>),
     KeepReading(Box<llm_review::ReviewedAnswer>),
     CheckContent(Box<ContentCheck>),
-    JobAd(Box<crate::job_ad::JobAdCommand>),
+    JobAd(Box<crate::practice::job_ad::JobAdCommand>),
     Practice(Box<crate::practice::PracticeCommand>),
-    Pad(Box<crate::pad::PadCommand>),
-    SaveNotebook(Box<crate::notebook::NotebookSave>),
+    Pad(Box<crate::interviews::pad::PadCommand>),
+    SaveNotebook(Box<crate::interviews::notebook::NotebookSave>),
     Recruit(Box<RecruitingCommand>),
     KeepFilePart { person: PersonId, file: FileId, number: u32, content: String },
     KeepCv { person: PersonId, file: Box<file::NewFile>, text: String },
@@ -85,7 +93,7 @@ pub enum Command {
         accurate: bool,
         note: Option<String>,
     },
-    SetRateLimits { rules: Vec<crate::rate_policy::RateRule> },
+    SetRateLimits { rules: Vec<crate::operations::rate_policy::RateRule> },
     Welcome { outsider: Box<ExternalSubject>, person: Box<NewPerson> },
     Consent { interview: InterviewId, person: PersonId, given: bool, text: String, sha256: String },
     SetRetention { rules: Vec<privacy::RetentionRule> },
@@ -103,7 +111,7 @@ pub enum Command {
     RotateKey(KeyRotation),
     NextKey { step: KeyStep },
     NoteUses { day: Day, tokens: Vec<SessionId> },
-    Acme(Box<crate::acme::AcmeCommand>),
+    Acme(Box<crate::operations::acme::AcmeCommand>),
     KeepMinute(Box<metrics_sample::MinuteMetrics>),
     Import(Box<legacy_import::Import>),
     Batch(Box<Batch>),

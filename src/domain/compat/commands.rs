@@ -8,13 +8,18 @@ use uuid::Uuid;
 
 use super::frozen::through_json;
 use super::{Batch, Command, NewerVariant, Person, Refusal};
-use crate::analysis::{Analysis, TimedWord};
+use crate::accounts::person::{self, Session};
 use crate::command::{self, ENVELOPE_VERSION, IdempotencyKey};
+use crate::fixed_point::Milli;
+use crate::frozen;
 use crate::id::*;
-use crate::interview::{MemberRole, QuestionReason};
-use crate::person::{self, Session};
-use crate::{code_run::CodeRun, event::AudioSpan, fixed_point::Milli, time::Time};
-use crate::{frozen, privacy, room};
+use crate::interviews::analysis::{Analysis, TimedWord};
+use crate::interviews::code_run::CodeRun;
+use crate::interviews::event::AudioSpan;
+use crate::interviews::interview::{MemberRole, QuestionReason};
+use crate::interviews::room;
+use crate::operations::privacy;
+use crate::time::Time;
 
 frozen! {
     #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -6,12 +6,12 @@ use serde::{Deserialize, Serialize};
 use utoipa::openapi::{RefOr, Schema};
 use utoipa::{PartialSchema, ToSchema};
 
-use crate::analysis::{Analysis, TimedWord};
-use crate::code_run::CodeRun;
-use crate::event::{self, AudioSpan};
 use crate::frozen;
 use crate::id::{AnswerId, PersonId, QuestionId};
-use crate::interview::{MemberRole, QuestionReason};
+use crate::interviews::analysis::{Analysis, TimedWord};
+use crate::interviews::code_run::CodeRun;
+use crate::interviews::event::{self, AudioSpan};
+use crate::interviews::interview::{MemberRole, QuestionReason};
 use crate::time::Time;
 
 frozen! {

@@ -9,8 +9,8 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::frozen::{Freeze, through_json};
-use crate::candidate_profile::{self, CandidateField, ImportedProfile};
-use crate::person::{self, Role};
+use crate::accounts::person::{self, Role};
+use crate::hiring::candidate_profile::{self, CandidateField, ImportedProfile};
 use crate::refusal::{self, RefusalCode};
 use crate::{id::PersonId, permission::Actor, text_validation::Email, time::Time};
 

@@ -1,12 +1,16 @@
 //! The released methods that return refusals or field errors.
 
 use super::{FieldError, Freeze, Refusal};
-use crate::kit::{Competency, Kit};
-use crate::position::{Position, Round};
-use crate::scorecard::{Card, CardPatch};
+use crate::command::ExternalSubject;
+use crate::hiring::appointment::Appointment;
+use crate::hiring::candidate_requests::Adjustments;
+use crate::hiring::position::{Position, Round};
+use crate::hiring::scorecard::{Card, CardPatch};
+use crate::interviews::content_check::Rubric;
+use crate::interviews::kit::{Competency, Kit};
+use crate::practice::career::Career;
+use crate::search::SearchQuery;
 use crate::text_validation::Email;
-use crate::{appointment::Appointment, candidate_requests::Adjustments, career::Career};
-use crate::{command::ExternalSubject, content_check::Rubric, search::SearchQuery};
 
 #[doc(hidden)]
 impl ExternalSubject {

@@ -1,9 +1,9 @@
 //! Who may do what in a group. No role in the organisation opens a hand-in, not even an admin's.
 
 use super::Actor;
-use crate::group::GroupRole;
-use crate::group::hand_in::HandIn;
-use crate::person::Role;
+use crate::accounts::person::Role;
+use crate::groups::GroupRole;
+use crate::groups::hand_in::HandIn;
 use crate::refusal::Refusal;
 
 /// A permission on groups.

@@ -6,11 +6,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::Actor;
+use crate::hiring::scorecard::CardState;
 use crate::id::PersonId;
-use crate::interview::{InterviewKind, MemberRole};
+use crate::interviews::interview::{InterviewKind, MemberRole};
+use crate::interviews::room::Room;
 use crate::refusal::Refusal;
-use crate::room::Room;
-use crate::scorecard::CardState;
 
 /// A permission on the scorecards of an interview.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -170,10 +170,10 @@ mod tests {
     use uuid::Uuid;
 
     use super::*;
+    use crate::accounts::person::Role;
     use crate::id::InterviewId;
-    use crate::interview::InterviewPlan;
+    use crate::interviews::interview::InterviewPlan;
     use crate::permission::{AccessRequest, may};
-    use crate::person::Role;
     use crate::time::Time;
 
     const ANN: u128 = 1;

@@ -1,6 +1,6 @@
 //! Renders one answer in the HTML report: its text with evidence highlighted, then its signals.
 
-use greenroom_domain::analysis::{Analysis, Evidence, StarPart};
+use greenroom_domain::interviews::analysis::{Analysis, Evidence, StarPart};
 use greenroom_insight::reports::report::ReportAnswer;
 
 use super::super::escape::html as safe;

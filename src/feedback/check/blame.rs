@@ -1,8 +1,8 @@
 //! Asks the large model whether the speaker blames someone, and in which passages.
 
-use greenroom_domain::analysis::QuestionType::{Design, Fact, Knowledge};
-use greenroom_domain::content_detail::{AnswerSpan, BlameDetail};
 use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::analysis::QuestionType::{Design, Fact, Knowledge};
+use greenroom_domain::interviews::content_detail::{AnswerSpan, BlameDetail};
 use greenroom_inference::entailment::ModelError;
 
 use super::{Checked, Checker};

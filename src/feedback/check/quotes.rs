@@ -3,8 +3,8 @@
 
 use std::sync::LazyLock;
 
-use greenroom_domain::content_check::Content;
 use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::content_check::Content;
 use greenroom_inference::embedding::cosine;
 use greenroom_inference::entailment::{Inference, ModelError};
 use greenroom_insight::EntailmentVerdict;

@@ -1,6 +1,6 @@
 //! Notices an answer to another question.
 
-use greenroom_domain::content_check::PointStatus;
+use greenroom_domain::interviews::content_check::PointStatus;
 use greenroom_inference::embedding::cosine;
 use greenroom_inference::entailment::ModelError;
 

@@ -3,8 +3,8 @@
 //! **Invariant:** the two stages give the same result as [`super::check`], and repeat no run of a
 //! model.
 
-use greenroom_domain::content_check::PointStatus;
 use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::content_check::PointStatus;
 use greenroom_inference::entailment::{Inference, ModelError};
 use greenroom_insight::{AnswerInput, Engine, EntailmentVerdict};
 use serde::{Deserialize, Serialize};

@@ -2,9 +2,9 @@
 //!
 //! This is no check of conduct: the models miss misconduct that is told calmly in a good story.
 
-use greenroom_domain::analysis::QuestionType::{Intro, Motivation, Opinion};
-use greenroom_domain::content_check::{Content, PointStatus, RedFlag, RubricPoint};
 use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::analysis::QuestionType::{Intro, Motivation, Opinion};
+use greenroom_domain::interviews::content_check::{Content, PointStatus, RedFlag, RubricPoint};
 use greenroom_inference::entailment::{Inference, ModelError};
 use greenroom_insight::EntailmentVerdict;
 

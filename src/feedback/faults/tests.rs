@@ -1,6 +1,6 @@
 //! Tests of each fault, on model-written answers.
 
-use greenroom_domain::content_check::Rubric;
+use greenroom_domain::interviews::content_check::Rubric;
 use greenroom_formats::kits::{self, question_bank};
 use greenroom_insight::{AnswerInput, Engine};
 

@@ -1,8 +1,10 @@
 //! Tests of the band, the praise and the next step.
 
-use greenroom_domain::content_check::{CheckMethod, RedFlag, Rubric};
-use greenroom_domain::content_detail::{AnswerSpan, BlameDetail, ContentDetail, PointDetail};
 use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::content_check::{CheckMethod, RedFlag, Rubric};
+use greenroom_domain::interviews::content_detail::{
+    AnswerSpan, BlameDetail, ContentDetail, PointDetail,
+};
 use greenroom_insight::{AnswerInput, Engine};
 
 use super::*;

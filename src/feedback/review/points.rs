@@ -1,7 +1,7 @@
 //! The key points of a reviewed answer, with what the model and the person say about each.
 
-use greenroom_domain::content_check::{Content, PointStatus, RubricPoint};
-use greenroom_domain::content_detail::AnswerSpan;
+use greenroom_domain::interviews::content_check::{Content, PointStatus, RubricPoint};
+use greenroom_domain::interviews::content_detail::AnswerSpan;
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -70,7 +70,7 @@ pub fn point_labels(looks_for: &[String]) -> Vec<String> {
 }
 
 /// A question's example answer, or else that of its coaching notes.
-pub fn example_of(rubric: &greenroom_domain::kit::KitQuestion) -> Option<String> {
+pub fn example_of(rubric: &greenroom_domain::interviews::kit::KitQuestion) -> Option<String> {
     let notes = crate::notes::of(&unanswered(&rubric.looks_for));
     let general = || notes.filter(|_| !rubric.looks_for.is_empty())?.example.as_ref();
     rubric.example.as_ref().or(rubric.reference.as_ref()).or_else(general).cloned()

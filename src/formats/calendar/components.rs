@@ -3,7 +3,7 @@
 
 use calcard::icalendar::{ICalendar, ICalendarComponent};
 use calcard::{Entry, Parser};
-use greenroom_domain::availability::CalendarProblem;
+use greenroom_domain::hiring::availability::CalendarProblem;
 
 use super::event::TRAVEL;
 use super::lines;

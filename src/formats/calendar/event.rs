@@ -5,7 +5,7 @@ use calcard::icalendar::{
     ICalendarComponent, ICalendarDuration, ICalendarEntry, ICalendarParameterName as Parameter,
     ICalendarPeriod, ICalendarProperty as Property, ICalendarRecurrenceRule, ICalendarValue,
 };
-use greenroom_domain::availability::{DAY_MS, Period};
+use greenroom_domain::hiring::availability::{DAY_MS, Period};
 use greenroom_domain::time::Time;
 
 use super::recurrence::{local_ms, offset_ms};

@@ -3,7 +3,7 @@
 use std::io::{self, BufRead, BufReader, Read};
 
 use flate2::bufread::MultiGzDecoder;
-use greenroom_domain::availability::{CalendarProblem, FEED_TEXT_BYTES_MAX, GZIP_MAGIC};
+use greenroom_domain::hiring::availability::{CalendarProblem, FEED_TEXT_BYTES_MAX, GZIP_MAGIC};
 
 use crate::tables::encoding;
 

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use greenroom_domain::availability::{DAY_MS, Period};
+use greenroom_domain::hiring::availability::{DAY_MS, Period};
 use greenroom_domain::time::Time;
 
 use super::event::{Event, EventTime, Length};

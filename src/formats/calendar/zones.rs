@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use calcard::common::timezone::Tz;
 use calcard::icalendar::{ICalendar, ICalendarProperty as Property, ICalendarValue};
-use greenroom_domain::availability::{DAY_MS, Period, Zone};
+use greenroom_domain::hiring::availability::{DAY_MS, Period, Zone};
 use greenroom_domain::time::Time;
 
 use super::recurrence::{self, local_ms, offset_ms};

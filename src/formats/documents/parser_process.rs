@@ -8,8 +8,8 @@ use std::sync::LazyLock;
 use std::time::Duration;
 
 use bytes::Bytes;
-use greenroom_domain::availability::FEED_BYTES_MAX;
 use greenroom_domain::error_key::ErrorKey;
+use greenroom_domain::hiring::availability::FEED_BYTES_MAX;
 use greenroom_domain::limit::{self, pools};
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_runtime::Fault;

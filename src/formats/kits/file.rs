@@ -26,8 +26,8 @@ mod build;
 
 pub use build::KitDefaults;
 use greenroom_domain::error_key::ErrorKey;
-use greenroom_domain::kit::code::QuestionCode;
-use greenroom_domain::kit::{Competency, Kit, KitExtras, KitQuestion};
+use greenroom_domain::interviews::kit::code::QuestionCode;
+use greenroom_domain::interviews::kit::{Competency, Kit, KitExtras, KitQuestion};
 use greenroom_domain::refusal::{FieldError, Refusal};
 pub use mapping::{KitColumn, KitColumnField};
 use serde::{Deserialize, Serialize};

@@ -12,16 +12,16 @@ use greenroom_auth::external_token::{
 };
 use greenroom_cluster::fresh;
 use greenroom_config::identity_providers::ClaimRules;
-use greenroom_domain::address::Proof;
+use greenroom_domain::accounts::address::Proof;
+use greenroom_domain::accounts::person::{Person, Role};
+use greenroom_domain::accounts::sign_in_method::SignInMethodCommand;
 use greenroom_domain::command::{
     AccountCommand, Command, CommandOutcome, Envelope, ExternalSubject, NewPerson,
 };
+use greenroom_domain::groups::joining::JoiningCommand;
 use greenroom_domain::id::PersonId;
-use greenroom_domain::joining::JoiningCommand;
-use greenroom_domain::person::{Person, Role};
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_domain::schema_version::IDENTITY;
-use greenroom_domain::sign_in_method::SignInMethodCommand;
 use greenroom_domain::text_validation::Email;
 use greenroom_domain::time::Time;
 use greenroom_services::app::SharedApp;

@@ -1,9 +1,9 @@
 //! Guest sessions, which are opened with a link and limited to one interview.
 
+use greenroom_domain::accounts::person::{Person, Role};
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::interview::MemberRole;
+use greenroom_domain::interviews::interview::MemberRole;
 use greenroom_domain::limit;
-use greenroom_domain::person::{Person, Role};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Time;
 use greenroom_services::app::App;

@@ -4,11 +4,11 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use greenroom_auth::socket_ticket::TicketHolder;
+use greenroom_domain::accounts::person::Session;
+use greenroom_domain::accounts::sign_in_policy::Compliance;
 use greenroom_domain::id::{InterviewId, PersonId, SessionId};
-use greenroom_domain::interview::InterviewState;
+use greenroom_domain::interviews::interview::InterviewState;
 use greenroom_domain::limit::sessions::{INTERVIEW_OVERTIME_MS, ROOM_OVERTIME_MS};
-use greenroom_domain::person::Session;
-use greenroom_domain::sign_in_policy::Compliance;
 use greenroom_domain::time::Time;
 use greenroom_services::app::SharedApp;
 use greenroom_store::{Fault, query};

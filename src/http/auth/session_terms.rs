@@ -4,14 +4,14 @@ use std::time::Duration;
 
 use axum::http::{HeaderMap, Method};
 use greenroom_cluster::LeaderLocation;
+use greenroom_domain::accounts::person::Session;
+use greenroom_domain::accounts::sign_in_policy::{Compliance, SessionTerms};
 use greenroom_domain::command::{Envelope, SessionCommand};
 use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::SessionId;
 use greenroom_domain::limit::sessions::RENEWAL_TIMEOUT_MS;
 use greenroom_domain::permission::Permission;
-use greenroom_domain::person::Session;
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::sign_in_policy::{Compliance, SessionTerms};
 use greenroom_services::app::App;
 use greenroom_store::Fault;
 

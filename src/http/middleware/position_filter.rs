@@ -1,6 +1,6 @@
 //! Applies a position's access rules to the routes of its interviews.
 
-use greenroom_domain::person::Role;
+use greenroom_domain::accounts::person::Role;
 use greenroom_domain::refusal::Refusal;
 use greenroom_services::app::App;
 use greenroom_store::query::{Connection, address, position_access};

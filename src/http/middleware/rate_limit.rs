@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 use axum::http::{HeaderMap, HeaderName, HeaderValue};
 use greenroom_auth::rate_limiter::{AuthAttempt, ClientNetwork, RateStatus, RequesterId};
 use greenroom_domain::limit::http as limit;
-use greenroom_domain::rate_policy::{RateClass, RateTier};
+use greenroom_domain::operations::rate_policy::{RateClass, RateTier};
 use greenroom_services::app::{App, SharedApp};
 use greenroom_store::query;
 

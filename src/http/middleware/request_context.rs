@@ -156,7 +156,7 @@ fn timeout_for(route: Option<&str>) -> Duration {
     Duration::from_secs(match route {
         Some(route) if SLOW.iter().any(|slow| route.starts_with(slow)) => limit::BACKUP_SECONDS,
         Some(route) if route.starts_with(CALENDAR) => {
-            greenroom_domain::availability::FEED_SECONDS_MAX + limit::REQUEST_SECONDS
+            greenroom_domain::hiring::availability::FEED_SECONDS_MAX + limit::REQUEST_SECONDS
         }
         Some(route) if route == CV_IMPORT || spool::ROUTES.contains(&route) => {
             limit::APPLICATION_UPLOAD_SECONDS

@@ -2,9 +2,9 @@
 
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
+use greenroom_domain::accounts::person::Person;
 use greenroom_domain::command::{AccountCommand, Batch, Command, NewPerson};
 use greenroom_domain::limit;
-use greenroom_domain::person::Person;
 use greenroom_domain::time::Time;
 
 use super::precondition::Precondition;

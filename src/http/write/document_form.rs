@@ -4,7 +4,7 @@ use std::sync::LazyLock;
 
 use axum::extract::multipart::{Field, MultipartError};
 use axum::extract::{FromRequest, Multipart, Request};
-use greenroom_domain::document;
+use greenroom_domain::hiring::document;
 use greenroom_domain::limit::{self, pools};
 use greenroom_domain::refusal::Refusal;
 use greenroom_runtime::Fault;

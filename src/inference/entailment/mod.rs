@@ -23,8 +23,8 @@ use config::DebertaConfig;
 use encoder::{ClassifierOutput, DebertaEncoder, Sequence};
 pub use error::ModelError;
 use greenroom_config::models::read_json;
-use greenroom_domain::content_check::Content;
 use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::content_check::Content;
 use greenroom_insight::{AnswerInput, Engine, EntailmentVerdict, StopSignal};
 use tokenizer::{Tokenizer, UnigramToken};
 

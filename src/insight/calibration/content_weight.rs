@@ -5,9 +5,9 @@
 //!
 //! **Invariant:** no other driver changes, so a newer content result can replace an older one.
 
-use greenroom_domain::analysis::{Analysis, Driver};
-use greenroom_domain::content_check::{Content, DRIVER};
 use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::analysis::{Analysis, Driver};
+use greenroom_domain::interviews::content_check::{Content, DRIVER};
 use serde::{Deserialize, Serialize};
 
 use super::{Calibration, SCORE_MAX, ScoreBreakdown};

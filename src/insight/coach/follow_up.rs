@@ -1,6 +1,6 @@
 //! Follow-up questions (probes) that ask for what an answer left out.
 
-use greenroom_domain::analysis::{Analysis, QuestionType};
+use greenroom_domain::interviews::analysis::{Analysis, QuestionType};
 
 use super::interviewer::{Exchange, Response};
 use crate::scoring::hints::ONE_OCCASION;

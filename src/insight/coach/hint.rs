@@ -2,7 +2,7 @@
 
 pub(crate) mod rules;
 
-use greenroom_domain::analysis::{Conflict, QuestionType};
+use greenroom_domain::interviews::analysis::{Conflict, QuestionType};
 use rules::{HintContext, RULES};
 use serde::Serialize;
 

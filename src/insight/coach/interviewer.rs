@@ -6,8 +6,8 @@ mod script;
 
 use std::collections::BTreeSet;
 
-use greenroom_domain::analysis::{Analysis, QuestionType};
-use greenroom_domain::kit::KitQuestion;
+use greenroom_domain::interviews::analysis::{Analysis, QuestionType};
+use greenroom_domain::interviews::kit::KitQuestion;
 use script::{SCRIPT, Topic, has, words};
 
 /// A denial or refusal counts within this many words of the start. Later it is part of a story.

@@ -2,7 +2,7 @@
 //!
 //! **Invariant:** a draft has a trade's specialist question only through its nearest role.
 
-use greenroom_domain::kit::{Competency, Kit, KitQuestion};
+use greenroom_domain::interviews::kit::{Competency, Kit, KitQuestion};
 
 use super::job_questions::Sources;
 use super::job_questions::for_kit::{self, JobTopics};

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::sync::LazyLock;
 
-use greenroom_domain::kit::{Competency, Kit, KitQuestion};
+use greenroom_domain::interviews::kit::{Competency, Kit, KitQuestion};
 use greenroom_domain::limit;
 use serde::Deserialize;
 

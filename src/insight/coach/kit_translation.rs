@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-use greenroom_domain::kit::{Competency, Kit, KitQuestion};
+use greenroom_domain::interviews::kit::{Competency, Kit, KitQuestion};
 use greenroom_domain::language::Language;
 use serde::Deserialize;
 use whatlang::Lang;

@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-use greenroom_domain::kit::Kit;
+use greenroom_domain::interviews::kit::Kit;
 use serde::Deserialize;
 
 use super::kit_library::words_of;

@@ -6,11 +6,11 @@
 
 use std::collections::BTreeMap;
 
-use greenroom_domain::analysis::{Analysis, AnsweredLabel, ScoreStatus};
-use greenroom_domain::content_check::Rubric;
 use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::id::QuestionId;
-use greenroom_domain::interview::QuestionReason;
+use greenroom_domain::interviews::analysis::{Analysis, AnsweredLabel, ScoreStatus};
+use greenroom_domain::interviews::content_check::Rubric;
+use greenroom_domain::interviews::interview::QuestionReason;
 use serde::Deserialize;
 
 use super::follow_up;

@@ -8,9 +8,9 @@ mod general;
 use std::cmp::Reverse;
 
 use general::{PLACES, topics};
-use greenroom_domain::analysis::QuestionType;
-use greenroom_domain::job_ad::{JobQuestion, Reason};
-use greenroom_domain::kit::{Kit, KitQuestion};
+use greenroom_domain::interviews::analysis::QuestionType;
+use greenroom_domain::interviews::kit::{Kit, KitQuestion};
+use greenroom_domain::practice::job_ad::{JobQuestion, Reason};
 
 use super::job_questions::AD_QUESTIONS_MAX;
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use greenroom_domain::career::CareerStageKind;
+use greenroom_domain::practice::career::CareerStageKind;
 
 use super::super::cv::parser::{self, CareerEntry};
 use super::super::text::dates::PeriodEnd;

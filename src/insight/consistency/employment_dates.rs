@@ -9,7 +9,7 @@ mod mentions;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use greenroom_domain::career::CareerStageKind;
+use greenroom_domain::practice::career::CareerStageKind;
 use mentions::{employers, rises, times};
 
 use super::super::cv::parser::{self, CareerEntry, EmployerMention, TenureClaim};

@@ -1,6 +1,6 @@
 //! Builds a neutral follow-up question about a contradiction, with both quotes.
 
-use greenroom_domain::analysis::Quote;
+use greenroom_domain::interviews::analysis::Quote;
 
 /// Maximum characters of a quote in the question. The conflict itself has the full quote.
 const QUOTE_CHARS_MAX: usize = 90;

@@ -1,6 +1,6 @@
 //! Determines a conflict's state from later answers: open, explained, or resolved by a retraction.
 
-use greenroom_domain::analysis::{Conflict, ConflictState};
+use greenroom_domain::interviews::analysis::{Conflict, ConflictState};
 use greenroom_domain::limit;
 
 use super::super::scoring::signals::amounts;
@@ -179,7 +179,7 @@ fn sides(lexicon: &Lexicon, text: &str) -> ConflictSide {
 
 #[cfg(test)]
 mod tests {
-    use greenroom_domain::analysis::ConflictState::{self, Explained, Open, Resolved};
+    use greenroom_domain::interviews::analysis::ConflictState::{self, Explained, Open, Resolved};
 
     use crate::Engine;
 

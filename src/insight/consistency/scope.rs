@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use greenroom_domain::analysis::Conflict;
+use greenroom_domain::interviews::analysis::Conflict;
 
 use super::super::scoring::signals::{Amount, AmountUnit, amounts};
 use super::super::text::lexicon::{Lexicon, WordList};

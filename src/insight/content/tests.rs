@@ -1,8 +1,8 @@
 //! Which rubrics are checked without a model, what counts as overlap, and rescoring.
 
-use greenroom_domain::analysis::{Analysis, QuestionType};
-use greenroom_domain::content_check::{CheckMethod, Content, PointStatus, Rubric};
 use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::analysis::{Analysis, QuestionType};
+use greenroom_domain::interviews::content_check::{CheckMethod, Content, PointStatus, Rubric};
 
 use crate::calibration::built_in;
 use crate::{AnswerInput, Engine};

@@ -1,7 +1,9 @@
 //! The statements that an entailment model checks against an answer, and what its verdicts mean.
 
-use greenroom_domain::content_check::{CheckMethod, Content, PointStatus, RedFlag, RubricPoint};
 use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::content_check::{
+    CheckMethod, Content, PointStatus, RedFlag, RubricPoint,
+};
 use greenroom_domain::limit;
 
 use super::{ContentSubject, quote};

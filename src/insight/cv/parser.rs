@@ -30,7 +30,7 @@ use std::sync::LazyLock;
 pub use doubts::Doubt;
 pub(crate) use employment_classifier::{EmployerMention, TenureClaim};
 use entry_builder::EntryCandidates;
-use greenroom_domain::career::CareerStageKind;
+use greenroom_domain::practice::career::CareerStageKind;
 use layout::CvPage;
 use tagger::{CvModels, CvSegment, PageScores};
 

@@ -13,9 +13,9 @@ pub(crate) mod skills;
 use std::ops::Range;
 
 pub use corrections::MisparsedSpans;
-use greenroom_domain::career::{CareerStageKind, moment};
 use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::limit;
+use greenroom_domain::practice::career::{CareerStageKind, moment};
 pub use job_description::{JobProfile, Requirement, RequirementWeight};
 pub use review::{ReviewedProfile, UnreliableEntries};
 use serde::Serialize;

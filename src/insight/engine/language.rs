@@ -1,7 +1,7 @@
 //! Recognises the answers in other languages that a calibration takes for English: short ones, and
 //! those in a language whose function words it lacks. A calibration's own result never changes.
 
-use greenroom_domain::analysis::{Analysis, Responsiveness, ScoreStatus};
+use greenroom_domain::interviews::analysis::{Analysis, Responsiveness, ScoreStatus};
 use whatlang::Lang;
 
 use super::{AnswerInput, Engine, NOT_ENGLISH, ParsedAnswer};

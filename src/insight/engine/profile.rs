@@ -1,7 +1,7 @@
 //! The engine's entry points for parsing CVs and job descriptions.
 
-use greenroom_domain::analysis::Analysis;
-use greenroom_domain::career::Career;
+use greenroom_domain::interviews::analysis::Analysis;
+use greenroom_domain::practice::career::Career;
 
 use super::{AnswerInput, Engine};
 use crate::consistency::scope;

@@ -104,7 +104,7 @@ fn noise_gets_no_score_but_all_signals() {
         let analysis = analyse(noise);
         assert_eq!(analysis.score, None, "{noise:?}");
         assert!(analysis.insufficient_because.is_some() && analysis.drivers.is_empty());
-        for name in greenroom_domain::analysis::SIGNAL_NAMES {
+        for name in greenroom_domain::interviews::analysis::SIGNAL_NAMES {
             assert!(analysis.signals.contains_key(name), "{name}");
         }
     }

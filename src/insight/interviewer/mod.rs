@@ -13,8 +13,8 @@ mod unlawful_questions;
 mod unlawful_translations;
 mod word_patterns;
 
-use greenroom_domain::analysis::Evidence;
 use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::analysis::Evidence;
 pub use kit_adherence::Adherence;
 pub use question_form::QuestionForm;
 use serde::Serialize;

@@ -7,7 +7,7 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use greenroom_domain::analysis::Evidence;
+use greenroom_domain::interviews::analysis::Evidence;
 use serde::Serialize;
 
 use super::question_form::matches_at;

@@ -5,7 +5,7 @@
 //! thin if only mentioned. A competency is met only if a content check confirmed an answer, because
 //! a well-told story can still be a bad one.
 
-use greenroom_domain::analysis::{AnsweredLabel, Sentence, StarPart};
+use greenroom_domain::interviews::analysis::{AnsweredLabel, Sentence, StarPart};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -235,7 +235,7 @@ fn stems(document: &Document) -> Vec<u32> {
 
 #[cfg(test)]
 mod tests {
-    use greenroom_domain::content_check::{Content, PointStatus, RedFlag, RubricPoint};
+    use greenroom_domain::interviews::content_check::{Content, PointStatus, RedFlag, RubricPoint};
 
     use super::*;
     use crate::AnswerInput;

@@ -10,8 +10,8 @@ pub mod legacy;
 
 use std::collections::BTreeMap;
 
-use greenroom_domain::analysis::Driver;
 use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::analysis::Driver;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

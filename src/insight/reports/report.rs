@@ -16,10 +16,10 @@ mod timeline;
 use std::collections::BTreeMap;
 
 pub use findings::Finding;
-use greenroom_domain::analysis::{
+use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::analysis::{
     Analysis, CalibrationId, Conflict, Driver, Evidence, Quote, ScoreStatus, Signal,
 };
-use greenroom_domain::fixed_point::Milli;
 pub use hide_live_scores::OF_DELIVERY;
 use means::{mean, mean_drivers};
 use serde::{Deserialize, Serialize};
@@ -295,7 +295,7 @@ fn summary(answers: &[AnsweredItem]) -> BTreeMap<String, Option<Milli>> {
     let signals = |name: &str| {
         mean(answers.iter().filter_map(|answer| answer.analysis.signals.get(name)?.value))
     };
-    for name in greenroom_domain::analysis::SIGNAL_NAMES {
+    for name in greenroom_domain::interviews::analysis::SIGNAL_NAMES {
         names.insert(name.to_owned(), signals(name));
     }
     for name in answers.iter().flat_map(|answer| answer.analysis.signals.keys()) {

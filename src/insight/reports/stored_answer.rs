@@ -1,6 +1,6 @@
 //! One stored answer, as reports and coverage read it.
 
-use greenroom_domain::analysis::Analysis;
+use greenroom_domain::interviews::analysis::Analysis;
 
 /// One stored answer.
 #[derive(Clone, Debug)]

@@ -4,7 +4,7 @@
 //! 90%). Precision on real answers is lower (`docs/evaluation.md`), and many gaps go unreported.
 //! The exception is the request to say more after only a few words. A hint never judges the person.
 
-use greenroom_domain::analysis::{Hint, QuestionType, Sentence, StarPart};
+use greenroom_domain::interviews::analysis::{Hint, QuestionType, Sentence, StarPart};
 use greenroom_domain::limit;
 
 use super::model::{Predictions, ScoringModels};

@@ -1,7 +1,7 @@
 //! Anchors: a plain description of each signal's value, and advice for raising it.
 
-use greenroom_domain::analysis::Signal;
 use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::analysis::Signal;
 
 /// A lower bound and the description that applies from it.
 type SignalAnchor = (i64, &'static str);

@@ -17,8 +17,10 @@ use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::ops::Range;
 
 pub(crate) use delivery::fillers;
-use greenroom_domain::analysis::{Evidence, QuestionType, Sentence, Signal, StarPart, TimedWord};
 use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::analysis::{
+    Evidence, QuestionType, Sentence, Signal, StarPart, TimedWord,
+};
 pub(crate) use number_parser::{Amount, AmountUnit, amounts};
 
 pub(crate) use super::connectives::RulesVersion;

@@ -4,8 +4,8 @@
 //! A silence ends a sentence unless the word before it implies more ("the", "and", "um"), because
 //! speakers also pause to find a word. Punctuated text is left unchanged.
 
-use greenroom_domain::analysis::TimedWord;
 use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::analysis::TimedWord;
 
 use super::{Document, Punctuation};
 use crate::text::lexicon::WordClass;

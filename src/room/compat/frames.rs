@@ -2,12 +2,12 @@
 
 use std::time::Instant;
 
-use greenroom_domain::analysis::TimedWord;
 use greenroom_domain::compat::{self, NewerVariant};
 use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::frozen;
 use greenroom_domain::id::{ConnectionId, PersonId, QuestionId};
-use greenroom_domain::pad::PadEdit;
+use greenroom_domain::interviews::analysis::TimedWord;
+use greenroom_domain::interviews::pad::PadEdit;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use serde_json::value::RawValue;
 

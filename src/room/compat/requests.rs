@@ -1,10 +1,10 @@
 //! Turns released requests into released room commands.
 
-use greenroom_domain::analysis::TimedWord;
 use greenroom_domain::compat::{Refusal, RoomCommand};
 use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::id::{PersonId, QuestionId};
-use greenroom_domain::room::{self, Room};
+use greenroom_domain::interviews::analysis::TimedWord;
+use greenroom_domain::interviews::room::{self, Room};
 use greenroom_store::Fault;
 
 use super::frames::ClientRequest;

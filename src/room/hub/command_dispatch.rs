@@ -1,18 +1,18 @@
 //! Passes each applied command on to the open rooms that it affects.
 
-use greenroom_domain::address::Proof;
+use greenroom_domain::accounts::address::Proof;
 use greenroom_domain::command::{
     AccountCommand, Command, CommandOutcome, CvCommand, Envelope, InterviewCommand,
     PositionCommand, PrivacyCommand, SessionCommand, ShareLinkCommand,
 };
-use greenroom_domain::event::EventKind;
+use greenroom_domain::groups::joining::JoiningCommand;
 use greenroom_domain::id::{InterviewId, PersonId, SessionId};
-use greenroom_domain::interview::MemberRole;
-use greenroom_domain::joining::JoiningCommand;
-use greenroom_domain::mail::MailCommand;
-use greenroom_domain::pad::PadCommand;
-use greenroom_domain::practice_privacy::PracticePrivacyCommand;
-use greenroom_domain::room::RoomCommand;
+use greenroom_domain::interviews::event::EventKind;
+use greenroom_domain::interviews::interview::MemberRole;
+use greenroom_domain::interviews::pad::PadCommand;
+use greenroom_domain::interviews::room::RoomCommand;
+use greenroom_domain::operations::mail::MailCommand;
+use greenroom_domain::practice::practice_privacy::PracticePrivacyCommand;
 use greenroom_runtime::telemetry::metrics::ShareLink;
 use greenroom_store::query;
 use greenroom_store::query::pad::StoredEdit;
@@ -112,7 +112,7 @@ impl Hub {
             }
             Command::Account(AccountCommand::SetDirectoryStatus {
                 person,
-                status: greenroom_domain::directory::DirectoryStatus::Left,
+                status: greenroom_domain::accounts::directory::DirectoryStatus::Left,
                 ..
             }) => self.end_person(*person, None),
             Command::Cv(CvCommand::SetContext { person, context }) => {

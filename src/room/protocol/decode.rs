@@ -1,12 +1,11 @@
 //! Parses client frames. Unknown fields are refused.
 
-use greenroom_domain::analysis::TimedWord;
 use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::id::QuestionId;
-use greenroom_domain::limit;
+use greenroom_domain::interviews::analysis::TimedWord;
 use greenroom_domain::refusal::{FieldError, Refusal, RefusalCode};
-use greenroom_domain::text_validation;
+use greenroom_domain::{limit, text_validation};
 use serde::Deserialize;
 use serde::de::{DeserializeOwned, IgnoredAny};
 use serde_json::Value;

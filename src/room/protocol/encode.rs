@@ -1,9 +1,9 @@
 //! Serialises server frames.
 
-use greenroom_domain::analysis::TimedWord;
 use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::id::{ConnectionId, PersonId, QuestionId};
-use greenroom_domain::interview::MemberRole;
+use greenroom_domain::interviews::analysis::TimedWord;
+use greenroom_domain::interviews::interview::MemberRole;
 use greenroom_domain::limit;
 use greenroom_domain::refusal::Refusal;
 use greenroom_insight::coach::LiveHint;

@@ -1,7 +1,7 @@
 //! The fields of a client's frames for the code pad.
 
 use greenroom_domain::id::QuestionId;
-use greenroom_domain::pad::{PadEdit, TextChange};
+use greenroom_domain::interviews::pad::{PadEdit, TextChange};
 use greenroom_domain::refusal::FieldError;
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};

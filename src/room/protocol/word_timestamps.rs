@@ -1,11 +1,10 @@
 //! Validates the word timestamps and the duration that come with an answer.
 
-use greenroom_domain::analysis::TimedWord;
 use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::fixed_point::Milli;
-use greenroom_domain::limit;
+use greenroom_domain::interviews::analysis::TimedWord;
 use greenroom_domain::refusal::FieldError;
-use greenroom_domain::text_validation;
+use greenroom_domain::{limit, text_validation};
 
 /// Validates the number and range of word timings.
 pub fn check_words(words: Option<Vec<TimedWord>>) -> Result<Option<Vec<TimedWord>>, FieldError> {

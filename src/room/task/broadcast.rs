@@ -3,15 +3,15 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use greenroom_domain::event::{Event, EventKind};
 use greenroom_domain::id::{ConnectionId, PersonId};
-use greenroom_domain::interview::InterviewKind;
+use greenroom_domain::interviews::event::{Event, EventKind};
+use greenroom_domain::interviews::interview::InterviewKind;
+use greenroom_domain::interviews::room;
+use greenroom_domain::limit;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
-use greenroom_domain::{limit, room};
 use greenroom_runtime::pool::Requester;
-use greenroom_store::Fault;
-use greenroom_store::query;
 use greenroom_store::query::event::StoredEvent;
+use greenroom_store::{Fault, query};
 use tokio::time::Instant;
 
 use super::{RoomLoop, speech};

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use greenroom_domain::interview::InterviewState;
+use greenroom_domain::interviews::interview::InterviewState;
 use greenroom_domain::limit;
 use tokio::time::Instant;
 

@@ -3,10 +3,10 @@
 use std::sync::Arc;
 
 use greenroom_domain::id::{ConnectionId, PersonId, QuestionId};
-use greenroom_domain::interview::{InterviewKind, InterviewState};
+use greenroom_domain::interviews::interview::{InterviewKind, InterviewState};
+use greenroom_domain::interviews::room_rules::declined;
 use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
 use greenroom_domain::refusal::{Refusal, RefusalCode};
-use greenroom_domain::room_rules::declined;
 use greenroom_insight::{Engine, StopSignal};
 use greenroom_store::{Fault, query};
 use serde_json::value::RawValue;

@@ -5,10 +5,10 @@ use greenroom_domain::command::{
     Command, CommandOutcome, ENVELOPE_VERSION, Envelope, IdempotencyKey,
 };
 use greenroom_domain::id::{ConnectionId, PersonId, QuestionId};
+use greenroom_domain::interviews::room::RoomCommand;
+use greenroom_domain::interviews::room_rules::{acting_as, events_of};
 use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
 use greenroom_domain::refusal::{Refusal, RefusalCode};
-use greenroom_domain::room::RoomCommand;
-use greenroom_domain::room_rules::{acting_as, events_of};
 use greenroom_domain::time::Time;
 use greenroom_store::{query, schema};
 use serde_json::json;

@@ -1,10 +1,10 @@
 //! Decides who may stream audio in a room, and shows their interim transcription to the others.
 
 use greenroom_domain::id::{ConnectionId, PersonId, QuestionId};
-use greenroom_domain::interview::InterviewKind;
+use greenroom_domain::interviews::interview::InterviewKind;
+use greenroom_domain::interviews::room::RoomCommand;
+use greenroom_domain::interviews::room_rules::{declined, events_of};
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::room::RoomCommand;
-use greenroom_domain::room_rules::{declined, events_of};
 use tokio::sync::oneshot;
 
 use super::RoomLoop;

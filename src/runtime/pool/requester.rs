@@ -4,8 +4,8 @@
 use std::net::{IpAddr, Ipv6Addr};
 
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::interview::InterviewKind;
-use greenroom_domain::room::Room;
+use greenroom_domain::interviews::interview::InterviewKind;
+use greenroom_domain::interviews::room::Room;
 
 tokio::task_local! {
     static REQUESTER: Requester;

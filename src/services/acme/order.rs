@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 
 use greenroom_clients::acme::{AcmeAccount, AcmeError, Issuance, ServerCertificate};
 use greenroom_cluster::LeaderLocation;
-use greenroom_domain::acme::{
+use greenroom_domain::operations::acme::{
     AcmeCertificate, AcmeCommand, AcmeRequest, AcmeState, KeyText, PendingOrder,
 };
 use greenroom_store::query;

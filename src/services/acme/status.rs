@@ -1,6 +1,6 @@
 //! What admins are told about the certificate. It contains no keys.
 
-use greenroom_domain::acme::{AcmeState, FailureCause};
+use greenroom_domain::operations::acme::{AcmeState, FailureCause};
 use greenroom_domain::time::Time;
 use greenroom_store::Fault;
 

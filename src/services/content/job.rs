@@ -1,12 +1,12 @@
 //! One answer's check: reading its input, running a stage on this node, and storing the result.
 
-use greenroom_domain::analysis::Analysis;
-use greenroom_domain::coaching::CoachingCommand;
 use greenroom_domain::command::{CommandOutcome, ContentCheck, Envelope};
-use greenroom_domain::content_check::Content;
-use greenroom_domain::content_detail::ContentDetail;
 use greenroom_domain::id::{AnswerId, InterviewId};
-use greenroom_domain::interview::InterviewKind;
+use greenroom_domain::interviews::analysis::Analysis;
+use greenroom_domain::interviews::content_check::Content;
+use greenroom_domain::interviews::content_detail::ContentDetail;
+use greenroom_domain::interviews::interview::InterviewKind;
+use greenroom_domain::practice::coaching::CoachingCommand;
 use greenroom_domain::refusal::RefusalCode;
 use greenroom_domain::schema_version::{COACHING, IDENTITY};
 use greenroom_feedback::{CheckStage, Checked, ContentModels, PausedCheck, Verdict, check_stage};

@@ -6,8 +6,10 @@
 //! the grader is no evidence for a point.
 
 use greenroom_clients::llm::{LlmClient, LlmPrompt, ReplySchema, object_in};
-use greenroom_domain::content_check::{CheckMethod, Content, PointStatus, RedFlag, RubricPoint};
 use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::content_check::{
+    CheckMethod, Content, PointStatus, RedFlag, RubricPoint,
+};
 use greenroom_domain::limit;
 use greenroom_insight::AnswerInput;
 use greenroom_insight::coach::rephrasing_check::{is_plain, place_of};

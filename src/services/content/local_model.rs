@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 
 use greenroom_config::models::{ModelKind, Stamp};
 use greenroom_domain::id::PersonId;
-use greenroom_domain::kit::KitQuestion;
+use greenroom_domain::interviews::kit::KitQuestion;
 use greenroom_feedback::{ContentModels, nearest_questions};
 use greenroom_inference::entailment::ModelError;
 use greenroom_inference::models::content::{self, InstalledContentModel};

@@ -1,6 +1,6 @@
 //! The organisation as the sender of emails. No part of an email can be rendered without it.
 
-use greenroom_domain::intake::LegalDetails;
+use greenroom_domain::hiring::intake::LegalDetails;
 use greenroom_domain::language::Language;
 use greenroom_export::{message, messages};
 use greenroom_store::Fault;

@@ -5,7 +5,7 @@
 
 use greenroom_domain::id::PositionId;
 use greenroom_domain::language::Language;
-use greenroom_domain::mail::{EmailTemplate, TemplateText};
+use greenroom_domain::operations::mail::{EmailTemplate, TemplateText};
 use greenroom_export::messages::default_template;
 use greenroom_store::Fault;
 use greenroom_store::query::{self, Connection};

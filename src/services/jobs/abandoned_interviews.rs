@@ -9,12 +9,11 @@ use std::time::Duration;
 use greenroom_cluster::{LeaderLocation, Replica};
 use greenroom_config::settings::Settings;
 use greenroom_domain::command::{Command, CommandOutcome, Envelope};
+use greenroom_domain::interviews::room::RoomCommand;
 use greenroom_domain::refusal::RefusalCode;
-use greenroom_domain::room::RoomCommand;
 use greenroom_domain::{limit, schema_version};
-use greenroom_store::Fault;
-use greenroom_store::query;
 use greenroom_store::query::interview::AbandonedInterview;
+use greenroom_store::{Fault, query};
 
 /// The timeouts after which an interview counts as abandoned.
 #[derive(Clone, Copy, Debug)]

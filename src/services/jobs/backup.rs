@@ -15,8 +15,9 @@ use std::time::{Duration, Instant};
 
 use greenroom_cluster::Replica;
 use greenroom_config::settings::Settings;
+use greenroom_domain::limit;
+use greenroom_domain::operations::backup_retention;
 use greenroom_domain::time::Time;
-use greenroom_domain::{backup_retention, limit};
 use greenroom_runtime::telemetry::metrics::{BackupResult, Metrics};
 use greenroom_store::backup::directory::{BackupDir, BackupFile, BackupRetention};
 use greenroom_store::backup::{self, BackupError, PendingBackup};

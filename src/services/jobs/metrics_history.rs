@@ -10,7 +10,7 @@ use std::time::{Duration, Instant};
 use greenroom_cluster::{LeaderLocation, Replica};
 use greenroom_domain::command::{ClusterCommand, Envelope};
 use greenroom_domain::limit::admin::MINUTE_MS;
-use greenroom_domain::metrics_sample::{MinuteMetrics, beginning};
+use greenroom_domain::operations::metrics_sample::{MinuteMetrics, beginning};
 use greenroom_domain::time::Time;
 use greenroom_runtime::telemetry::metrics::{Metrics, TrafficTotals};
 use greenroom_runtime::telemetry::process;

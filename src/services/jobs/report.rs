@@ -12,12 +12,12 @@ use std::time::Duration;
 use greenroom_cluster::{LeaderLocation, Replica, Unavailable};
 use greenroom_domain::command::{Command, CommandOutcome, ContentCheck, Envelope};
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::interview::{InterviewKind, InterviewState, Question};
-use greenroom_domain::job_ad::JobPractice;
-use greenroom_domain::kit::Kit;
+use greenroom_domain::interviews::interview::{InterviewKind, InterviewState, Question};
+use greenroom_domain::interviews::kit::Kit;
+use greenroom_domain::interviews::room::{Room, RoomCommand};
 use greenroom_domain::limit;
+use greenroom_domain::practice::job_ad::JobPractice;
 use greenroom_domain::refusal::RefusalCode;
-use greenroom_domain::room::{Room, RoomCommand};
 use greenroom_insight::reports::competency_coverage::CoverageTarget;
 use greenroom_insight::reports::report::{AnsweredItem, QuestionText, Report, ReportInput};
 use greenroom_insight::{Engine, StopSignal};
@@ -25,10 +25,9 @@ use greenroom_room::analysis_pool::AnalysisPool;
 use greenroom_room::attempts::QuestionAttempts;
 use greenroom_room::calibrations::Calibrations;
 use greenroom_runtime::pool::Requester;
-use greenroom_store::Fault;
-use greenroom_store::query;
 use greenroom_store::query::coaching::Dismissals;
 use greenroom_store::query::interview::StoredAnswer;
+use greenroom_store::{Fault, query};
 use tokio::sync::mpsc;
 
 /// Notifies the job that an interview has finished.

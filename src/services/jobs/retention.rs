@@ -7,8 +7,9 @@ use std::time::Duration;
 
 use greenroom_cluster::{LeaderLocation, Replica, fresh};
 use greenroom_domain::command::{CommandOutcome, Envelope, PrivacyCommand};
+use greenroom_domain::limit;
+use greenroom_domain::operations::privacy;
 use greenroom_domain::time::Time;
-use greenroom_domain::{limit, privacy};
 use greenroom_store::query::privacy::RetentionDue;
 use greenroom_store::{Fault, query};
 

@@ -1,8 +1,8 @@
 //! Renders the email that asks a candidate to choose a time.
 
-use greenroom_domain::appointment::format::{InterviewFormat, RoundFormat};
-use greenroom_domain::appointment::is_link;
-use greenroom_domain::mail::EmailTemplate;
+use greenroom_domain::hiring::appointment::format::{InterviewFormat, RoundFormat};
+use greenroom_domain::hiring::appointment::is_link;
+use greenroom_domain::operations::mail::EmailTemplate;
 use greenroom_export::message;
 use greenroom_store::Fault;
 use greenroom_store::query::{self, Connection};

@@ -2,7 +2,7 @@
 //! an interviewer who has yet to rate them.
 
 use greenroom_domain::command::{Command, CommandOutcome, Envelope};
-use greenroom_domain::room::RoomCommand;
+use greenroom_domain::interviews::room::RoomCommand;
 use greenroom_store::Fault;
 use greenroom_store::query::application_history::{DueCancellation, due_cancellations};
 

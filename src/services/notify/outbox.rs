@@ -16,12 +16,11 @@ use greenroom_clients::notifications::{
 use greenroom_cluster::LeaderLocation;
 use greenroom_domain::command::{CommandOutcome, Envelope, OutboxCommand};
 use greenroom_domain::limit;
-use greenroom_domain::mail::lifecycle::Attempt;
-use greenroom_domain::mail::{DeliveryCommand, URGENT_EVENTS};
+use greenroom_domain::operations::mail::lifecycle::Attempt;
+use greenroom_domain::operations::mail::{DeliveryCommand, URGENT_EVENTS};
 use greenroom_domain::time::Time;
-use greenroom_store::Fault;
-use greenroom_store::query;
 use greenroom_store::query::appointment::StoredDelivery;
+use greenroom_store::{Fault, query};
 
 use super::unsent::Unsent;
 use crate::app::{App, SharedApp};

@@ -19,7 +19,7 @@ use greenroom_clients::notifications::FailureCause;
 use greenroom_cluster::fresh;
 use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::limit;
-use greenroom_domain::mail::DeliveryCommand;
+use greenroom_domain::operations::mail::DeliveryCommand;
 use greenroom_domain::schema_version::DELETION_DATES;
 use greenroom_store::Fault;
 use greenroom_store::query::mail::sealed;

@@ -10,16 +10,16 @@ mod wording;
 
 use std::collections::BTreeMap;
 
-use greenroom_domain::appointment::format::InterviewFormat;
-use greenroom_domain::appointment::invitation::{EmailKind, Invitation};
-use greenroom_domain::appointment::is_link;
+use greenroom_domain::accounts::person::{Person, Role};
 use greenroom_domain::command::Delivery;
+use greenroom_domain::hiring::appointment::format::InterviewFormat;
+use greenroom_domain::hiring::appointment::invitation::{EmailKind, Invitation};
+use greenroom_domain::hiring::appointment::is_link;
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::interview::{InterviewKind, InterviewState, MemberRole};
+use greenroom_domain::interviews::interview::{InterviewKind, InterviewState, MemberRole};
+use greenroom_domain::interviews::room::Room;
 use greenroom_domain::language::Language;
-use greenroom_domain::mail::{EmailTemplate, TemplateText};
-use greenroom_domain::person::{Person, Role};
-use greenroom_domain::room::Room;
+use greenroom_domain::operations::mail::{EmailTemplate, TemplateText};
 use greenroom_domain::time::Time;
 use greenroom_export::icalendar::{self, CalendarInvite};
 use greenroom_store::Fault;

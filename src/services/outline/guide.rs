@@ -1,9 +1,9 @@
 //! The guide of an interview: the questions from its kit, or those given at its creation.
 
 use greenroom_domain::id::QuestionId;
-use greenroom_domain::interview::Question;
-use greenroom_domain::kit::KitQuestion;
-use greenroom_domain::room::Room;
+use greenroom_domain::interviews::interview::Question;
+use greenroom_domain::interviews::kit::KitQuestion;
+use greenroom_domain::interviews::room::Room;
 use greenroom_outline::GuideQuestion;
 use greenroom_store::Fault;
 use greenroom_store::query::{self, Connection};

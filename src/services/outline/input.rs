@@ -1,9 +1,9 @@
 //! Everything that an outline is made from, with the lines in the form that the matcher reads.
 
 use greenroom_domain::id::InterviewId;
-use greenroom_domain::outline::OutlineCorrection;
-use greenroom_domain::privacy::ERASED_TEXT;
-use greenroom_domain::room::Room;
+use greenroom_domain::interviews::outline::OutlineCorrection;
+use greenroom_domain::interviews::room::Room;
+use greenroom_domain::operations::privacy::ERASED_TEXT;
 use greenroom_domain::time::Time;
 use greenroom_inference::speech::marks::DOUBT_MARK;
 use greenroom_outline::{Exchange, GuideQuestion, Line};

@@ -2,9 +2,9 @@
 //!
 //! **Invariant:** the result is only places in the transcript, and it is never stored.
 
-use greenroom_domain::content_check::Rubric;
-use greenroom_domain::content_detail::AnswerSpan;
 use greenroom_domain::id::PersonId;
+use greenroom_domain::interviews::content_check::Rubric;
+use greenroom_domain::interviews::content_detail::AnswerSpan;
 use greenroom_feedback::{ContentModels, PointPlace, locate_points};
 use greenroom_insight::AnswerInput;
 use greenroom_runtime::pool::{Requester, RequesterId};

@@ -4,7 +4,7 @@ use std::collections::HashMap;
 use std::ops::Range;
 
 use greenroom_domain::id::QuestionId;
-use greenroom_domain::outline::SectionTopic;
+use greenroom_domain::interviews::outline::SectionTopic;
 use greenroom_outline::{Exchange, Topic, interviewer_words, likeliest};
 use serde::Serialize;
 use utoipa::ToSchema;

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use greenroom_domain::event::AudioSpan;
 use greenroom_domain::id::{PersonId, QuestionId};
-use greenroom_domain::interview::MemberRole;
+use greenroom_domain::interviews::event::AudioSpan;
+use greenroom_domain::interviews::interview::MemberRole;
+use greenroom_domain::interviews::room::Room;
+use greenroom_domain::interviews::speakers::SpeakerAttribution;
 use greenroom_domain::limit;
-use greenroom_domain::privacy::ERASED_TEXT;
-use greenroom_domain::room::Room;
-use greenroom_domain::speakers::SpeakerAttribution;
+use greenroom_domain::operations::privacy::ERASED_TEXT;
 use greenroom_domain::time::Time;
 use greenroom_store::Fault;
 use greenroom_store::query::event::StoredEvent;

@@ -12,8 +12,8 @@ use std::time::{Duration, Instant};
 use greenroom_cluster::LeaderLocation;
 use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::id::InterviewId;
-use greenroom_domain::interview::InterviewKind;
-use greenroom_domain::outline::{EXCHANGES_BYTES_MAX, OutlineCommand};
+use greenroom_domain::interviews::interview::InterviewKind;
+use greenroom_domain::interviews::outline::{EXCHANGES_BYTES_MAX, OutlineCommand};
 use greenroom_store::{Fault, query};
 
 use super::encoder::{self, CachingEncoder};

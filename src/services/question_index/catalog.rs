@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 use std::sync::{Arc, LazyLock};
 
-use greenroom_domain::kit::code::KitCode;
-use greenroom_domain::kit::essential::EssentialPoints;
-use greenroom_domain::kit::{Kit, KitQuestion};
-use greenroom_domain::person::Role;
+use greenroom_domain::accounts::person::Role;
+use greenroom_domain::interviews::kit::code::KitCode;
+use greenroom_domain::interviews::kit::essential::EssentialPoints;
+use greenroom_domain::interviews::kit::{Kit, KitQuestion};
 use greenroom_domain::search::fold;
 use greenroom_formats::kits::{built_in_code, for_practice};
 use greenroom_insight::coach::practice_plan::COMMON_KIT;

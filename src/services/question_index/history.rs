@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use greenroom_domain::id::{AnswerId, InterviewId, JobAdId, QuestionId, QuestionKey};
-use greenroom_domain::questions::daily_plan::{INTERVALS, Outcome};
+use greenroom_domain::practice::questions::daily_plan::{INTERVALS, Outcome};
 use greenroom_domain::search::fold;
 use greenroom_domain::time::Time;
 use greenroom_feedback::Band;

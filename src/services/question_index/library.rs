@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 
 use greenroom_domain::id::{JobAdId, QuestionKey};
-use greenroom_domain::job_ad::JobQuestion;
-use greenroom_domain::questions::{JobPlan, KeptAnswer, SavedKind, SavedQuestion};
+use greenroom_domain::practice::job_ad::JobQuestion;
+use greenroom_domain::practice::questions::{JobPlan, KeptAnswer, SavedKind, SavedQuestion};
 use greenroom_domain::search::{fold, spellings};
 
 use super::PersonIndex;

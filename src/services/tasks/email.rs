@@ -3,11 +3,11 @@
 //! **Invariant:** it has nothing that a candidate wrote or requested, which may concern their
 //! health. A mailbox is outside erasure and retention.
 
+use greenroom_domain::accounts::person::Role;
+use greenroom_domain::hiring::tasks::AlertKind;
 use greenroom_domain::id::PersonId;
 use greenroom_domain::language::Language;
 use greenroom_domain::operations::SYSTEM_ALERT_PREFIX;
-use greenroom_domain::person::Role;
-use greenroom_domain::tasks::AlertKind;
 use greenroom_export::{message, messages};
 use greenroom_store::Fault;
 use greenroom_store::query::tasks::alerts;
@@ -69,9 +69,12 @@ fn with_staffing_details(
         let name = query::person::by_id(db, candidate)?.map(|one| one.display_name);
         content = content.detail(message!(language, "email-candidate"), name.unwrap_or_default());
     }
-    let zone =
-        query::mail::zones::of(db, reader, greenroom_domain::interview::MemberRole::Interviewer)?
-            .unwrap_or(appointment.time_zone);
+    let zone = query::mail::zones::of(
+        db,
+        reader,
+        greenroom_domain::interviews::interview::MemberRole::Interviewer,
+    )?
+    .unwrap_or(appointment.time_zone);
     let when = messages::time_in_zone(language, appointment.starts_at, &zone);
     Ok(content.detail(message!(language, "email-when"), when))
 }

@@ -19,7 +19,7 @@ use std::time::{Duration, Instant};
 
 use audio_stream::AudioStream;
 use bytes::Bytes;
-use greenroom_domain::interview::InterviewKind;
+use greenroom_domain::interviews::interview::InterviewKind;
 use greenroom_domain::limit;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_domain::schema_version::{SPEECH, too_low};
@@ -36,8 +36,7 @@ use tokio::sync::{Semaphore, mpsc};
 use tokio::task::JoinHandle;
 
 use crate::app::SharedApp;
-use crate::transcription;
-use crate::transcription::speaker_terms;
+use crate::transcription::{self, speaker_terms};
 
 /// The speech input state of one connection.
 pub struct SocketSpeech {

@@ -1,8 +1,8 @@
 //! Collects the terms that a speaker is likely to use, as a prompt for the speech model.
 
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::interview::{InterviewKind, MemberRole};
-use greenroom_domain::room::Room;
+use greenroom_domain::interviews::interview::{InterviewKind, MemberRole};
+use greenroom_domain::interviews::room::Room;
 use greenroom_inference::speech::terms;
 use greenroom_store::{Fault, query};
 

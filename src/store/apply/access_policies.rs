@@ -1,10 +1,10 @@
 //! Stores rate limit policies, and provisions accounts for external identities.
 
+use greenroom_domain::accounts::person::{Person, Role};
+use greenroom_domain::accounts::sign_in_method::rank;
 use greenroom_domain::command::{CommandOutcome, Envelope, ExternalSubject, NewPerson};
-use greenroom_domain::person::{Person, Role};
-use greenroom_domain::rate_policy::{self, RateRule};
+use greenroom_domain::operations::rate_policy::{self, RateRule};
 use greenroom_domain::schema_version::IDENTITY;
-use greenroom_domain::sign_in_method::rank;
 use rusqlite::{Connection, params};
 
 use super::super::query;
@@ -128,7 +128,7 @@ pub(super) fn change_role(
 mod tests {
     use greenroom_domain::command::{AccountCommand, ClusterCommand, Command};
     use greenroom_domain::id::PersonId;
-    use greenroom_domain::rate_policy::{RateClass, RateTier};
+    use greenroom_domain::operations::rate_policy::{RateClass, RateTier};
     use greenroom_domain::text_validation::Email;
     use greenroom_domain::time::Time;
     use uuid::Uuid;

@@ -1,7 +1,7 @@
 //! Stores the state of the ACME certificate.
 
-use greenroom_domain::acme::{AcmeCommand, AcmeState};
 use greenroom_domain::command::{CommandOutcome, Envelope};
+use greenroom_domain::operations::acme::{AcmeCommand, AcmeState};
 use rusqlite::Connection;
 
 use super::ApplyResult;

@@ -1,9 +1,9 @@
 //! The one step that proves an email address. `auth/DESIGN.md` has the rules.
 
-use greenroom_domain::address::Proof;
+use greenroom_domain::accounts::address::Proof;
+use greenroom_domain::accounts::person::Person;
 use greenroom_domain::command::Envelope;
 use greenroom_domain::id::PersonId;
-use greenroom_domain::person::Person;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::IDENTITY;
 use greenroom_domain::text_validation::Email;

@@ -5,12 +5,12 @@
 
 use std::fmt::Display;
 
-use greenroom_domain::event::{Event, EventKind};
+use greenroom_domain::hiring::tasks::AlertKind;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
-use greenroom_domain::interview::InterviewKind;
-use greenroom_domain::room::Room;
+use greenroom_domain::interviews::event::{Event, EventKind};
+use greenroom_domain::interviews::interview::InterviewKind;
+use greenroom_domain::interviews::room::Room;
 use greenroom_domain::schema_version::PLAN_CHANGES;
-use greenroom_domain::tasks::AlertKind;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, Params, params};
 

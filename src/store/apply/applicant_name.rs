@@ -1,7 +1,7 @@
 //! Keeps the name on a person's applications apart from the name under which they practise.
 
+use greenroom_domain::accounts::person::{Person, Role};
 use greenroom_domain::id::PersonId;
-use greenroom_domain::person::{Person, Role};
 use rusqlite::{Connection, params};
 
 use super::{ApplyResult, people};

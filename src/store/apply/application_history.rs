@@ -2,11 +2,11 @@
 //!
 //! **Invariant:** only erasure and retention delete history.
 
-use greenroom_domain::application::{ApplicationEventKind, HISTORY_MAX, not_a_decider};
 use greenroom_domain::command::Envelope;
+use greenroom_domain::hiring::application::{ApplicationEventKind, HISTORY_MAX, not_a_decider};
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
-use greenroom_domain::interview::MemberRole;
-use greenroom_domain::room::{Room, RoomCommand};
+use greenroom_domain::interviews::interview::MemberRole;
+use greenroom_domain::interviews::room::{Room, RoomCommand};
 use rusqlite::{Connection, params};
 
 use super::ApplyResult;

@@ -1,14 +1,14 @@
 //! Stores the default retention period of applications, and the period that each candidate was
 //! told.
 
-use greenroom_domain::application_lifecycle::ApplicationChange;
-use greenroom_domain::application_retention::{check, deletion_date};
 use greenroom_domain::command::{CommandOutcome, Envelope};
+use greenroom_domain::hiring::application_lifecycle::ApplicationChange;
+use greenroom_domain::hiring::application_retention::{check, deletion_date};
+use greenroom_domain::hiring::intake::CandidateWithCv;
+use greenroom_domain::hiring::pipeline::CandidateStatus::{OfferDeclined, Rejected, Withdrawn};
+use greenroom_domain::hiring::position::Position;
 use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::intake::CandidateWithCv;
-use greenroom_domain::pipeline::CandidateStatus::{OfferDeclined, Rejected, Withdrawn};
-use greenroom_domain::position::Position;
-use greenroom_domain::privacy::{RetentionKind, RetentionRule};
+use greenroom_domain::operations::privacy::{RetentionKind, RetentionRule};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 

@@ -1,16 +1,15 @@
 //! Runs the state machine of an application: loads its state and carries out the effects.
 
-use greenroom_domain::application_lifecycle::{
+use greenroom_domain::command::Envelope;
+use greenroom_domain::hiring::application_lifecycle::{
     ApplicationChange, ApplicationEffect, ApplicationState, Author,
 };
-use greenroom_domain::command::Envelope;
+use greenroom_domain::hiring::pipeline::CandidateStatus;
+use greenroom_domain::hiring::tasks::AlertKind;
 use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::pipeline::CandidateStatus;
-use greenroom_domain::tasks::AlertKind;
 use rusqlite::{Connection, params};
 
-use super::booking_links;
-use super::{ApplyResult, alerts, application_history, erase, pipeline_index};
+use super::{ApplyResult, alerts, application_history, booking_links, erase, pipeline_index};
 use crate::audit;
 use crate::query::application_history::owes_scorecard;
 use crate::query::booking::LinkScope;

@@ -1,7 +1,7 @@
 //! Applies the commands on applications and on who has access to them.
 
-use greenroom_domain::application::PositionAccess;
 use greenroom_domain::command::{ApplicationCommand, CommandOutcome, Envelope};
+use greenroom_domain::hiring::application::PositionAccess;
 use greenroom_domain::id::PositionId;
 use rusqlite::{Connection, params};
 

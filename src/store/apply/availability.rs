@@ -1,13 +1,13 @@
 //! Stores interviewers' hours, calendar addresses and busy times, and the days off.
 
-use greenroom_domain::availability::{
-    Availability, AvailabilityCommand, DAYS_OFF_MAX, DayOff, Period,
-};
 use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::error_key::ErrorKey;
+use greenroom_domain::hiring::availability::{
+    Availability, AvailabilityCommand, DAYS_OFF_MAX, DayOff, Period,
+};
+use greenroom_domain::hiring::tasks::AlertKind;
 use greenroom_domain::id::PersonId;
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::tasks::AlertKind;
 use greenroom_domain::time::Day;
 use rusqlite::{Connection, params};
 

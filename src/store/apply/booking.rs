@@ -2,15 +2,15 @@
 
 mod reserve;
 
-use greenroom_domain::application_lifecycle::ApplicationChange;
-use greenroom_domain::booking::BookingCommand;
-use greenroom_domain::booking::lifecycle::{CandidateAction, Sending};
 use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::error_key::ErrorKey;
+use greenroom_domain::hiring::application_lifecycle::ApplicationChange;
+use greenroom_domain::hiring::booking::BookingCommand;
+use greenroom_domain::hiring::booking::lifecycle::{CandidateAction, Sending};
+use greenroom_domain::hiring::pipeline::CandidateStatus;
 use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::pipeline::CandidateStatus;
+use greenroom_domain::interviews::room::RoomCommand;
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::room::RoomCommand;
 use rusqlite::{Connection, params};
 
 use super::{Applied, ApplyResult, RoomCache, application_state, booking_links, rooms, tasks};

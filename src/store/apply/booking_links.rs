@@ -1,12 +1,12 @@
 //! Runs the state machine of a booking: saves the new state and carries out the effects.
 
-use greenroom_domain::booking::LINK_EMAIL;
-use greenroom_domain::booking::lifecycle::{
+use greenroom_domain::hiring::booking::LINK_EMAIL;
+use greenroom_domain::hiring::booking::lifecycle::{
     Booking, BookingEffect, BookingEvent, CandidateAction, Sending,
 };
+use greenroom_domain::hiring::tasks::AlertKind;
 use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::mail::QueuedEmail;
-use greenroom_domain::tasks::AlertKind;
+use greenroom_domain::operations::mail::QueuedEmail;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 

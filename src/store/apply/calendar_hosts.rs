@@ -1,8 +1,8 @@
 //! Stores the calendar hosts that admins allow.
 
-use greenroom_domain::availability::CALENDAR_HOSTS_MAX;
 use greenroom_domain::command::Envelope;
 use greenroom_domain::error_key::ErrorKey;
+use greenroom_domain::hiring::availability::CALENDAR_HOSTS_MAX;
 use greenroom_domain::refusal::Refusal;
 use rusqlite::Connection;
 

@@ -5,15 +5,15 @@
 
 mod comments;
 
-use greenroom_domain::application::{ProfileScope, held};
-use greenroom_domain::candidate_profile::{
+use greenroom_domain::command::{CommandOutcome, Envelope, ProfileCommand};
+use greenroom_domain::file::NewFile;
+use greenroom_domain::hiring::application::{ProfileScope, held};
+use greenroom_domain::hiring::candidate_profile::{
     CHANGES_MAX, CandidateDetails, ProfileChange, not_correctable,
 };
-use greenroom_domain::command::{CommandOutcome, Envelope, ProfileCommand};
-use greenroom_domain::document::DocumentOwner;
-use greenroom_domain::file::NewFile;
+use greenroom_domain::hiring::document::DocumentOwner;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
-use greenroom_domain::privacy::DeletionCounts;
+use greenroom_domain::operations::privacy::DeletionCounts;
 use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, params, params_from_iter};
 

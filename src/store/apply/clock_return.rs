@@ -6,8 +6,8 @@
 //!
 //! **Invariant:** every later gap counts as a step, so a time can end up late, but not early.
 
+use greenroom_domain::accounts::person::BY_INTERVIEW;
 use greenroom_domain::limit::{CLOCK_HEARTBEAT_MS, CLOCK_LEAP_MS};
-use greenroom_domain::person::BY_INTERVIEW;
 use greenroom_domain::schema_version::DELETION_DATES;
 use greenroom_domain::time::Time;
 use rusqlite::Connection;

@@ -1,9 +1,9 @@
 //! Rewinds stored timestamps after a clock ran ahead, as `tables` declares. Otherwise sessions,
 //! links and personal data would last too long, and emails would wait for the wrong date.
 
+use greenroom_domain::accounts::person::BY_INTERVIEW;
 use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::limit;
-use greenroom_domain::person::BY_INTERVIEW;
 use greenroom_domain::schema_version::DELETION_DATES;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
@@ -137,11 +137,11 @@ pub(super) fn mark_pipelines(db: &Connection, to: Time) -> Result<(), Fault> {
 
 #[cfg(test)]
 mod tests {
+    use greenroom_domain::accounts::person::Role;
     use greenroom_domain::command::{
         AccountCommand, ClockRewind, ClusterCommand, Command, NewPerson,
     };
     use greenroom_domain::id::PersonId;
-    use greenroom_domain::person::Role;
     use greenroom_domain::text_validation::Email;
 
     use super::*;

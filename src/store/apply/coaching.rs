@@ -1,9 +1,9 @@
 //! Applies the commands that complete or correct the feedback on a practice.
 
-use greenroom_domain::analysis::Analysis;
-use greenroom_domain::coaching::{ChosenRubric, CoachingCommand};
 use greenroom_domain::command::{CommandOutcome, ContentCheck, Envelope};
 use greenroom_domain::id::{AnswerId, InterviewId, QuestionId};
+use greenroom_domain::interviews::analysis::Analysis;
+use greenroom_domain::practice::coaching::{ChosenRubric, CoachingCommand};
 use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, params};
 

@@ -1,8 +1,8 @@
 //! The queue of answers that wait for a content check, and the results.
 
-use greenroom_domain::analysis::Analysis;
 use greenroom_domain::command::{CommandOutcome, ContentCheck};
 use greenroom_domain::id::{AnswerId, InterviewId};
+use greenroom_domain::interviews::analysis::Analysis;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::QUESTIONS;
 use greenroom_domain::time::Time;

@@ -1,8 +1,8 @@
 //! Applies changes of passwords, second factors and calendar feeds.
 
+use greenroom_domain::accounts::person::Session;
 use greenroom_domain::command::{CommandOutcome, Envelope, SecondFactor};
 use greenroom_domain::id::{PersonId, SessionId};
-use greenroom_domain::person::Session;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use rusqlite::{Connection, params};
 

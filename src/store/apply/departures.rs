@@ -3,11 +3,11 @@
 
 use std::collections::BTreeSet;
 
+use greenroom_domain::accounts::person::Person;
+use greenroom_domain::hiring::tasks::AlertKind;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
-use greenroom_domain::interview::MemberRole;
-use greenroom_domain::person::Person;
-use greenroom_domain::room::Room;
-use greenroom_domain::tasks::AlertKind;
+use greenroom_domain::interviews::interview::MemberRole;
+use greenroom_domain::interviews::room::Room;
 use greenroom_domain::time::Time;
 use rusqlite::Connection;
 

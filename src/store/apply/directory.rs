@@ -2,8 +2,8 @@
 //!
 //! **Invariant:** a return never enables an account that an admin disabled.
 
+use greenroom_domain::accounts::directory::{DirectoryStatus, ISSUER};
 use greenroom_domain::command::{CommandOutcome, Envelope};
-use greenroom_domain::directory::{DirectoryStatus, ISSUER};
 use greenroom_domain::id::PersonId;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::IDENTITY;

@@ -3,13 +3,13 @@
 //! **Invariant:** a scope with a row in `candidate_document` has one in `candidate_cv`, so that
 //! access to the CV decides access to all.
 
-use greenroom_domain::application::{ProfileScope, held};
-use greenroom_domain::candidate_profile::ProfileChange;
 use greenroom_domain::command::{CommandOutcome, Envelope};
-use greenroom_domain::document::{self, DocumentCommand, DocumentOwner, NewDocument};
 use greenroom_domain::file::NewFile;
+use greenroom_domain::hiring::application::{ProfileScope, held};
+use greenroom_domain::hiring::candidate_profile::ProfileChange;
+use greenroom_domain::hiring::document::{self, DocumentCommand, DocumentOwner, NewDocument};
 use greenroom_domain::id::{FileId, PersonId, PositionId};
-use greenroom_domain::privacy::DeletionCounts;
+use greenroom_domain::operations::privacy::DeletionCounts;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 

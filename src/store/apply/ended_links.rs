@@ -1,11 +1,10 @@
 //! Records the links that a restore or recovery ends, and emails new ones.
 
-use greenroom_domain::booking::LINK_EMAIL;
-use greenroom_domain::clock_jump;
 use greenroom_domain::command::Envelope;
+use greenroom_domain::hiring::booking::LINK_EMAIL;
 use greenroom_domain::limit;
-use greenroom_domain::mail::QueuedEmail;
-use greenroom_domain::operations::{EndedLinkKind, RESENT_LINKS_MAX};
+use greenroom_domain::operations::mail::QueuedEmail;
+use greenroom_domain::operations::{EndedLinkKind, RESENT_LINKS_MAX, clock_jump};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};

@@ -17,7 +17,7 @@ pub(super) mod redaction;
 mod tests;
 
 use greenroom_domain::id::PersonId;
-use greenroom_domain::privacy::{DeletionCounts, ERASED_TEXT};
+use greenroom_domain::operations::privacy::{DeletionCounts, ERASED_TEXT};
 use greenroom_domain::schema_version::{ACCESS, DELETION_DATES};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};

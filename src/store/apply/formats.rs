@@ -1,9 +1,9 @@
 //! Stores the formats of rounds, and the phone numbers that candidates give when they book.
 
-use greenroom_domain::application::ProfileScope;
-use greenroom_domain::appointment::format::FormatCommand;
-use greenroom_domain::candidate_profile::CandidateDetailsPatch;
 use greenroom_domain::command::{CommandOutcome, Envelope, ProfileCommand};
+use greenroom_domain::hiring::application::ProfileScope;
+use greenroom_domain::hiring::appointment::format::FormatCommand;
+use greenroom_domain::hiring::candidate_profile::CandidateDetailsPatch;
 use rusqlite::{Connection, params};
 use uuid::Uuid;
 

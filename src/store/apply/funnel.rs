@@ -4,12 +4,12 @@
 
 use std::collections::BTreeMap;
 
+use greenroom_domain::hiring::pipeline::PipelineStage;
+use greenroom_domain::hiring::position::Round;
+use greenroom_domain::hiring::scorecard::HiringDecision;
 use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::interview::InterviewState;
-use greenroom_domain::pipeline::PipelineStage;
-use greenroom_domain::position::Round;
+use greenroom_domain::interviews::interview::InterviewState;
 use greenroom_domain::schema_version::BOOKING;
-use greenroom_domain::scorecard::HiringDecision;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 

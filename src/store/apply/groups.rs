@@ -8,17 +8,16 @@ pub(super) mod members;
 pub(super) mod receipts;
 mod saved_comments;
 
+use greenroom_domain::accounts::person::Person;
 use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::error_key::ErrorKey;
-use greenroom_domain::group::{
+use greenroom_domain::groups::{
     COACHES_MAX, Group, GroupChange, GroupCommand, GroupRole, invalid_link,
 };
 use greenroom_domain::id::{GroupId, PersonId};
 use greenroom_domain::permission::{AccessRequest, GroupPermission, may};
-use greenroom_domain::person::Person;
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::schema_version::IDENTITY;
-use greenroom_domain::schema_version::{DELETION_DATES, GROUPS, TERMS};
+use greenroom_domain::schema_version::{DELETION_DATES, GROUPS, IDENTITY, TERMS};
 use greenroom_domain::search::fold;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};

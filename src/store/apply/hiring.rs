@@ -1,23 +1,24 @@
 //! Applies changes to positions, their candidates and their appointments.
 
-use greenroom_domain::application_lifecycle::ApplicationChange;
-use greenroom_domain::appointment::Appointment;
-use greenroom_domain::appointment::format::{InterviewFormat, RoundFormat};
-use greenroom_domain::booking::lifecycle::BookingEvent;
 use greenroom_domain::command::{CommandOutcome, Envelope, PositionCommand};
+use greenroom_domain::hiring::application_lifecycle::ApplicationChange;
+use greenroom_domain::hiring::appointment::Appointment;
+use greenroom_domain::hiring::appointment::format::{InterviewFormat, RoundFormat};
+use greenroom_domain::hiring::booking::lifecycle::BookingEvent;
+use greenroom_domain::hiring::position::{PinnedKit, Position};
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
-use greenroom_domain::interview::MemberRole;
+use greenroom_domain::interviews::interview::MemberRole;
 use greenroom_domain::limit;
-use greenroom_domain::position::{PinnedKit, Position};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::ACCESS;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use super::super::query::{self, privacy::NOBODY};
-use super::booking_links;
-use super::{ApplyResult, alerts, application_state, candidate_profile};
-use super::{people, pipeline_index};
+use super::{
+    ApplyResult, alerts, application_state, booking_links, candidate_profile, people,
+    pipeline_index,
+};
 use crate::audit;
 use crate::query::booking::LinkScope;
 

@@ -9,8 +9,8 @@ mod withdrawal;
 
 use greenroom_domain::command::{Command, CommandOutcome, CvCommand, Envelope};
 use greenroom_domain::error_key::ErrorKey;
+use greenroom_domain::hiring::intake::{ApplicationPage, IntakeCommand};
 use greenroom_domain::id::PositionId;
-use greenroom_domain::intake::{ApplicationPage, IntakeCommand};
 use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, params};
 

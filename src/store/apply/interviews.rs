@@ -1,13 +1,14 @@
 //! Applies the commands on an interview that do not go through its room.
 
 use greenroom_domain::command::{CandidateCommand, CommandOutcome, Envelope, InterviewCommand};
-use greenroom_domain::interview::{InterviewPlan, InterviewState, Member, Question};
-use greenroom_domain::position::PinnedKit;
+use greenroom_domain::hiring::position::PinnedKit;
+use greenroom_domain::interviews::interview::{InterviewPlan, InterviewState, Member, Question};
 use rusqlite::{Connection, params};
 
 use super::outbox::send;
-use super::{Applied, ApplyResult, RoomCache, guests, hiring};
-use super::{notebook, pad, scorecards, transcript_import};
+use super::{
+    Applied, ApplyResult, RoomCache, guests, hiring, notebook, pad, scorecards, transcript_import,
+};
 
 pub(super) fn apply(
     db: &Connection,

@@ -2,8 +2,8 @@
 
 use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::id::{JobAdId, PersonId};
-use greenroom_domain::job_ad::{ADS_MAX, JobAdCommand};
-use greenroom_domain::privacy::DeletionCounts;
+use greenroom_domain::operations::privacy::DeletionCounts;
+use greenroom_domain::practice::job_ad::{ADS_MAX, JobAdCommand};
 use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, OptionalExtension, params};
 
@@ -85,7 +85,9 @@ fn delete(db: &Connection, ad: JobAdId, person: PersonId) -> ApplyResult<usize> 
 #[cfg(test)]
 mod tests {
     use greenroom_domain::command::{ClusterCommand, Command, PrivacyCommand};
-    use greenroom_domain::privacy::{ExpiredData, HoldSubject, RetentionKind, RetentionRule};
+    use greenroom_domain::operations::privacy::{
+        ExpiredData, HoldSubject, RetentionKind, RetentionRule,
+    };
     use greenroom_domain::time::Time;
     use uuid::Uuid;
 

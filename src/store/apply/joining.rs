@@ -5,13 +5,13 @@ pub(super) mod mailbox_usage;
 pub(super) mod registration;
 mod second_account;
 
-use greenroom_domain::address::Proof;
+use greenroom_domain::accounts::address::Proof;
 use greenroom_domain::command::{CommandOutcome, Envelope};
-use greenroom_domain::id::PersonId;
-use greenroom_domain::joining::{
+use greenroom_domain::groups::joining::{
     ADDRESS_CONFIRMATION, CONFIRMATIONS_PER_DAY_MAX, DAY_MS, JoiningCommand,
 };
-use greenroom_domain::mail::QueuedEmail;
+use greenroom_domain::id::PersonId;
+use greenroom_domain::operations::mail::QueuedEmail;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};

@@ -1,8 +1,8 @@
 //! Rotates all keys after a restore or recovery, so that credentials revoked after the copy was
 //! made do not become valid again.
 
+use greenroom_domain::accounts::person::BY_INTERVIEW;
 use greenroom_domain::command::{CommandOutcome, Envelope, RotatedKeys};
-use greenroom_domain::person::BY_INTERVIEW;
 use rusqlite::{Connection, params};
 
 use super::ApplyResult;

@@ -1,8 +1,8 @@
 //! Drafting, publishing and deleting the organisation's kits.
 
 use greenroom_domain::command::{CommandOutcome, Envelope, KitCommand};
-use greenroom_domain::kit::Kit;
-use greenroom_domain::kit::essential::EssentialPoints;
+use greenroom_domain::interviews::kit::Kit;
+use greenroom_domain::interviews::kit::essential::EssentialPoints;
 use greenroom_domain::limit;
 use greenroom_domain::permission::{AccessRequest, Permission, may};
 use greenroom_domain::refusal::Refusal;
@@ -12,8 +12,7 @@ use rusqlite::{Connection, params};
 use super::super::query;
 use super::hiring::{author, over_quota};
 use super::{ApplyResult, people};
-use crate::audit;
-use crate::tables;
+use crate::{audit, tables};
 
 pub(super) fn apply(
     db: &Connection,

@@ -2,14 +2,14 @@
 
 use std::collections::BTreeMap;
 
+use greenroom_domain::accounts::person::Role;
 use greenroom_domain::command::{CommandOutcome, Envelope, NewPerson};
 use greenroom_domain::id::PersonId;
-use greenroom_domain::interview::{InterviewKind, InterviewState, MemberRole};
-use greenroom_domain::legacy_import::{
+use greenroom_domain::interviews::interview::{InterviewKind, InterviewState, MemberRole};
+use greenroom_domain::operations::legacy_import::{
     Import, ImportItem, ImportedFeedback, ImportedPerson, ImportedPractice, NO_NAME,
 };
-use greenroom_domain::person::Role;
-use greenroom_domain::privacy::DeletionCounts;
+use greenroom_domain::operations::privacy::DeletionCounts;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};

@@ -1,7 +1,7 @@
 //! Stores LLM reviews of answers.
 
 use greenroom_domain::command::{CommandOutcome, Envelope};
-use greenroom_domain::llm_review::ReviewedAnswer;
+use greenroom_domain::practice::llm_review::ReviewedAnswer;
 use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, OptionalExtension, params};
 

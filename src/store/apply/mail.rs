@@ -6,7 +6,7 @@ mod notes;
 use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::mail::{
+use greenroom_domain::operations::mail::{
     DeliveryCommand, EmailTemplate, MailCommand, MailSettings, TemplateText,
 };
 use greenroom_domain::refusal::Refusal;

@@ -2,7 +2,7 @@
 
 use greenroom_domain::command::CommandOutcome;
 use greenroom_domain::limit::admin as limit;
-use greenroom_domain::metrics_sample::MinuteMetrics;
+use greenroom_domain::operations::metrics_sample::MinuteMetrics;
 use rusqlite::{Connection, params};
 
 use super::ApplyResult;
@@ -22,7 +22,7 @@ pub(super) fn store(db: &Connection, minute: &MinuteMetrics) -> ApplyResult<Comm
 mod tests {
     use greenroom_domain::command::{ClusterCommand, Command, CommandOutcome, Envelope};
     use greenroom_domain::limit::admin::{HISTORY_MS, MINUTE_MS};
-    use greenroom_domain::metrics_sample::MinuteMetrics;
+    use greenroom_domain::operations::metrics_sample::MinuteMetrics;
     use greenroom_domain::time::Time;
 
     use crate::query;

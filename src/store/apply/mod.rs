@@ -94,16 +94,15 @@ mod transcript_import;
 mod uploaded_files;
 
 use greenroom_domain::command::{Command, CommandOutcome, ENVELOPE_VERSION, Envelope};
-use greenroom_domain::event::Event;
 use greenroom_domain::id::InterviewId;
+use greenroom_domain::interviews::event::Event;
 use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, Transaction};
 
 use self::dispatch::dispatch;
 use self::idempotency::{recall, remember};
 pub(super) use self::room_cache::RoomCache;
-use super::Fault;
-use super::query;
+use super::{Fault, query};
 
 /// Why a command was aborted.
 enum ApplyError {

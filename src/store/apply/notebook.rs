@@ -1,7 +1,7 @@
 //! Saves an entry of an interviewer's notebook.
 
 use greenroom_domain::command::{CommandOutcome, Envelope};
-use greenroom_domain::notebook::NotebookSave;
+use greenroom_domain::interviews::notebook::NotebookSave;
 use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
 use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, OptionalExtension, params};

@@ -9,7 +9,7 @@ mod undelivered;
 
 use greenroom_domain::command::{CommandOutcome, Delivery, Envelope, OutboxCommand};
 use greenroom_domain::limit;
-use greenroom_domain::mail::lifecycle::{Attempt, EmailEvent};
+use greenroom_domain::operations::mail::lifecycle::{Attempt, EmailEvent};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, Params, params};

@@ -2,7 +2,7 @@
 
 use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::id::InterviewId;
-use greenroom_domain::outline::{
+use greenroom_domain::interviews::outline::{
     EXCHANGES_BYTES_MAX, OutlineCommand, OutlineCorrection, SectionTopic,
 };
 use greenroom_domain::permission::{AccessRequest, RoomPermission, may};

@@ -3,10 +3,10 @@
 use greenroom_domain::budget::room::RoomBudget;
 use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::interviews::pad::{self, Pad, PadCommand, PadDraft, PadEdit};
+use greenroom_domain::interviews::room::Room;
 use greenroom_domain::limit;
-use greenroom_domain::pad::{self, Pad, PadCommand, PadDraft, PadEdit};
 use greenroom_domain::refusal::{Refusal, RefusalCode};
-use greenroom_domain::room::Room;
 use greenroom_domain::schema_version::PLAN_CHANGES;
 use rusqlite::{Connection, params};
 

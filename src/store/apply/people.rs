@@ -2,11 +2,11 @@
 
 pub(super) mod account_changes;
 
+use greenroom_domain::accounts::person::{CandidateContext, Person, Role, Session};
 use greenroom_domain::command::{CommandOutcome, Envelope, NewPerson};
 use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{ClusterId, PersonId, SessionId};
 use greenroom_domain::limit::http::LOGINS_PER_PERSON_MAX;
-use greenroom_domain::person::{CandidateContext, Person, Role, Session};
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_domain::schema_version;
 use greenroom_domain::text_validation::Email;

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use greenroom_domain::application_lifecycle::ApplicationChange;
 use greenroom_domain::command::{CommandOutcome, Envelope, PipelineCommand};
+use greenroom_domain::hiring::application_lifecycle::ApplicationChange;
+use greenroom_domain::hiring::pipeline::CandidateStatus;
+use greenroom_domain::hiring::position::PinnedKit;
 use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::pipeline::CandidateStatus;
-use greenroom_domain::position::PinnedKit;
 use rusqlite::{Connection, params};
 
 use super::screening::told;

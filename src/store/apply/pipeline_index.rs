@@ -7,8 +7,8 @@
 //! except for the candidates in `pipeline_backlog`.
 
 use greenroom_domain::command::{Command, CvCommand, Envelope, PositionCommand};
-use greenroom_domain::event::{Event, EventKind};
 use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::interviews::event::{Event, EventKind};
 use greenroom_domain::schema_version::{DELETIONS, RECRUITING};
 use rusqlite::{Connection, params};
 

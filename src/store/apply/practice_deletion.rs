@@ -10,8 +10,8 @@ mod quotes;
 use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{AnswerId, InterviewId};
-use greenroom_domain::practice_privacy::{PracticePrivacyCommand, may_delete};
-use greenroom_domain::privacy::DeletionCounts;
+use greenroom_domain::operations::privacy::DeletionCounts;
+use greenroom_domain::practice::practice_privacy::{PracticePrivacyCommand, may_delete};
 use greenroom_domain::refusal::Refusal;
 use rusqlite::Connection;
 

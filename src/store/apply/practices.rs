@@ -2,8 +2,8 @@
 
 use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::id::PersonId;
+use greenroom_domain::operations::privacy::DeletionCounts;
 use greenroom_domain::practice::PracticeCommand;
-use greenroom_domain::privacy::DeletionCounts;
 use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, params};
 

@@ -5,8 +5,8 @@ pub(crate) mod position_retention;
 use greenroom_domain::command::{CommandOutcome, Envelope, PrivacyCommand};
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::limit;
+use greenroom_domain::operations::privacy::{self, DeletionCounts, HoldSubject};
 use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
-use greenroom_domain::privacy::{self, DeletionCounts, HoldSubject};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::ACCESS;
 use greenroom_domain::time::Time;
@@ -282,7 +282,7 @@ mod tests {
     use std::path::Path;
 
     use greenroom_domain::command::ClusterCommand;
-    use greenroom_domain::privacy::{RetentionKind, RetentionRule};
+    use greenroom_domain::operations::privacy::{RetentionKind, RetentionRule};
 
     use super::*;
     use crate::schema::NEWEST;

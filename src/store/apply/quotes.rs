@@ -1,8 +1,8 @@
 //! Adds quotes to a draft scorecard, and removes them.
 
 use greenroom_domain::command::{CommandOutcome, Envelope};
+use greenroom_domain::hiring::quote::{QUOTES_PER_CARD_MAX, Quote, QuoteCommand};
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::quote::{QUOTES_PER_CARD_MAX, Quote, QuoteCommand};
 use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, params};
 

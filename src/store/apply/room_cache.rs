@@ -7,7 +7,7 @@
 use std::collections::BTreeMap;
 
 use greenroom_domain::id::InterviewId;
-use greenroom_domain::room::Room;
+use greenroom_domain::interviews::room::Room;
 use rusqlite::Connection;
 
 use crate::{Fault, query};

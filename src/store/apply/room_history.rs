@@ -3,9 +3,9 @@
 use greenroom_domain::budget::room::RoomBudget;
 use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::interviews::room::{Room, RoomCommand};
+use greenroom_domain::interviews::room_rules;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
-use greenroom_domain::room::{Room, RoomCommand};
-use greenroom_domain::room_rules;
 use greenroom_domain::schema_version::PLAN_CHANGES;
 use rusqlite::Connection;
 

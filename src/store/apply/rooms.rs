@@ -8,12 +8,12 @@ mod side_effects;
 mod tests;
 
 use greenroom_domain::command::{CommandOutcome, Envelope};
-use greenroom_domain::event::Event;
 use greenroom_domain::id::InterviewId;
-use greenroom_domain::interview::MemberRole;
+use greenroom_domain::interviews::event::Event;
+use greenroom_domain::interviews::interview::MemberRole;
+use greenroom_domain::interviews::room::RoomCommand;
+use greenroom_domain::interviews::room_rules::events_of;
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::room::RoomCommand;
-use greenroom_domain::room_rules::events_of;
 use rusqlite::Connection;
 
 pub(super) use self::events::{write_event, write_room};

@@ -1,9 +1,9 @@
 //! Stores candidates' way through the rounds, and keeps their places when the rounds are edited.
 
 use greenroom_domain::command::Envelope;
+use greenroom_domain::hiring::position::Round;
+use greenroom_domain::hiring::rounds::RoundProgress;
 use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::position::Round;
-use greenroom_domain::rounds::RoundProgress;
 use greenroom_domain::schema_version::PLAN_CHANGES;
 use rusqlite::{Connection, params};
 

@@ -1,16 +1,15 @@
 //! Moves candidates between rounds, and ends the applications of a closed position.
 
-use greenroom_domain::application::ApplicationEventKind::{MovedToRound, SkippedRound};
-use greenroom_domain::application_lifecycle::ApplicationChange;
 use greenroom_domain::command::{CommandOutcome, DecisionEmail, Envelope, RoundCommand};
 use greenroom_domain::error_key::ErrorKey;
+use greenroom_domain::hiring::application::ApplicationEventKind::{MovedToRound, SkippedRound};
+use greenroom_domain::hiring::application_lifecycle::ApplicationChange;
+use greenroom_domain::hiring::pipeline::{CandidateStatus, PipelineStage};
+use greenroom_domain::hiring::position::{Position, Round};
+use greenroom_domain::hiring::rounds::{CLOSED_REASON, ClosingObstacle, RoundChange};
 use greenroom_domain::id::PersonId;
-use greenroom_domain::mail::WrittenKind;
-use greenroom_domain::pipeline::{CandidateStatus, PipelineStage};
-use greenroom_domain::position::{Position, Round};
+use greenroom_domain::operations::mail::WrittenKind;
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::rounds::ClosingObstacle;
-use greenroom_domain::rounds::{CLOSED_REASON, RoundChange};
 use greenroom_domain::schema_version::DELETIONS;
 use greenroom_domain::time::Time;
 use rusqlite::Connection;

@@ -1,17 +1,18 @@
 //! Applies scorecard commands and decisions. Permissions are checked again here, in log order.
 
+use greenroom_domain::accounts::person::Person;
 use greenroom_domain::command::{Envelope, ScorecardCommand};
+use greenroom_domain::hiring::quote;
+use greenroom_domain::hiring::scorecard::{Amendment, Card, CardPatch, CardState};
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::interview::MemberRole;
-use greenroom_domain::kit::Competency;
+use greenroom_domain::interviews::interview::MemberRole;
+use greenroom_domain::interviews::kit::Competency;
+use greenroom_domain::interviews::room::Room;
+use greenroom_domain::limit;
 use greenroom_domain::permission::{AccessRequest, CardPermission, CardProgress, may};
-use greenroom_domain::person::Person;
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::room::Room;
 use greenroom_domain::schema_version::OPERATIONS;
-use greenroom_domain::scorecard::{Amendment, Card, CardPatch, CardState};
 use greenroom_domain::time::Time;
-use greenroom_domain::{limit, quote};
 use rusqlite::{Connection, params};
 
 use super::super::query::{self, privacy::NOBODY, scorecard::StoredCard};

@@ -6,20 +6,21 @@ pub(super) mod told;
 
 use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::error_key::ErrorKey;
+use greenroom_domain::hiring::screening::{
+    MENTION_EMAILS_PER_HOUR, MENTION_EVENT, ScreeningCommand,
+};
 use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::mail::QueuedEmail;
+use greenroom_domain::operations::mail::QueuedEmail;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::IDENTITY;
-use greenroom_domain::screening::{MENTION_EMAILS_PER_HOUR, MENTION_EVENT, ScreeningCommand};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 use uuid::Uuid;
 
 use super::{ApplyResult, outbox};
-use crate::query;
-use crate::query::position_access;
 use crate::query::screening::kept::{self, Mark};
 use crate::query::screening::{OpinionFilter, expectation, mentions};
+use crate::query::{self, position_access};
 
 const HOUR_MS: i64 = 60 * 60 * 1_000;
 

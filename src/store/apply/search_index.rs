@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use greenroom_domain::application::ProfileScope;
+use greenroom_domain::accounts::person::Person;
+use greenroom_domain::hiring::application::ProfileScope;
 use greenroom_domain::limit::CV_BYTES_MAX;
-use greenroom_domain::person::Person;
 use greenroom_domain::schema_version::PLAN_CHANGES;
 use greenroom_domain::text_coverage::TextCoverage;
 use rusqlite::{Connection, params};

@@ -4,7 +4,7 @@ use greenroom_domain::command::{CommandOutcome, Envelope, ShareLinkCommand};
 use greenroom_domain::id::{FeedbackId, InterviewId, ShareId};
 use greenroom_domain::limit;
 use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
-use greenroom_domain::practice_privacy::ShareScope;
+use greenroom_domain::practice::practice_privacy::ShareScope;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};

@@ -1,13 +1,13 @@
 //! Links identities to accounts, and moves sign-in methods and issuers.
 
-use greenroom_domain::command::{CommandOutcome, Envelope, ExternalSubject};
-use greenroom_domain::id::PersonId;
-use greenroom_domain::mail::QueuedEmail;
-use greenroom_domain::person::{Person, Role};
-use greenroom_domain::refusal::Refusal;
-use greenroom_domain::sign_in_method::{
+use greenroom_domain::accounts::person::{Person, Role};
+use greenroom_domain::accounts::sign_in_method::{
     LINK_EMAIL, MOVE_EMAIL, MOVES_MAX, SignInMethod, SignInMethodCommand, rank,
 };
+use greenroom_domain::command::{CommandOutcome, Envelope, ExternalSubject};
+use greenroom_domain::id::PersonId;
+use greenroom_domain::operations::mail::QueuedEmail;
+use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, params};
 
 use super::access_policies::change_role;

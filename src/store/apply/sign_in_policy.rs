@@ -1,15 +1,15 @@
 //! Applies the rules for signing in to new and existing sessions.
 
+use greenroom_domain::accounts::person::Person;
+use greenroom_domain::accounts::sign_in_policy::{
+    Compliance, SessionMethod, SessionTerms, SignInPolicy, StaffRequirement,
+    single_sign_on_required,
+};
 use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{PersonId, SessionId};
 use greenroom_domain::limit::sessions::SHORTENED_GRACE_MS;
-use greenroom_domain::person::Person;
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::sign_in_policy::{
-    Compliance, SessionMethod, SessionTerms, SignInPolicy, StaffRequirement,
-    single_sign_on_required,
-};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 

@@ -3,12 +3,12 @@
 use greenroom_domain::budget::room::RoomBudget;
 use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::error_key::ErrorKey;
-use greenroom_domain::event::{Event, EventKind};
 use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::interviews::event::{Event, EventKind};
+use greenroom_domain::interviews::room::{self, Room};
+use greenroom_domain::interviews::speakers::SpeakerCommand;
 use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::room::{self, Room};
-use greenroom_domain::speakers::SpeakerCommand;
 use rusqlite::{Connection, params};
 
 use super::room_budgets::{self, Charge};

@@ -1,8 +1,8 @@
 //! Stores the spoken language of a position or an interview.
 
 use greenroom_domain::command::CommandOutcome;
+use greenroom_domain::interviews::spoken_language::LanguageCommand;
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::spoken_language::LanguageCommand;
 use rusqlite::{Connection, params};
 
 use super::ApplyResult;

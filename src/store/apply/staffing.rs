@@ -4,8 +4,8 @@ mod handover;
 mod panels;
 
 use greenroom_domain::command::{CommandOutcome, Envelope};
+use greenroom_domain::hiring::staffing::StaffingCommand;
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::staffing::StaffingCommand;
 use rusqlite::Connection;
 
 use super::{ApplyResult, RoomCache, people};

@@ -4,9 +4,9 @@ pub(super) mod adjustments;
 pub(super) mod messages;
 
 use greenroom_domain::command::{CommandOutcome, Envelope};
-use greenroom_domain::mail::QueuedEmail;
+use greenroom_domain::hiring::tasks::{ALERT_EVENT, AlertEmail, AlertKind, TaskCommand};
+use greenroom_domain::operations::mail::QueuedEmail;
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::tasks::{ALERT_EVENT, AlertEmail, AlertKind, TaskCommand};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 

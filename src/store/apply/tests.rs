@@ -1,13 +1,13 @@
 //! Tests of idempotency keys, constraint violations and the session limit.
 
+use greenroom_domain::accounts::person::{Role, Session};
 use greenroom_domain::command::{
     AccountCommand, ClusterCommand, IdempotencyKey, InterviewCommand, NewPerson, SessionCommand,
 };
 use greenroom_domain::id::{InterviewId, PersonId, SessionId};
-use greenroom_domain::interview::{InterviewKind, InterviewPlan};
+use greenroom_domain::interviews::interview::{InterviewKind, InterviewPlan};
 use greenroom_domain::limit;
 use greenroom_domain::limit::http::LOGINS_PER_PERSON_MAX;
-use greenroom_domain::person::{Role, Session};
 use greenroom_domain::refusal::RefusalCode;
 use greenroom_domain::text_validation::Email;
 use greenroom_domain::time::Time;

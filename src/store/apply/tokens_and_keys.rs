@@ -1,9 +1,9 @@
 //! Applies API token commands and signing key rotation.
 
+use greenroom_domain::accounts::person::Session;
 use greenroom_domain::command::{CommandOutcome, Envelope, KeyCommand, KeyRotation, KeyStep};
 use greenroom_domain::id::SessionId;
 use greenroom_domain::limit::http as limit;
-use greenroom_domain::person::Session;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::SUCCESSORS;
 use greenroom_domain::time::{Day, Time};

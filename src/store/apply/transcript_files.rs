@@ -2,12 +2,12 @@
 
 use greenroom_domain::command::{CommandOutcome, Envelope, TranscriptFileCommand};
 use greenroom_domain::error_key::ErrorKey;
-use greenroom_domain::event::{Event, EventKind};
 use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::interviews::event::{Event, EventKind};
+use greenroom_domain::interviews::room::{self, Room};
+use greenroom_domain::operations::privacy::ERASED_TEXT;
 use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
-use greenroom_domain::privacy::ERASED_TEXT;
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::room::{self, Room};
 use greenroom_domain::schema_version::CERTIFICATES;
 use rusqlite::{Connection, params};
 

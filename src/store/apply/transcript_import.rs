@@ -3,11 +3,11 @@
 use greenroom_domain::budget::room::RoomBudget;
 use greenroom_domain::command::{CommandOutcome, Envelope, TranscriptImport};
 use greenroom_domain::error_key::ErrorKey;
-use greenroom_domain::event::{AudioSpan, Event, EventKind};
+use greenroom_domain::interviews::event::{AudioSpan, Event, EventKind};
+use greenroom_domain::interviews::room::{self, Room};
+use greenroom_domain::interviews::speakers::SpeakerAttribution;
 use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::room::{self, Room};
-use greenroom_domain::speakers::SpeakerAttribution;
 use rusqlite::Connection;
 
 use super::room_budgets::{self, Charge};

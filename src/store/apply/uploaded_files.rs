@@ -7,12 +7,12 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use greenroom_domain::application::held;
+use greenroom_domain::accounts::person::CandidateContext;
 use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::file::NewFile;
+use greenroom_domain::hiring::application::held;
 use greenroom_domain::id::{FileId, PersonId};
 use greenroom_domain::limit;
-use greenroom_domain::person::CandidateContext;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::PLAN_CHANGES;
 use greenroom_domain::time::Time;
@@ -170,10 +170,10 @@ fn upload_superseded() -> super::ApplyError {
 
 #[cfg(test)]
 mod tests {
+    use greenroom_domain::accounts::person::Role;
     use greenroom_domain::command::{
         AccountCommand, ClusterCommand, Command, CvCommand, NewPerson,
     };
-    use greenroom_domain::person::Role;
     use greenroom_domain::refusal::RefusalCode;
     use greenroom_domain::text_validation::Email;
 

@@ -14,8 +14,8 @@ mod ledger;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use greenroom_domain::backup_retention::{self, KeepRule, Origin};
 use greenroom_domain::limit;
+use greenroom_domain::operations::backup_retention::{self, KeepRule, Origin};
 use greenroom_domain::time::Time;
 pub use inspect::{BackupProblem, InspectedBackup};
 use ledger::{Failure, FileVersion, Finding, Ledger};

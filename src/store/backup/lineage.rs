@@ -3,8 +3,8 @@
 //! A restore or recovery changes the id, and the audit log records each one. The earlier cluster
 //! may still run and use the same folder, for example after a test restore on a spare machine.
 
-use greenroom_domain::backup_retention::Origin;
 use greenroom_domain::id::ClusterId;
+use greenroom_domain::operations::backup_retention::Origin;
 use greenroom_domain::time::Time;
 use rusqlite::Connection;
 

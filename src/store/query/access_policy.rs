@@ -1,8 +1,8 @@
 //! Queries for rate limit policies and external identities.
 
+use greenroom_domain::accounts::person::Role;
 use greenroom_domain::id::PersonId;
-use greenroom_domain::person::Role;
-use greenroom_domain::rate_policy::RateRule;
+use greenroom_domain::operations::rate_policy::RateRule;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 use sha2::{Digest, Sha256};

@@ -1,6 +1,6 @@
 //! Reads the state of the ACME certificate.
 
-use greenroom_domain::acme::AcmeState;
+use greenroom_domain::operations::acme::AcmeState;
 use greenroom_domain::schema_version::CERTIFICATES;
 use rusqlite::{Connection, OptionalExtension};
 

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use greenroom_domain::accounts::person::Person;
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::person::Person;
 use greenroom_domain::schema_version::IDENTITY;
 use rusqlite::Connection;
 

@@ -1,6 +1,6 @@
 //! Whether hiring knows an account under a name of its own.
 
-use greenroom_domain::person::{Person, Role};
+use greenroom_domain::accounts::person::{Person, Role};
 use greenroom_domain::schema_version::IDENTITY;
 use rusqlite::Connection;
 

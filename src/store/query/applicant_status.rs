@@ -1,7 +1,7 @@
 //! Queries for the statuses of candidates.
 
+use greenroom_domain::hiring::pipeline::CandidateStatus;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
-use greenroom_domain::pipeline::CandidateStatus;
 use greenroom_domain::schema_version::BOOKING;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};

@@ -1,14 +1,13 @@
 //! Queries for the history of an application, and for what scorecards that are due hide of it.
 
-use greenroom_domain::application::ApplicationEventKind;
+use greenroom_domain::hiring::application::ApplicationEventKind;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use super::interview_start::{self, Start};
 use super::pipeline::ApplicationInterview;
-use super::{Fault, applicant_status, position, position_access};
-use super::{room, scorecard, time, word};
+use super::{Fault, applicant_status, position, position_access, room, scorecard, time, word};
 
 /// An entry in the history of an application.
 #[derive(Clone, Debug)]

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use greenroom_domain::application_retention::{Period, deletion_date};
+use greenroom_domain::hiring::application_retention::{Period, deletion_date};
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::schema_version::{APPLICATIONS, DELETION_DATES, OPERATIONS};
 use greenroom_domain::time::Time;

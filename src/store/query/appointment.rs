@@ -6,9 +6,9 @@ pub mod format;
 pub mod invitation;
 pub mod phone;
 
-use greenroom_domain::appointment::Appointment;
+use greenroom_domain::hiring::appointment::Appointment;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
-use greenroom_domain::interview::{InterviewState, MemberRole};
+use greenroom_domain::interviews::interview::{InterviewState, MemberRole};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row, params};
 use uuid::Uuid;

@@ -1,13 +1,13 @@
 //! Queries for interviewers' hours, calendars and free time.
 
-pub use greenroom_domain::availability::BookedInterview;
-use greenroom_domain::availability::{
+pub use greenroom_domain::hiring::availability::BookedInterview;
+use greenroom_domain::hiring::availability::{
     Availability, CalendarProblem, CalendarSummary, DAY_MS, DayOff, FreeTime, MINUTE_MS, Period,
-    local_days, periods,
+    local_days,
 };
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::limit;
 use greenroom_domain::time::{Day, Time};
+use greenroom_domain::{limit, periods};
 use rusqlite::{Connection, OptionalExtension, params};
 
 use super::{Fault, optional_time, time, word};

@@ -7,19 +7,18 @@
 
 use std::collections::BTreeSet;
 
-use greenroom_domain::application::{ApplicationEventKind, PositionRole, ProfileScope};
-use greenroom_domain::candidate_profile::CandidateDetails;
+use greenroom_domain::accounts::person::{BY_INTERVIEW, Person, Role};
+use greenroom_domain::hiring::application::{ApplicationEventKind, PositionRole, ProfileScope};
+use greenroom_domain::hiring::candidate_profile::CandidateDetails;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
-use greenroom_domain::interview::MemberRole;
+use greenroom_domain::interviews::interview::MemberRole;
 use greenroom_domain::permission::{AccessRequest, Permission, may};
-use greenroom_domain::person::{BY_INTERVIEW, Person, Role};
 use greenroom_domain::schema_version::RECRUITING;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use super::candidate_profile::{self, StoredComment, StoredCv};
-use super::{Fault, application_history, optional_time, position_access};
-use super::{scorecard, time, word};
+use super::{Fault, application_history, optional_time, position_access, scorecard, time, word};
 use crate::tables::{self, Table};
 
 /// A person who looks at candidates.

@@ -1,8 +1,8 @@
 //! Queries for a candidate's details, CV, comments and changes. Until details and CVs have scopes,
 //! every scope has the same.
 
-use greenroom_domain::application::ProfileScope;
-use greenroom_domain::candidate_profile::{CandidateDetails, ProfileChange};
+use greenroom_domain::hiring::application::ProfileScope;
+use greenroom_domain::hiring::candidate_profile::{CandidateDetails, ProfileChange};
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::schema_version::RECRUITING;
 use greenroom_domain::time::Time;

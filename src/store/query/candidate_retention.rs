@@ -1,6 +1,6 @@
 //! Which candidate profiles are due for deletion, and which a legal hold protects.
 
-use greenroom_domain::candidate_profile::UNUSED_PROFILE_DAYS;
+use greenroom_domain::hiring::candidate_profile::UNUSED_PROFILE_DAYS;
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};

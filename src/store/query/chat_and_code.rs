@@ -1,7 +1,7 @@
 //! Reads an interview's chat, final code and runs with their authors' names, for exports.
 
-use greenroom_domain::code_run::CodeRun;
 use greenroom_domain::id::InterviewId;
+use greenroom_domain::interviews::code_run::CodeRun;
 use greenroom_domain::limit;
 use greenroom_domain::time::Time;
 use rusqlite::Connection;

@@ -1,6 +1,6 @@
 //! Queries for whether the cluster's time can be trusted with deletions.
 
-use greenroom_domain::clock_jump::ClockJump;
+use greenroom_domain::operations::clock_jump::ClockJump;
 use greenroom_domain::schema_version::DELETION_DATES;
 use greenroom_domain::time::Time;
 use rusqlite::Connection;

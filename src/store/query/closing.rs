@@ -1,9 +1,9 @@
 //! The candidates who are still active when their position closes.
 
+use greenroom_domain::hiring::pipeline::PipelineStage;
+use greenroom_domain::hiring::position::Position;
+use greenroom_domain::hiring::rounds::ClosingObstacle;
 use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::pipeline::PipelineStage;
-use greenroom_domain::position::Position;
-use greenroom_domain::rounds::ClosingObstacle;
 use greenroom_domain::schema_version::PLAN_CHANGES;
 use greenroom_domain::time::Time;
 use rusqlite::Connection;

@@ -1,7 +1,7 @@
 //! The cluster's identity.
 
+use greenroom_domain::accounts::person::BY_INTERVIEW;
 use greenroom_domain::id::ClusterId;
-use greenroom_domain::person::BY_INTERVIEW;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension};
 

@@ -1,10 +1,10 @@
 //! Reads what feedback depends on besides an answer's analysis.
 
-use greenroom_domain::analysis::Conflict;
-use greenroom_domain::coaching::{ChosenRubric, conflict_id};
-use greenroom_domain::code_run::CodeRun;
-use greenroom_domain::content_detail::ContentDetail;
 use greenroom_domain::id::{AnswerId, InterviewId, QuestionId};
+use greenroom_domain::interviews::analysis::Conflict;
+use greenroom_domain::interviews::code_run::CodeRun;
+use greenroom_domain::interviews::content_detail::ContentDetail;
+use greenroom_domain::practice::coaching::{ChosenRubric, conflict_id};
 use greenroom_domain::schema_version::COACHING;
 use rusqlite::{Connection, OptionalExtension, Params, Row, params};
 use serde::de::DeserializeOwned;

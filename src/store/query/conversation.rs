@@ -4,10 +4,10 @@
 
 use std::collections::BTreeMap;
 
-use greenroom_domain::event::AudioSpan;
 use greenroom_domain::id::{InterviewId, PersonId, QuestionId};
+use greenroom_domain::interviews::event::AudioSpan;
+use greenroom_domain::interviews::speakers::SpeakerAttribution;
 use greenroom_domain::limit;
-use greenroom_domain::speakers::SpeakerAttribution;
 use greenroom_domain::time::Time;
 use rusqlite::Connection;
 use serde::{Deserialize, Serialize};

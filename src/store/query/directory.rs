@@ -1,8 +1,8 @@
 //! Queries for the accounts that sign in with the directory.
 
-use greenroom_domain::directory::ISSUER;
+use greenroom_domain::accounts::directory::ISSUER;
+use greenroom_domain::accounts::person::Role;
 use greenroom_domain::id::PersonId;
-use greenroom_domain::person::Role;
 use greenroom_domain::schema_version::IDENTITY;
 use rusqlite::{Connection, ToSql};
 

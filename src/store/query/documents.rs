@@ -1,9 +1,9 @@
 //! Queries for the files of an application, and for whether its applicant can change them.
 
-use greenroom_domain::application::ProfileScope;
+use greenroom_domain::hiring::application::ProfileScope;
+use greenroom_domain::hiring::intake::OwnApplicationState;
+use greenroom_domain::hiring::pipeline::CandidateStatus;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
-use greenroom_domain::intake::OwnApplicationState;
-use greenroom_domain::pipeline::CandidateStatus;
 use greenroom_domain::schema_version::APPLICATION_FILES;
 use greenroom_domain::text_coverage::TextCoverage;
 use rusqlite::{Connection, params};

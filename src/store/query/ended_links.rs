@@ -3,10 +3,10 @@
 //! They ignore statuses and decisions, because a hidden rejection must have no visible effect. The
 //! email of a suspended booking link is skipped when it is rendered.
 
+use greenroom_domain::accounts::person::BY_INTERVIEW;
 use greenroom_domain::id::PersonId;
 use greenroom_domain::limit;
 use greenroom_domain::operations::EndedLinkKind;
-use greenroom_domain::person::BY_INTERVIEW;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 

@@ -5,11 +5,11 @@ mod transcript;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use greenroom_domain::event::{Event, EventKind};
 use greenroom_domain::id::{InterviewId, PersonId, QuestionId};
-use greenroom_domain::interview::{Question, QuestionReason, QuestionState};
+use greenroom_domain::interviews::event::{Event, EventKind};
+use greenroom_domain::interviews::interview::{Question, QuestionReason, QuestionState};
+use greenroom_domain::interviews::room::Room;
 use greenroom_domain::limit;
-use greenroom_domain::room::Room;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 pub use transcript::{AssembledAnswer, Utterance, heard, heard_until, is_uncertain, said, speaker};

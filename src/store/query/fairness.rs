@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use greenroom_domain::candidate_requests::Demographics;
+use greenroom_domain::hiring::candidate_requests::Demographics;
+use greenroom_domain::hiring::scorecard::HiringDecision;
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::schema_version::BOOKING;
-use greenroom_domain::scorecard::HiringDecision;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 

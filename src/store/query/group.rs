@@ -8,10 +8,10 @@ pub mod roster;
 pub mod table;
 pub mod wording;
 
-use greenroom_domain::group::{Group, GroupRole};
+use greenroom_domain::accounts::person::Person;
+use greenroom_domain::groups::{Group, GroupRole};
 use greenroom_domain::id::{GroupId, PersonId};
 use greenroom_domain::permission::{AccessRequest, GroupAccess, GroupPermission, may};
-use greenroom_domain::person::Person;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::{GROUPS, TERMS};
 use rusqlite::types::{FromSql, Type};

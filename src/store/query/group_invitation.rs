@@ -1,10 +1,10 @@
 //! Queries for the people whom a coach has invited to a group.
 
-use greenroom_domain::id::{GroupId, PersonId};
-use greenroom_domain::joining::{
+use greenroom_domain::groups::joining::{
     DAY_MS, EMAILS_PER_MAILBOX_MAX, INVITATION_MS, INVITATIONS_MAX, Invitee,
 };
-use greenroom_domain::mail::EmailState;
+use greenroom_domain::id::{GroupId, PersonId};
+use greenroom_domain::operations::mail::EmailState;
 use greenroom_domain::schema_version::{GROUPS, TERMS};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, Params, params};

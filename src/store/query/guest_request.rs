@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use greenroom_domain::candidate_requests::{Adjustments, Demographics};
+use greenroom_domain::hiring::candidate_requests::{Adjustments, Demographics};
 use greenroom_domain::id::{ContestId, InterviewId, PersonId, PositionId};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};

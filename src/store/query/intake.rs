@@ -8,10 +8,10 @@ pub mod search_word;
 pub mod terms;
 pub mod used_links;
 
-use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::intake::{
+use greenroom_domain::hiring::intake::{
     AnswerFilter, ApplicationAnswer, ApplicationPage, FORMS_MAX, JobListing,
 };
+use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::language::Language;
 use greenroom_domain::schema_version::{BOOKING, IDENTITY};
 use greenroom_domain::text_validation::Email;

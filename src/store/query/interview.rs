@@ -1,9 +1,9 @@
 //! Lists of interviews, answers, notes.
 
-use greenroom_domain::analysis::{Analysis, QuestionType, TimedWord};
 use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::id::{AnswerId, InterviewId, NoteId, PersonId, QuestionId};
-use greenroom_domain::interview::{InterviewKind, InterviewState};
+use greenroom_domain::interviews::analysis::{Analysis, QuestionType, TimedWord};
+use greenroom_domain::interviews::interview::{InterviewKind, InterviewState};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row, params};
 

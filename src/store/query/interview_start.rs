@@ -1,12 +1,12 @@
 //! When an interview has begun. From then on, colleagues' opinions are hidden from an interviewer
 //! who has yet to rate it, and a decision does not cancel it.
 
-use greenroom_domain::appointment::format::InterviewFormat;
+use greenroom_domain::hiring::appointment::format::InterviewFormat;
+use greenroom_domain::hiring::scorecard::CardState;
 use greenroom_domain::id::InterviewId;
-use greenroom_domain::interview::InterviewState;
-use greenroom_domain::room::Room;
+use greenroom_domain::interviews::interview::InterviewState;
+use greenroom_domain::interviews::room::Room;
 use greenroom_domain::schema_version::IDENTITY;
-use greenroom_domain::scorecard::CardState;
 use greenroom_domain::time::Time;
 use rusqlite::Connection;
 

@@ -1,7 +1,7 @@
 //! Reads job ads and the practices that were made for them.
 
 use greenroom_domain::id::{InterviewId, JobAdId, PersonId, QuestionKey};
-use greenroom_domain::job_ad::{JobAd, JobPractice};
+use greenroom_domain::practice::job_ad::{JobAd, JobPractice};
 use greenroom_domain::schema_version::IDENTITY;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row, params};

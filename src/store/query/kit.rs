@@ -1,11 +1,11 @@
 //! Kits of the organisation.
 
+use greenroom_domain::accounts::person::Role;
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::kit::Kit;
-use greenroom_domain::kit::code::KitCode;
-use greenroom_domain::kit::essential::{self, EssentialPoints};
+use greenroom_domain::interviews::kit::Kit;
+use greenroom_domain::interviews::kit::code::KitCode;
+use greenroom_domain::interviews::kit::essential::{self, EssentialPoints};
 use greenroom_domain::permission::{AccessRequest, Permission, may};
-use greenroom_domain::person::Role;
 use greenroom_domain::schema_version::{COACHING, CODE_PAD};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row, params};

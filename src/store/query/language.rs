@@ -2,7 +2,7 @@
 //! knows counts as none.
 
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
-use greenroom_domain::interview::MemberRole;
+use greenroom_domain::interviews::interview::MemberRole;
 use greenroom_domain::language::Language;
 use greenroom_domain::schema_version::LANGUAGES;
 use rusqlite::{Connection, OptionalExtension, ToSql, params};

@@ -1,7 +1,7 @@
 //! Queries for legacy imports: matching users, known records and unowned records.
 
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::legacy_import::ImportedPerson;
+use greenroom_domain::operations::legacy_import::ImportedPerson;
 use greenroom_domain::schema_version::OPERATIONS;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row, params};

@@ -1,7 +1,7 @@
 //! Queries for LLM reviews of answers.
 
 use greenroom_domain::id::InterviewId;
-use greenroom_domain::llm_review::ReviewedAnswer;
+use greenroom_domain::practice::llm_review::ReviewedAnswer;
 use rusqlite::Connection;
 
 use super::Fault;

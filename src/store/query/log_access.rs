@@ -1,9 +1,9 @@
 //! Which rows of the delivery log and the audit log would tell an admin what is hidden from them:
 //! a rival's application, or an outcome while scorecards are due.
 
-use greenroom_domain::appointment::invitation::EmailKind;
+use greenroom_domain::hiring::appointment::invitation::EmailKind;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
-use greenroom_domain::interview::{InterviewKind, MemberRole};
+use greenroom_domain::interviews::interview::{InterviewKind, MemberRole};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 

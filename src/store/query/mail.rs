@@ -7,9 +7,11 @@ pub mod rejections;
 pub mod sealed;
 pub mod zones;
 
+use greenroom_domain::accounts::person::{Person, Role};
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
-use greenroom_domain::mail::{EmailState, EmailTemplate, MailSettings, QueuedEmail, TemplateText};
-use greenroom_domain::person::{Person, Role};
+use greenroom_domain::operations::mail::{
+    EmailState, EmailTemplate, MailSettings, QueuedEmail, TemplateText,
+};
 use greenroom_domain::schema_version::{BOOKING, PLAN_CHANGES};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Params, Row, params};

@@ -1,8 +1,8 @@
 //! Limits the emails that others can cause to a mailbox whose owner has not asked for any.
 
+use greenroom_domain::groups::joining::{DAY_MS, EMAILS_PER_MAILBOX_MAX};
 use greenroom_domain::id::PersonId;
-use greenroom_domain::joining::{DAY_MS, EMAILS_PER_MAILBOX_MAX};
-use greenroom_domain::mail::FORGOT_PASSWORD_MS;
+use greenroom_domain::operations::mail::FORGOT_PASSWORD_MS;
 use greenroom_domain::text_validation::Email;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};

@@ -1,6 +1,6 @@
 //! Queries for the metrics history.
 
-use greenroom_domain::metrics_sample::MinuteMetrics;
+use greenroom_domain::operations::metrics_sample::MinuteMetrics;
 use rusqlite::Connection;
 
 use super::Fault;

@@ -1,6 +1,6 @@
 //! Reads the settings for off-site backups.
 
-use greenroom_domain::offsite::{OffsiteCopy, OffsiteSettings};
+use greenroom_domain::operations::offsite::{OffsiteCopy, OffsiteSettings};
 use rusqlite::{Connection, OptionalExtension};
 
 use super::Fault;

@@ -1,7 +1,7 @@
 //! Queries for the outbox worker, and for the admin's view of the outbox.
 
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::mail::URGENT_EVENTS;
+use greenroom_domain::operations::mail::URGENT_EVENTS;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Params};
 use uuid::Uuid;

@@ -1,7 +1,7 @@
 //! Reads the stored matching of a transcript, and the corrections of its outline.
 
 use greenroom_domain::id::InterviewId;
-use greenroom_domain::outline::OutlineCorrection;
+use greenroom_domain::interviews::outline::OutlineCorrection;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row};
 

@@ -1,8 +1,8 @@
 //! Reads an interview's code pad: its text, its edits, its drafts and its runs.
 
-use greenroom_domain::code_run::CodeRun;
 use greenroom_domain::id::{InterviewId, PersonId, QuestionId};
-use greenroom_domain::pad::{Pad, PadEdit, TextChange};
+use greenroom_domain::interviews::code_run::CodeRun;
+use greenroom_domain::interviews::pad::{Pad, PadEdit, TextChange};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row, params};
 use serde::Serialize;

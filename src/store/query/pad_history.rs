@@ -6,10 +6,10 @@
 use std::collections::BTreeMap;
 
 use greenroom_domain::id::{InterviewId, PersonId, QuestionId};
-use greenroom_domain::interview::{InterviewKind, MemberRole};
+use greenroom_domain::interviews::interview::{InterviewKind, MemberRole};
+use greenroom_domain::interviews::pad::{Pad, TextChange, apply_stored};
+use greenroom_domain::interviews::room::Room;
 use greenroom_domain::limit;
-use greenroom_domain::pad::{Pad, TextChange, apply_stored};
-use greenroom_domain::room::Room;
 use greenroom_domain::time::Time;
 use rusqlite::Connection;
 use serde::{Deserialize, Serialize};

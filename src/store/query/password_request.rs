@@ -1,7 +1,7 @@
 //! The "Forgot password" requests that need an admin. An account has at most one.
 
+use greenroom_domain::groups::joining::PASSWORD_REQUEST_MS;
 use greenroom_domain::id::PersonId;
-use greenroom_domain::joining::PASSWORD_REQUEST_MS;
 use greenroom_domain::schema_version::IDENTITY;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};

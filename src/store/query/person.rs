@@ -1,11 +1,11 @@
 //! Queries for accounts, sessions and candidate contexts.
 
-use greenroom_domain::career::Career;
-use greenroom_domain::id::{InterviewId, PersonId, SessionId};
-use greenroom_domain::interview::MemberRole;
-use greenroom_domain::person::{
+use greenroom_domain::accounts::person::{
     BY_INTERVIEW, CandidateContext, Person, Role, Session, SignInEmail,
 };
+use greenroom_domain::id::{InterviewId, PersonId, SessionId};
+use greenroom_domain::interviews::interview::MemberRole;
+use greenroom_domain::practice::career::Career;
 use greenroom_domain::schema_version::{GROUPS, LOCKS};
 use greenroom_domain::search::SearchQuery;
 use greenroom_domain::time::Time;

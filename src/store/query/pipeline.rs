@@ -2,17 +2,19 @@
 
 use std::collections::BTreeSet;
 
+use greenroom_domain::accounts::person::Role;
+use greenroom_domain::hiring::pipeline::{
+    CandidateStatus, InterviewFacts, PipelineStage, Placement,
+};
+use greenroom_domain::hiring::position::Round;
+use greenroom_domain::hiring::rounds::RoundProgress;
+use greenroom_domain::hiring::scorecard::HiringDecision;
+use greenroom_domain::hiring::screening::Notices;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
-use greenroom_domain::interview::InterviewState;
+use greenroom_domain::interviews::interview::InterviewState;
+use greenroom_domain::interviews::room::Room;
 use greenroom_domain::permission::{AccessRequest, Actor, CardPermission, CardProgress, may};
-use greenroom_domain::person::Role;
-use greenroom_domain::pipeline::{CandidateStatus, InterviewFacts, PipelineStage, Placement};
-use greenroom_domain::position::Round;
-use greenroom_domain::room::Room;
-use greenroom_domain::rounds::RoundProgress;
 use greenroom_domain::schema_version::{BOOKING, IDENTITY, PLAN_CHANGES, SCREENING};
-use greenroom_domain::scorecard::HiringDecision;
-use greenroom_domain::screening::Notices;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 use uuid::Uuid;

@@ -4,9 +4,9 @@
 
 mod rows;
 
+use greenroom_domain::hiring::pipeline::PipelineStage;
+use greenroom_domain::hiring::position::Position;
 use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::pipeline::PipelineStage;
-use greenroom_domain::position::Position;
 use greenroom_domain::schema_version::{BOOKING, RECRUITING};
 use greenroom_domain::search::{fold, spellings};
 use rusqlite::types::{FromSql, Value as Cell};
@@ -15,9 +15,8 @@ use serde::Deserialize;
 use serde_json::json;
 
 pub(crate) use self::rows::{entries, entries_of_json};
-use super::pipeline;
 use super::position::{self, RoundInterview};
-use super::{Fault, schema_version};
+use super::{Fault, pipeline, schema_version};
 
 /// The table with substitutes for the columns that [`BOOKING`] added.
 const OLDER_TABLE: &str = "(SELECT *, added_at AS waiting_since, stage IN (8, 9) AS archived,

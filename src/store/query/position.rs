@@ -4,11 +4,11 @@ mod round_questions;
 
 use std::collections::BTreeMap;
 
+use greenroom_domain::hiring::position::{Position, Round};
+use greenroom_domain::hiring::scorecard::HiringDecision;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
-use greenroom_domain::interview::InterviewState;
-use greenroom_domain::kit::Kit;
-use greenroom_domain::position::{Position, Round};
-use greenroom_domain::scorecard::HiringDecision;
+use greenroom_domain::interviews::interview::InterviewState;
+use greenroom_domain::interviews::kit::Kit;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row, params};
 

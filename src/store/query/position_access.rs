@@ -5,10 +5,10 @@ pub mod owner;
 
 use std::collections::BTreeSet;
 
-use greenroom_domain::application::{PositionAccess, PositionRole};
+use greenroom_domain::accounts::person::{Person, Role};
+use greenroom_domain::hiring::application::{PositionAccess, PositionRole};
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
-use greenroom_domain::interview::MemberRole;
-use greenroom_domain::person::{Person, Role};
+use greenroom_domain::interviews::interview::MemberRole;
 use greenroom_domain::schema_version::APPLICATIONS;
 use rusqlite::{Connection, OptionalExtension, params};
 

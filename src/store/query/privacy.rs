@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use greenroom_domain::id::{InterviewId, JobAdId, PersonId, PositionId};
 use greenroom_domain::limit;
-use greenroom_domain::privacy::{DeletionCounts, RetentionKind, RetentionRule};
+use greenroom_domain::operations::privacy::{DeletionCounts, RetentionKind, RetentionRule};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 use uuid::Uuid;

@@ -2,11 +2,11 @@
 
 use greenroom_domain::command::{AccountCommand, Batch, Command, PositionCommand};
 use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::interview::MemberRole;
+use greenroom_domain::interviews::interview::MemberRole;
+use greenroom_domain::interviews::room::{Room, RoomCommand};
+use greenroom_domain::interviews::room_rules::decide;
 use greenroom_domain::limit;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
-use greenroom_domain::room::{Room, RoomCommand};
-use greenroom_domain::room_rules::decide;
 use greenroom_domain::schema_version::BATCHES;
 use rusqlite::Connection;
 

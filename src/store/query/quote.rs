@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use greenroom_domain::hiring::quote::Quote;
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::quote::Quote;
-use greenroom_domain::speakers::SpeakerAttribution;
+use greenroom_domain::interviews::speakers::SpeakerAttribution;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 

@@ -1,6 +1,6 @@
 //! Finds the reminders that are due.
 
-use greenroom_domain::interview::MemberRole;
+use greenroom_domain::interviews::interview::MemberRole;
 use greenroom_domain::limit;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};

@@ -5,7 +5,7 @@
 
 mod sources;
 
-use greenroom_domain::application::ProfileScope;
+use greenroom_domain::hiring::application::ProfileScope;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_domain::revision::{RecordKey, RecordKind, TaggedRecord};
@@ -14,8 +14,10 @@ use rusqlite::{Connection, Row};
 use serde_json::{Value, json};
 
 use super::staffing::vacancies::has_declined;
-use super::{Fault, appointment, candidate_profile, kit_tag, person, position};
-use super::{position_access, schema_version};
+use super::{
+    Fault, appointment, candidate_profile, kit_tag, person, position, position_access,
+    schema_version,
+};
 use crate::tables::candidate_details;
 
 /// A record's entity tag, without quotes. `None` if a position, appointment or candidate does not

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use greenroom_domain::analysis::QuestionType;
 use greenroom_domain::id::InterviewId;
-use greenroom_domain::interview::{InterviewKind, InterviewPlan, MemberRole, Question};
-use greenroom_domain::room::{self, Room};
+use greenroom_domain::interviews::analysis::QuestionType;
+use greenroom_domain::interviews::interview::{InterviewKind, InterviewPlan, MemberRole, Question};
+use greenroom_domain::interviews::room::{self, Room};
 use rusqlite::{Connection, OptionalExtension, Row};
 
 use super::{Fault, event, optional_time, time, word};

@@ -1,8 +1,8 @@
 //! Reads a person's own questions, cue notes and job plans.
 
 use greenroom_domain::id::{AnswerId, InterviewId, PersonId, QuestionKey};
-use greenroom_domain::privacy::RetentionKind;
-use greenroom_domain::questions::{JobPlan, SavedQuestion};
+use greenroom_domain::operations::privacy::RetentionKind;
+use greenroom_domain::practice::questions::{JobPlan, SavedQuestion};
 use greenroom_domain::time::{Day, Time};
 use rusqlite::{Connection, Params, Row, params};
 use serde::de::DeserializeOwned;

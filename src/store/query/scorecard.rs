@@ -1,10 +1,10 @@
 //! Queries for scorecards, decisions and the kits pinned to interviews.
 
+use greenroom_domain::hiring::scorecard::{Amendment, Card, CardState, HiringDecision};
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::kit::Kit;
+use greenroom_domain::interviews::kit::Kit;
 use greenroom_domain::permission::CardProgress;
 use greenroom_domain::schema_version::{ACCESS, OPERATIONS};
-use greenroom_domain::scorecard::{Amendment, Card, CardState, HiringDecision};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row, params};
 

@@ -1,8 +1,8 @@
 //! Finds candidates, accounts and positions by text. SQLite cannot ignore accents, so each query
 //! scans its table, whose size is limited, and matches in Rust.
 
+use greenroom_domain::accounts::person::Person;
 use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::person::Person;
 use greenroom_domain::search::{MatchRank, SearchQuery, fold};
 use rusqlite::{Connection, Params};
 

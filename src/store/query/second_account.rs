@@ -1,7 +1,7 @@
 //! Finds the account from a join page that a person has beside their main one.
 
+use greenroom_domain::accounts::person::{Person, Role};
 use greenroom_domain::id::PersonId;
-use greenroom_domain::person::{Person, Role};
 use greenroom_domain::schema_version::IDENTITY;
 use rusqlite::Connection;
 

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use greenroom_domain::id::{InterviewId, PersonId, ShareId};
-use greenroom_domain::job_ad::JobPractice;
-use greenroom_domain::practice_privacy::ShareScope;
+use greenroom_domain::practice::job_ad::JobPractice;
+use greenroom_domain::practice::practice_privacy::ShareScope;
 use greenroom_domain::schema_version::QUESTIONS;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row, params};

@@ -2,9 +2,11 @@
 
 pub mod duplicates;
 
+use greenroom_domain::accounts::person::{BY_INTERVIEW, Person, Role};
+use greenroom_domain::accounts::sign_in_method::{
+    LINK_EMAIL, LINK_EMAILS_MAX, LINK_MS, SignInMethod,
+};
 use greenroom_domain::id::PersonId;
-use greenroom_domain::person::{BY_INTERVIEW, Person, Role};
-use greenroom_domain::sign_in_method::{LINK_EMAIL, LINK_EMAILS_MAX, LINK_MS, SignInMethod};
 use greenroom_domain::text_validation::Email;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};

@@ -1,9 +1,9 @@
 //! Reads the rules for signing in, and the terms of a session.
 
+use greenroom_domain::accounts::sign_in_policy::{SessionTerms, SignInPolicy};
 use greenroom_domain::id::{InterviewId, PersonId, SessionId};
-use greenroom_domain::interview::InterviewState;
+use greenroom_domain::interviews::interview::InterviewState;
 use greenroom_domain::schema_version::IDENTITY;
-use greenroom_domain::sign_in_policy::{SessionTerms, SignInPolicy};
 use rusqlite::{Connection, OptionalExtension};
 
 use super::{Fault, schema_version, word};

@@ -1,9 +1,9 @@
 //! Queries about where the text of a transcript came from.
 
 use greenroom_domain::id::{InterviewId, PersonId, QuestionId};
-use greenroom_domain::interview::InterviewState;
+use greenroom_domain::interviews::interview::InterviewState;
+use greenroom_domain::interviews::room::Room;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
-use greenroom_domain::room::Room;
 use rusqlite::{Connection, params};
 
 use crate::Fault;

@@ -3,13 +3,13 @@
 //! A token adds and edits. It does not replace an applicant's CV, or have applications deleted
 //! sooner.
 
+use greenroom_domain::accounts::person::{Role, Session};
 use greenroom_domain::command::{
     AccountCommand, ApplicationCommand, Command, PositionCommand, ProfileCommand,
     TranscriptFileCommand,
 };
+use greenroom_domain::hiring::position::Position;
 use greenroom_domain::id::PersonId;
-use greenroom_domain::person::{Role, Session};
-use greenroom_domain::position::Position;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 

@@ -6,10 +6,10 @@
 use std::collections::HashMap;
 use std::sync::Mutex;
 
+use greenroom_domain::accounts::person::{Person, Session};
+use greenroom_domain::accounts::sign_in_policy::SessionTerms;
 use greenroom_domain::command::{ClusterCommand, Command, CvCommand, ScoringCommand};
 use greenroom_domain::id::{PersonId, SessionId};
-use greenroom_domain::person::{Person, Session};
-use greenroom_domain::sign_in_policy::SessionTerms;
 
 use super::guard;
 
@@ -85,8 +85,8 @@ pub(super) fn is_invalidated_by(command: &Command) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use greenroom_domain::accounts::person::Role;
     use greenroom_domain::command::{AccountCommand, Envelope, NewPerson};
-    use greenroom_domain::person::Role;
     use greenroom_domain::text_validation::Email;
     use greenroom_domain::time::Time;
 

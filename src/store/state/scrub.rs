@@ -170,9 +170,9 @@ fn open_copy(path: &Path) -> Result<Connection, Fault> {
 mod tests {
     use std::sync::atomic::{AtomicBool, Ordering};
 
+    use greenroom_domain::accounts::person::Role;
     use greenroom_domain::command::{AccountCommand, NewPerson};
     use greenroom_domain::id::PersonId;
-    use greenroom_domain::person::Role;
     use greenroom_domain::text_validation::Email;
     use greenroom_domain::time::Time;
 

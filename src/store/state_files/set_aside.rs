@@ -6,7 +6,7 @@ use std::time::{Duration, UNIX_EPOCH};
 
 use greenroom_domain::id::{FileId, PersonId};
 use greenroom_domain::operations::SET_ASIDE_DAYS;
-use greenroom_domain::privacy::RetentionKind;
+use greenroom_domain::operations::privacy::RetentionKind;
 use greenroom_domain::schema_version::{HIRING, TRUST};
 use greenroom_domain::time::Time;
 use rusqlite::Connection;

@@ -1,6 +1,6 @@
 //! Maps a candidate's details to the columns of `candidate_profile`.
 
-use greenroom_domain::candidate_profile::CandidateDetails;
+use greenroom_domain::hiring::candidate_profile::CandidateDetails;
 use rusqlite::Row;
 
 use crate::Fault;

@@ -2,7 +2,7 @@
 
 #![no_main]
 
-use greenroom_domain::mail::{EmailTemplate, TemplateValues};
+use greenroom_domain::operations::mail::{EmailTemplate, TemplateValues};
 use libfuzzer_sys::fuzz_target;
 
 fuzz_target!(|text: &str| {

@@ -5,7 +5,8 @@
 
 #![no_main]
 
-use greenroom_domain::{limit, pad};
+use greenroom_domain::limit;
+use greenroom_domain::interviews::pad;
 use greenroom_room::protocol::{self, BadFrame, ClientFrame, tunnel_frames};
 use libfuzzer_sys::fuzz_target;
 use serde_json::Value;

@@ -2,7 +2,7 @@
 
 #![no_main]
 
-use greenroom_domain::phone::is_same;
+use greenroom_domain::hiring::phone::is_same;
 use libfuzzer_sys::fuzz_target;
 
 fuzz_target!(|texts: (&str, &str)| {

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use greenroom_domain::analysis::TimedWord;
-use greenroom_domain::code_run::{CodeRun, RunStatus, TestCounts};
-use greenroom_domain::event::{AudioSpan, Event, EventKind};
 use greenroom_domain::fixed_point::Milli;
-use greenroom_domain::interview::{MemberRole, QuestionReason};
+use greenroom_domain::interviews::analysis::TimedWord;
+use greenroom_domain::interviews::code_run::{CodeRun, RunStatus, TestCounts};
+use greenroom_domain::interviews::event::{AudioSpan, Event, EventKind};
+use greenroom_domain::interviews::interview::{MemberRole, QuestionReason};
 use greenroom_domain::time::Time;
 
 use super::{analysis, assert_stable_format, id, insufficient};

@@ -1,9 +1,9 @@
 //! Every frame of the subprotocol: how client frames are parsed and server frames serialised.
 
-use greenroom_domain::analysis::TimedWord;
 use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::id::PersonId;
-use greenroom_domain::interview::MemberRole;
+use greenroom_domain::interviews::analysis::TimedWord;
+use greenroom_domain::interviews::interview::MemberRole;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_insight::coach::{HintSeverity, LiveHint};
 use greenroom_room::protocol::{self, CloseReason, HeardFrame, WelcomeFrame, tunnel_frames};

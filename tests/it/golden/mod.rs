@@ -10,11 +10,11 @@ mod frames;
 
 use std::path::Path;
 
-use greenroom_domain::analysis::{
+use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::analysis::{
     Analysis, AnsweredLabel, CalibrationId, Conflict, ConflictState, Driver, Evidence, Hint,
     QuestionType, Quote, Responsiveness, ScoreStatus, Sentence, Severity, Signal, StarPart,
 };
-use greenroom_domain::fixed_point::Milli;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;

@@ -1,8 +1,8 @@
 //! The limits of groups, and each person's share of them.
 
-use greenroom_domain::group::assignment::{ASSIGNMENTS_MAX, NOTE_BYTES_MAX, QUESTIONS_MAX};
-use greenroom_domain::group::hand_in::{COMMENT_BYTES_MAX, COMMENTS_MAX, ROUNDS_MAX};
-use greenroom_domain::group::{DOMAINS_MAX, GroupRole, SEATS_MAX};
+use greenroom_domain::groups::assignment::{ASSIGNMENTS_MAX, NOTE_BYTES_MAX, QUESTIONS_MAX};
+use greenroom_domain::groups::hand_in::{COMMENT_BYTES_MAX, COMMENTS_MAX, ROUNDS_MAX};
+use greenroom_domain::groups::{DOMAINS_MAX, GroupRole, SEATS_MAX};
 use serde_json::json;
 
 use super::{Class, GROUPS, coach, draft_path, hand_in, with_hand_in};

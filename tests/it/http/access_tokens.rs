@@ -3,7 +3,7 @@
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use greenroom_auth::cluster_secrets::Secrets;
-use greenroom_domain::person::Role;
+use greenroom_domain::accounts::person::Role;
 use greenroom_domain::time::Time;
 use jsonwebtoken::{Algorithm, EncodingKey, Header};
 use serde_json::{Value, json};

@@ -8,7 +8,7 @@ mod settings;
 use std::path::Path;
 
 use greenroom_clients::http::{Body, HttpClient};
-use greenroom_domain::acme::AcmeState;
+use greenroom_domain::operations::acme::AcmeState;
 use greenroom_store::data_dir::socket_path;
 use serde_json::Value;
 

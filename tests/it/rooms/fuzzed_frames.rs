@@ -4,8 +4,8 @@
 use std::path::Path;
 
 use greenroom_domain::id::PersonId;
+use greenroom_domain::interviews::pad::apply_changes;
 use greenroom_domain::limit;
-use greenroom_domain::pad::apply_changes;
 use greenroom_domain::refusal::RefusalCode;
 use greenroom_room::protocol::{
     self, BadFrame, ClientFrame, ClientRequest, ListenRequest, tunnel_frames,

@@ -5,13 +5,13 @@ mod limits;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use greenroom_domain::event::{Event, EventKind};
 use greenroom_domain::id::PersonId;
-use greenroom_domain::interview::{InterviewKind, InterviewPlan, MemberRole, Question};
+use greenroom_domain::interviews::event::{Event, EventKind};
+use greenroom_domain::interviews::interview::{InterviewKind, InterviewPlan, MemberRole, Question};
+use greenroom_domain::interviews::room::{Room, RoomCommand, fold};
+use greenroom_domain::interviews::room_rules::decide;
 use greenroom_domain::limit;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
-use greenroom_domain::room::{Room, RoomCommand, fold};
-use greenroom_domain::room_rules::decide;
 use greenroom_domain::time::Time;
 use proptest::prelude::*;
 

@@ -1,6 +1,6 @@
 //! A practice from the welcome to the report, as the web app runs it.
 
-use greenroom_domain::analysis::SIGNAL_NAMES;
+use greenroom_domain::interviews::analysis::SIGNAL_NAMES;
 use serde_json::{Value, json};
 
 use super::{answer, bare, say};

@@ -9,7 +9,7 @@ use std::sync::atomic::Ordering;
 use greenroom_domain::command::{
     AccountCommand, Command, CommandOutcome, Envelope, PrivacyCommand,
 };
-use greenroom_domain::intake::IntakeCommand;
+use greenroom_domain::hiring::intake::IntakeCommand;
 use greenroom_domain::time::Time;
 use greenroom_store::query;
 use greenroom_store::state::{StateDb, StateEntry, StatePayload, step_count};

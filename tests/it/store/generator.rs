@@ -1,23 +1,25 @@
 //! Generates random journals of commands.
 
-use greenroom_domain::career::Career;
+use greenroom_domain::accounts::person::{CandidateContext, Role, Session};
 use greenroom_domain::command::{
     AccountCommand, CareerUpdate, ClockRewind, ClusterCommand, Command, CvCommand,
     ENVELOPE_VERSION, Envelope, IdempotencyKey, InterviewCommand, KeyCommand, NewPerson,
     RotatedKeys, ScoringCommand, SessionCommand, ShareLinkCommand,
 };
-use greenroom_domain::event::AudioSpan;
 use greenroom_domain::file::NewFile;
 use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::hiring::quote::{Quote, QuoteCommand, QuotePart};
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::interview::{InterviewKind, InterviewPlan, Member, MemberRole, Question};
-use greenroom_domain::notebook::NotebookSave;
-use greenroom_domain::outline::{OutlineCommand, OutlineCorrection, SectionTopic};
-use greenroom_domain::pad::{PadCommand, PadDraft, PadEdit};
-use greenroom_domain::person::{CandidateContext, Role, Session};
-use greenroom_domain::quote::{Quote, QuoteCommand, QuotePart};
-use greenroom_domain::room::RoomCommand;
-use greenroom_domain::spoken_language::LanguageCommand;
+use greenroom_domain::interviews::event::AudioSpan;
+use greenroom_domain::interviews::interview::{
+    InterviewKind, InterviewPlan, Member, MemberRole, Question,
+};
+use greenroom_domain::interviews::notebook::NotebookSave;
+use greenroom_domain::interviews::outline::{OutlineCommand, OutlineCorrection, SectionTopic};
+use greenroom_domain::interviews::pad::{PadCommand, PadDraft, PadEdit};
+use greenroom_domain::interviews::room::RoomCommand;
+use greenroom_domain::interviews::spoken_language::LanguageCommand;
+use greenroom_domain::practice::career::Career;
 use greenroom_domain::text_validation::Email;
 use greenroom_domain::time::Time;
 use greenroom_store::schema;

@@ -3,14 +3,14 @@
 use std::collections::BTreeMap;
 
 use greenroom_cluster::fresh;
+use greenroom_domain::accounts::person::{BY_INTERVIEW, CandidateContext, Role};
 use greenroom_domain::command::NewPerson;
 use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::id::{FeedbackId, InterviewId, PersonId};
-use greenroom_domain::legacy_import::{
+use greenroom_domain::limit::{self, import as bounds};
+use greenroom_domain::operations::legacy_import::{
     ImportItem, ImportedFeedback, ImportedPerson, ImportedPractice, NO_ADDRESS, NO_NAME,
 };
-use greenroom_domain::limit::{self, import as bounds};
-use greenroom_domain::person::{BY_INTERVIEW, CandidateContext, Role};
 use greenroom_domain::refusal::{FieldError, Refusal};
 use greenroom_domain::text_validation::{self, Email};
 use greenroom_domain::time::Time;

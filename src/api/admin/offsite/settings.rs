@@ -4,9 +4,9 @@ use std::path::Path;
 
 use axum::http::Uri;
 use greenroom_clients::offsite::encryption;
-use greenroom_domain::acme::KeyText;
 use greenroom_domain::error_key::ErrorKey;
-use greenroom_domain::offsite::{
+use greenroom_domain::operations::acme::KeyText;
+use greenroom_domain::operations::offsite::{
     BucketSettings, Destination, KEEP_DAYS, KEEP_DAYS_MAX, OffsiteSettings, RECIPIENTS_MAX,
 };
 use greenroom_domain::refusal::Refusal;

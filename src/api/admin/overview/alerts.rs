@@ -6,9 +6,9 @@ use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
 use greenroom_cluster::LeaderLocation;
-use greenroom_domain::clock_jump::ClockJump;
 use greenroom_domain::command::Envelope;
 use greenroom_domain::operations::OperationsCommand;
+use greenroom_domain::operations::clock_jump::ClockJump;
 use greenroom_http::error::ApiError;
 use greenroom_services::app::SharedApp;
 use greenroom_services::app::system_tasks::SystemTask;

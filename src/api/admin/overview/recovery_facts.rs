@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use greenroom_cluster::NodeHealth;
-use greenroom_domain::clock_jump::ClockJump;
 use greenroom_domain::id::FileId;
+use greenroom_domain::operations::clock_jump::ClockJump;
 use greenroom_domain::time::Time;
 use greenroom_services::app::SharedApp;
 use greenroom_services::jobs::backup::offsite::OffsiteStatus;

@@ -2,13 +2,13 @@
 
 use axum::Json;
 use axum::extract::{Path, State};
+use greenroom_domain::accounts::person::Person;
 use greenroom_domain::command::Command;
 use greenroom_domain::error_key::ErrorKey;
-use greenroom_domain::group::assignment::AssignmentCommand;
-use greenroom_domain::group::{GroupRole, SEATS_MAX};
+use greenroom_domain::groups::assignment::AssignmentCommand;
+use greenroom_domain::groups::{GroupRole, SEATS_MAX};
 use greenroom_domain::id::{AssignmentId, GroupId, PersonId};
 use greenroom_domain::permission::GroupPermission::Coach;
-use greenroom_domain::person::Person;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::TERMS;
 use greenroom_domain::text_validation::Email;

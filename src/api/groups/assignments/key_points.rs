@@ -2,11 +2,11 @@
 
 use axum::Json;
 use axum::extract::{Path, State};
-use greenroom_domain::coaching::ChosenRubric;
-use greenroom_domain::group::assignment::Assignment;
+use greenroom_domain::groups::assignment::Assignment;
 use greenroom_domain::id::PersonId;
 use greenroom_domain::limit::QUESTION_BYTES_MAX;
 use greenroom_domain::permission::GroupPermission::Coach;
+use greenroom_domain::practice::coaching::ChosenRubric;
 use greenroom_domain::text_validation::prose;
 use greenroom_http::error::ApiError;
 use greenroom_http::extract::pagination::Page;

@@ -1,7 +1,7 @@
 //! The columns of a group's record. Each count has its own, because Excel reads "1/3" as a date.
 
-use greenroom_domain::availability::Zone;
-use greenroom_domain::group::assignment::Assignment;
+use greenroom_domain::groups::assignment::Assignment;
+use greenroom_domain::hiring::availability::Zone;
 use greenroom_domain::language::Language;
 use greenroom_domain::time::Time;
 use greenroom_export::message;

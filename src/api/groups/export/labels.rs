@@ -1,12 +1,12 @@
 //! Words what happened to a person and their work.
 
-use greenroom_domain::group::Membership;
-use greenroom_domain::group::assignment::Assignment;
-use greenroom_domain::group::assignment::AssignmentState::{
+use greenroom_domain::groups::Membership;
+use greenroom_domain::groups::assignment::Assignment;
+use greenroom_domain::groups::assignment::AssignmentState::{
     self, HandedIn, NotStarted, Reviewed, Started,
 };
-use greenroom_domain::group::progress::WorkStatus;
-use greenroom_domain::group::receipt::Gone;
+use greenroom_domain::groups::progress::WorkStatus;
+use greenroom_domain::groups::receipt::Gone;
 use greenroom_domain::language::Language;
 use greenroom_domain::time::Time;
 use greenroom_export::message;

@@ -1,7 +1,7 @@
 //! Lists an application's files for a page.
 
-use greenroom_domain::application::ProfileScope;
 use greenroom_domain::file::FileRef;
+use greenroom_domain::hiring::application::ProfileScope;
 use greenroom_domain::id::{FileId, PersonId};
 use greenroom_domain::text_coverage::TextCoverage;
 use greenroom_domain::time::Time;

@@ -1,10 +1,10 @@
 //! Handlers that add, replace and delete one file of an application.
 
 use axum::extract::{Path, Query, State};
-use greenroom_domain::application::ProfileScope;
 use greenroom_domain::command::ProfileCommand;
-use greenroom_domain::document::{self, DocumentCommand, DocumentOwner};
 use greenroom_domain::error_key::ErrorKey;
+use greenroom_domain::hiring::application::ProfileScope;
+use greenroom_domain::hiring::document::{self, DocumentCommand, DocumentOwner};
 use greenroom_domain::id::FileId;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::APPLICATION_FILES;

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
+use greenroom_domain::accounts::person::Person;
+use greenroom_domain::hiring::scorecard::CardState;
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::interview::{InterviewState, MemberRole};
-use greenroom_domain::kit::Competency;
+use greenroom_domain::interviews::interview::{InterviewState, MemberRole};
+use greenroom_domain::interviews::kit::Competency;
+use greenroom_domain::interviews::room::Room;
 use greenroom_domain::permission::CardPermission;
-use greenroom_domain::person::Person;
-use greenroom_domain::room::Room;
-use greenroom_domain::scorecard::CardState;
 use greenroom_domain::time::Time;
 use greenroom_services::app::App;
 use greenroom_store::Fault;

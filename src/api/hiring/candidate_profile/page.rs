@@ -1,12 +1,12 @@
 //! Assembles the candidate page for one viewer, in one read of the state.
 
-use greenroom_domain::application::ProfileScope;
-use greenroom_domain::candidate_profile::{INTERVIEWS_SHOWN_MAX, ProfileChange};
+use greenroom_domain::accounts::person::Person;
+use greenroom_domain::hiring::application::ProfileScope;
+use greenroom_domain::hiring::candidate_profile::{INTERVIEWS_SHOWN_MAX, ProfileChange};
+use greenroom_domain::hiring::pipeline::PipelineStage;
+use greenroom_domain::hiring::standard_text::StandardText;
 use greenroom_domain::id::PersonId;
-use greenroom_domain::person::Person;
-use greenroom_domain::pipeline::PipelineStage;
 use greenroom_domain::revision::{RecordKind, TaggedRecord};
-use greenroom_domain::standard_text::StandardText;
 use greenroom_services::app::App;
 use greenroom_store::Fault;
 use greenroom_store::query::candidate_access::{self, Application, Viewer};

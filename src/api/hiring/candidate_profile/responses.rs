@@ -1,15 +1,15 @@
 //! The response types of the candidate page.
 
-use greenroom_domain::application::ApplicationEventKind;
-use greenroom_domain::candidate_profile::CandidateDetails;
-use greenroom_domain::candidate_requests::AdjustmentState;
+use greenroom_domain::hiring::application::ApplicationEventKind;
+use greenroom_domain::hiring::candidate_profile::CandidateDetails;
+use greenroom_domain::hiring::candidate_requests::AdjustmentState;
+use greenroom_domain::hiring::pipeline::PipelineStage;
+use greenroom_domain::hiring::scorecard::{HiringDecision, Recommendation};
+use greenroom_domain::hiring::screening::Opinion;
+use greenroom_domain::hiring::standard_text::StandardText;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
-use greenroom_domain::interview::InterviewState;
-use greenroom_domain::mail::EmailState;
-use greenroom_domain::pipeline::PipelineStage;
-use greenroom_domain::scorecard::{HiringDecision, Recommendation};
-use greenroom_domain::screening::Opinion;
-use greenroom_domain::standard_text::StandardText;
+use greenroom_domain::interviews::interview::InterviewState;
+use greenroom_domain::operations::mail::EmailState;
 use greenroom_domain::text_validation::Email;
 use greenroom_domain::time::Time;
 use greenroom_store::query::candidate_profile::StoredCv;

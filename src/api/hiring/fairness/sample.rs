@@ -6,12 +6,12 @@
 
 use std::collections::BTreeMap;
 
-use greenroom_domain::candidate_requests::Demographics;
 use greenroom_domain::command::{ApplicationCommand, CommandOutcome, Envelope};
+use greenroom_domain::hiring::candidate_requests::Demographics;
+use greenroom_domain::hiring::scorecard::HiringDecision;
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::limit;
 use greenroom_domain::schema_version::APPLICATIONS;
-use greenroom_domain::scorecard::HiringDecision;
 use greenroom_domain::time::Time;
 use greenroom_services::app::App;
 use greenroom_store::Fault;

@@ -1,9 +1,9 @@
 //! Response bodies for the candidate's side of a live interview.
 
-use greenroom_domain::appointment::format::InterviewFormat;
-use greenroom_domain::candidate_requests::{Adjustments, Demographics};
+use greenroom_domain::hiring::appointment::format::InterviewFormat;
+use greenroom_domain::hiring::candidate_requests::{Adjustments, Demographics};
 use greenroom_domain::id::{ContestId, InterviewId};
-use greenroom_domain::interview::{InterviewState, MemberRole};
+use greenroom_domain::interviews::interview::{InterviewState, MemberRole};
 use greenroom_domain::time::Time;
 use serde::Serialize;
 use serde_json::Value;

@@ -1,7 +1,7 @@
 //! Collects the spoken and typed passages in which a candidate answered one question.
 
 use greenroom_domain::id::PersonId;
-use greenroom_domain::room::Room;
+use greenroom_domain::interviews::room::Room;
 use greenroom_services::outline::{Outline, TranscriptLine};
 use greenroom_store::Fault;
 use greenroom_store::query::{self, Connection};

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use greenroom_domain::application::{PositionAccess, TEAM_MAX};
+use greenroom_domain::accounts::person::Role;
 use greenroom_domain::command::{ApplicationCommand, Command};
 use greenroom_domain::error_key::ErrorKey;
+use greenroom_domain::hiring::application::{PositionAccess, TEAM_MAX};
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::permission::{AccessRequest, Permission, may};
-use greenroom_domain::person::Role;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::{APPLICATIONS, too_low};
 use greenroom_http::auth::caller::Caller;

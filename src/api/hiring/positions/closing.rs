@@ -5,19 +5,19 @@ use std::collections::BTreeSet;
 use axum::Json;
 use axum::extract::{Path, State};
 use greenroom_cluster::fresh;
-use greenroom_domain::application::not_a_decider;
 use greenroom_domain::command::{Command, DecisionEmail, PositionCommand, RoundCommand};
 use greenroom_domain::error_key::ErrorKey;
+use greenroom_domain::hiring::application::not_a_decider;
+use greenroom_domain::hiring::pipeline::PipelineStage;
+use greenroom_domain::hiring::position::Position;
+use greenroom_domain::hiring::rounds::{CONCLUDED_MAX, ClosingObstacle};
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::language::Language;
 use greenroom_domain::limit::CANDIDATES_MAX;
-use greenroom_domain::mail::{
+use greenroom_domain::operations::mail::{
     EmailTemplate, TemplateText, TemplateValues, check_send_at, first_name, full_name,
 };
-use greenroom_domain::pipeline::PipelineStage;
-use greenroom_domain::position::Position;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
-use greenroom_domain::rounds::{CONCLUDED_MAX, ClosingObstacle};
 use greenroom_domain::schema_version::{IDENTITY, too_low};
 use greenroom_domain::text_validation::Email;
 use greenroom_domain::time::Time;

@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 
 use greenroom_domain::error_key::ErrorKey;
+use greenroom_domain::hiring::intake::{AnswerFilter, QUESTIONS_MAX};
+use greenroom_domain::hiring::pipeline::{PipelineStage, SEARCH_WORDS_MAX, SELECTION_MAX};
+use greenroom_domain::hiring::position::Position;
 use greenroom_domain::id::PersonId;
-use greenroom_domain::intake::{AnswerFilter, QUESTIONS_MAX};
 use greenroom_domain::limit;
-use greenroom_domain::pipeline::{PipelineStage, SEARCH_WORDS_MAX, SELECTION_MAX};
-use greenroom_domain::position::Position;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::BOOKING;
 use greenroom_http::error::ApiError;

@@ -3,12 +3,12 @@
 use axum::Json;
 use axum::extract::{Path, State};
 use greenroom_domain::command::{Command, RoundCommand};
+use greenroom_domain::hiring::rounds::RoundChange;
+use greenroom_domain::hiring::screening::ExpectedCandidate;
 use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::interview::{InterviewState, MemberRole};
+use greenroom_domain::interviews::interview::{InterviewState, MemberRole};
+use greenroom_domain::interviews::room::RoomCommand;
 use greenroom_domain::refusal::RefusalCode;
-use greenroom_domain::room::RoomCommand;
-use greenroom_domain::rounds::RoundChange;
-use greenroom_domain::screening::ExpectedCandidate;
 use greenroom_domain::time::Time;
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::Reply;

@@ -5,14 +5,14 @@
 
 use std::collections::BTreeMap;
 
+use greenroom_domain::accounts::person::{Person, Role};
 use greenroom_domain::command::{Command, PipelineCommand, PositionCommand};
 use greenroom_domain::error_key::ErrorKey;
+use greenroom_domain::hiring::position::{Position, Round};
 use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::kit::Kit;
+use greenroom_domain::interviews::kit::Kit;
 use greenroom_domain::language::{Language, LocaleCommand};
 use greenroom_domain::limit;
-use greenroom_domain::person::{Person, Role};
-use greenroom_domain::position::{Position, Round};
 use greenroom_domain::refusal::{FieldError, Refusal};
 use greenroom_domain::revision::RevisionCommand;
 use greenroom_domain::schema_version::{DELETION_DATES, RECRUITING, too_low};

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use greenroom_domain::accounts::person::Role;
+use greenroom_domain::hiring::pipeline::PipelineStage;
+use greenroom_domain::hiring::scorecard::HiringDecision;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
-use greenroom_domain::interview::InterviewState;
+use greenroom_domain::interviews::interview::InterviewState;
 use greenroom_domain::language::Language;
-use greenroom_domain::person::Role;
-use greenroom_domain::pipeline::PipelineStage;
-use greenroom_domain::scorecard::HiringDecision;
 use greenroom_domain::time::Time;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use axum::Json;
 use axum::extract::{Path, State};
-use greenroom_domain::application_retention::{Period, deletion_date};
+use greenroom_domain::hiring::application_retention::{Period, deletion_date};
 use greenroom_domain::time::Time;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;

@@ -1,9 +1,9 @@
 //! A round as the API reads and returns it: its plan together with its format.
 
-use greenroom_domain::appointment::format::{self, FormatCommand, InterviewFormat};
 use greenroom_domain::command::Command;
+use greenroom_domain::hiring::appointment::format::{self, FormatCommand, InterviewFormat};
+use greenroom_domain::hiring::position::{Position, Round};
 use greenroom_domain::id::PersonId;
-use greenroom_domain::position::{Position, Round};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::{SCREENING, too_low};
 use greenroom_domain::text_validation::without_direction_marks;

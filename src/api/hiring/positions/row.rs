@@ -1,15 +1,15 @@
 //! One candidate of one position, as every list shows them.
 
-use greenroom_domain::application::ProfileScope;
-use greenroom_domain::candidate_requests::AdjustmentState;
+use greenroom_domain::hiring::application::ProfileScope;
+use greenroom_domain::hiring::candidate_requests::AdjustmentState;
+use greenroom_domain::hiring::intake::ApplicationAnswer;
+use greenroom_domain::hiring::pipeline::{CandidateStatus, PipelineStage};
+use greenroom_domain::hiring::position::{Position, Round};
+use greenroom_domain::hiring::screening::Opinion;
+use greenroom_domain::hiring::standard_text::StandardText;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
-use greenroom_domain::intake::ApplicationAnswer;
-use greenroom_domain::interview::InterviewState;
-use greenroom_domain::mail::EmailState;
-use greenroom_domain::pipeline::{CandidateStatus, PipelineStage};
-use greenroom_domain::position::{Position, Round};
-use greenroom_domain::screening::Opinion;
-use greenroom_domain::standard_text::StandardText;
+use greenroom_domain::interviews::interview::InterviewState;
+use greenroom_domain::operations::mail::EmailState;
 use greenroom_domain::time::Time;
 use greenroom_store::Fault;
 use greenroom_store::query::intake::search_word::SearchWord;

@@ -2,12 +2,12 @@
 
 use axum::Json;
 use axum::extract::{Path, State};
+use greenroom_domain::accounts::person::Role;
 use greenroom_domain::command::CommandOutcome;
 use greenroom_domain::error_key::ErrorKey;
+use greenroom_domain::hiring::screening::ScreeningCommand;
 use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::person::Role;
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::screening::ScreeningCommand;
 use greenroom_domain::text_validation::Email;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;

@@ -2,13 +2,13 @@
 
 use axum::Json;
 use axum::extract::{Path, State};
-use greenroom_domain::application::not_a_decider;
 use greenroom_domain::command::PipelineCommand;
+use greenroom_domain::hiring::application::not_a_decider;
+use greenroom_domain::hiring::pipeline::CandidateStatus;
+use greenroom_domain::hiring::screening::ExpectedCandidate;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::limit;
-use greenroom_domain::pipeline::CandidateStatus;
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::screening::ExpectedCandidate;
 use greenroom_domain::text_validation::optional_prose;
 use greenroom_domain::time::Time;
 use greenroom_http::error::ApiError;

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use greenroom_domain::application::PositionAccess;
+use greenroom_domain::hiring::application::PositionAccess;
+use greenroom_domain::hiring::position::{Position, Round};
 use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::kit::Kit;
-use greenroom_domain::position::{Position, Round};
+use greenroom_domain::interviews::kit::Kit;
 use greenroom_domain::revision::TaggedRecord;
 use greenroom_store::Fault;
 use greenroom_store::query::pipeline::ApplicationInterview;

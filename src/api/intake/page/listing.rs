@@ -1,7 +1,7 @@
 //! Validates where a position is advertised, and the countries that job search engines need.
 
 use greenroom_domain::error_key::ErrorKey;
-use greenroom_domain::intake::JobListing;
+use greenroom_domain::hiring::intake::JobListing;
 use greenroom_domain::refusal::FieldError;
 use greenroom_domain::text_validation::wrong;
 

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use greenroom_domain::intake::{ApplicationQuestion, ApplicationQuestionKind};
+use greenroom_domain::hiring::intake::{ApplicationQuestion, ApplicationQuestionKind};
 use greenroom_domain::text_validation::in_one_line;
 use serde::Deserialize;
 

@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 
 use greenroom_domain::fixed_point::Milli;
-use greenroom_domain::kit::Competency;
+use greenroom_domain::interviews::kit::Competency;
 use greenroom_insight::reports::competency_coverage::CoverageStatus;
 use greenroom_insight::reports::report::{Report, TimelineEntry};
 

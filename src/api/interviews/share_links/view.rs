@@ -3,9 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use greenroom_domain::id::InterviewId;
-use greenroom_domain::practice_privacy::ShareScope;
+use greenroom_domain::interviews::room::Room;
+use greenroom_domain::practice::practice_privacy::ShareScope;
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::room::Room;
 use greenroom_feedback::review::{PracticeReview, ReviewSummary, ReviewedAnswer};
 use greenroom_http::error::ApiError;
 use greenroom_insight::StopSignal;

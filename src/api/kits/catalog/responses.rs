@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use greenroom_domain::analysis::{CalibrationId, QuestionType};
-use greenroom_domain::kit::Competency;
-use greenroom_domain::kit::code::CodeTemplate;
+use greenroom_domain::interviews::analysis::{CalibrationId, QuestionType};
+use greenroom_domain::interviews::kit::Competency;
+use greenroom_domain::interviews::kit::code::CodeTemplate;
 use greenroom_domain::refusal::FieldError;
 use greenroom_domain::time::Time;
 use greenroom_insight::calibration::Mode;

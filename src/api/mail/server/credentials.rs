@@ -4,7 +4,7 @@ use greenroom_clients::calendar::host_of;
 use greenroom_config::calendar::CalendarHost;
 use greenroom_config::identity_providers::is_safe_url;
 use greenroom_domain::error_key::ErrorKey;
-use greenroom_domain::mail::{MailLogin, MailOAuthLogin, MailSettings};
+use greenroom_domain::operations::mail::{MailLogin, MailOAuthLogin, MailSettings};
 use greenroom_domain::refusal::FieldError;
 use greenroom_domain::text_validation::wrong;
 use serde::{Deserialize, Deserializer};

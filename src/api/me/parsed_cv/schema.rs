@@ -2,8 +2,8 @@
 
 #![expect(dead_code, reason = "these types exist only for their schemas")]
 
-use greenroom_domain::career::CareerStageKind;
 use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::practice::career::CareerStageKind;
 use greenroom_insight::cv::profile::Doubt;
 use utoipa::ToSchema;
 

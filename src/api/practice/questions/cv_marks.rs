@@ -3,7 +3,7 @@
 
 use greenroom_domain::command::Command;
 use greenroom_domain::id::{PersonId, QuestionKey};
-use greenroom_domain::questions::QuestionChange;
+use greenroom_domain::practice::questions::QuestionChange;
 use greenroom_services::app::SharedApp;
 use greenroom_services::question_index::library::Library;
 use greenroom_store::Fault;

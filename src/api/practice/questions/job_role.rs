@@ -4,10 +4,12 @@
 //! and one that they removed stays out.
 
 use axum::extract::{Path, State};
+use greenroom_domain::accounts::person::Person;
 use greenroom_domain::id::{JobAdId, QuestionKey};
-use greenroom_domain::kit::Kit;
-use greenroom_domain::person::Person;
-use greenroom_domain::questions::{JobPlan, ListedQuestion, QuestionChange, with_choices};
+use greenroom_domain::interviews::kit::Kit;
+use greenroom_domain::practice::questions::{
+    JobPlan, ListedQuestion, QuestionChange, with_choices,
+};
 use greenroom_formats::kits::for_practice;
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::NoContent;

@@ -3,7 +3,7 @@
 use axum::extract::{Path, State};
 use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::AnswerId;
-use greenroom_domain::questions::{KEPT_BYTES_MAX, KeptAnswer, QuestionChange};
+use greenroom_domain::practice::questions::{KEPT_BYTES_MAX, KeptAnswer, QuestionChange};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::text_validation::prose;
 use greenroom_http::error::ApiError;

@@ -6,8 +6,10 @@ use std::collections::BTreeSet;
 use axum::Json;
 use axum::extract::{Query, State};
 use greenroom_domain::id::{JobAdId, QuestionKey};
-use greenroom_domain::questions::JobPlan;
-use greenroom_domain::questions::daily_plan::{DAILY_QUESTIONS, PickReason, rank, untried_quota};
+use greenroom_domain::practice::questions::JobPlan;
+use greenroom_domain::practice::questions::daily_plan::{
+    DAILY_QUESTIONS, PickReason, rank, untried_quota,
+};
 use greenroom_domain::schema_version::KEPT_ANSWERS;
 use greenroom_domain::time::{Day, Time};
 use greenroom_http::auth::caller::Caller;

@@ -8,9 +8,9 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use greenroom_cluster::LeaderLocation;
+use greenroom_domain::accounts::person::Person;
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::kit::KitQuestion;
-use greenroom_domain::person::Person;
+use greenroom_domain::interviews::kit::KitQuestion;
 use greenroom_room::rubrics::Rubrics;
 use greenroom_services::app::SharedApp;
 use greenroom_services::question_index::PersonIndex;

@@ -1,9 +1,9 @@
 //! Finds what the next answer to a question is checked against, and why a job asks it.
 
-use greenroom_domain::coaching::ChosenRubric;
 use greenroom_domain::id::{InterviewId, JobAdId};
-use greenroom_domain::job_ad::JobQuestion;
-use greenroom_domain::kit::KitQuestion;
+use greenroom_domain::interviews::kit::KitQuestion;
+use greenroom_domain::practice::coaching::ChosenRubric;
+use greenroom_domain::practice::job_ad::JobQuestion;
 use greenroom_services::app::SharedApp;
 use greenroom_services::question_index::library::{Entry, Library};
 use greenroom_services::question_index::wording::key_of;

@@ -5,7 +5,7 @@ use axum::extract::{Path, State};
 use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::QuestionKey;
 use greenroom_domain::limit::{QUESTION_BYTES_MAX, QUESTIONS_AT_START_MAX};
-use greenroom_domain::questions::{ListedQuestion, NOTES_CHARS_MAX, QuestionChange};
+use greenroom_domain::practice::questions::{ListedQuestion, NOTES_CHARS_MAX, QuestionChange};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::text_validation::{in_one_line, optional_prose, prose};
 use greenroom_http::auth::caller::Caller;

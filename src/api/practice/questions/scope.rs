@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use greenroom_domain::availability::Zone;
+use greenroom_domain::accounts::person::Person;
 use greenroom_domain::error_key::ErrorKey;
-use greenroom_domain::person::Person;
-use greenroom_domain::questions::JobPlan;
+use greenroom_domain::hiring::availability::Zone;
+use greenroom_domain::practice::questions::JobPlan;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::{Day, Time};
 use greenroom_http::error::ApiError;

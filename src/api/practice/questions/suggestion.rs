@@ -2,11 +2,11 @@
 //!
 //! **Invariant:** no question here has words of the CV, because a stored list outlasts the CV.
 
-use greenroom_domain::career::Career;
 use greenroom_domain::id::{JobAdId, PersonId};
-use greenroom_domain::job_ad::{JobAd, JobQuestion, Reason};
-use greenroom_domain::kit::KitQuestion;
-use greenroom_domain::questions::ListedQuestion;
+use greenroom_domain::interviews::kit::KitQuestion;
+use greenroom_domain::practice::career::Career;
+use greenroom_domain::practice::job_ad::{JobAd, JobQuestion, Reason};
+use greenroom_domain::practice::questions::ListedQuestion;
 use greenroom_formats::kits::for_practice;
 use greenroom_insight::StopSignal;
 use greenroom_insight::coach::job_questions::{Ranked, Sources, rank};

@@ -1,11 +1,11 @@
 //! Plans a practice for an assignment.
 
-use greenroom_domain::coaching::{ChosenRubric, CoachingCommand};
-use greenroom_domain::group::assignment::{Assignment, AssignmentCommand};
+use greenroom_domain::groups::assignment::{Assignment, AssignmentCommand};
 use greenroom_domain::id::InterviewId;
-use greenroom_domain::interview::{InterviewPlan, Question};
+use greenroom_domain::interviews::interview::{InterviewPlan, Question};
 use greenroom_domain::permission::GroupPermission::Practise;
-use greenroom_domain::questions::QuestionChange;
+use greenroom_domain::practice::coaching::{ChosenRubric, CoachingCommand};
+use greenroom_domain::practice::questions::QuestionChange;
 use greenroom_domain::refusal::Refusal;
 use greenroom_http::error::ApiError;
 use greenroom_http::write::WriteRequest;

@@ -2,14 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use greenroom_domain::coaching::CoachingCommand;
 use greenroom_domain::command::Command;
 use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::JobAdId;
-use greenroom_domain::interview::{InterviewPlan, Question};
-use greenroom_domain::job_ad::{JobAdCommand, JobPractice};
+use greenroom_domain::interviews::interview::{InterviewPlan, Question};
 use greenroom_domain::practice::PracticeCommand;
-use greenroom_domain::questions::{JobPlan, QuestionChange, SavedKind};
+use greenroom_domain::practice::coaching::CoachingCommand;
+use greenroom_domain::practice::job_ad::{JobAdCommand, JobPractice};
+use greenroom_domain::practice::questions::{JobPlan, QuestionChange, SavedKind};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::QUESTIONS;
 use greenroom_http::error::ApiError;

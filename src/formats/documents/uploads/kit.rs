@@ -1,7 +1,7 @@
 //! Reads a kit from TOML, YAML, CSV, a workbook or a document. The result is a [`ParsedKit`].
 
 use greenroom_domain::error_key::{ErrorKey, Explanation};
-use greenroom_domain::kit::{Kit, KitExtras};
+use greenroom_domain::interviews::kit::{Kit, KitExtras};
 use greenroom_domain::refusal::{FieldError, Refusal};
 use greenroom_domain::text_validation::wrong;
 use serde::{Deserialize, Serialize};

@@ -1,8 +1,8 @@
 //! Reads a list of people from text or a workbook. The result is a [`PeopleList`], or
 //! a [`CandidateList`] for an import.
 
-use greenroom_domain::candidate_profile::{self, ImportedProfile};
 use greenroom_domain::error_key::{ErrorKey, Explanation};
+use greenroom_domain::hiring::candidate_profile::{self, ImportedProfile};
 use greenroom_domain::id::PersonId;
 use greenroom_domain::limit::CANDIDATES_PER_UPLOAD_MAX;
 use greenroom_domain::refusal::Refusal;

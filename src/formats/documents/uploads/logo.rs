@@ -3,7 +3,7 @@
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use greenroom_domain::error_key::ErrorKey;
-use greenroom_domain::intake::Logo;
+use greenroom_domain::hiring::intake::Logo;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use serde::{Deserialize, Serialize};
 

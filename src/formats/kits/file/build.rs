@@ -8,10 +8,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::str::FromStr;
 
 use greenroom_config::did_you_mean;
-use greenroom_domain::analysis::QuestionType;
 use greenroom_domain::error_key::{ErrorKey, Explanation};
-use greenroom_domain::kit::code::{self, QuestionCode};
-use greenroom_domain::kit::{Competency, Kit, KitExtras, KitQuestion, essential};
+use greenroom_domain::interviews::analysis::QuestionType;
+use greenroom_domain::interviews::kit::code::{self, QuestionCode};
+use greenroom_domain::interviews::kit::{Competency, Kit, KitExtras, KitQuestion, essential};
 use greenroom_domain::limit;
 
 pub use self::defaults::KitDefaults;

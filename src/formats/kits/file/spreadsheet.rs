@@ -3,11 +3,11 @@
 //!
 //! The minimal input is a list of questions.
 
-use greenroom_domain::analysis::QuestionType;
 use greenroom_domain::csv::CsvWriter;
 use greenroom_domain::error_key::ErrorKey;
-use greenroom_domain::kit::Kit;
-use greenroom_domain::kit::essential::EssentialPoints;
+use greenroom_domain::interviews::analysis::QuestionType;
+use greenroom_domain::interviews::kit::Kit;
+use greenroom_domain::interviews::kit::essential::EssentialPoints;
 
 use super::cells::{cell_text, exact};
 use super::columns::{self, ESSENTIAL, FOLLOW_UPS, HEADINGS, KIT, NAME, SheetColumn, SheetLayout};

@@ -1,7 +1,7 @@
 //! Tests with valid and invalid kit files.
 
-use greenroom_domain::analysis::QuestionType;
-use greenroom_domain::kit::{Competency, KitQuestion};
+use greenroom_domain::interviews::analysis::QuestionType;
+use greenroom_domain::interviews::kit::{Competency, KitQuestion};
 use proptest::prelude::*;
 use serde_json::Value;
 

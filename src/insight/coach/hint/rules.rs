@@ -3,8 +3,8 @@
 //! A rule waits for a minimum number of words, because a story may reach its point late. The
 //! minimum is lower at higher intensity.
 
-use greenroom_domain::analysis::Signal;
 use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::analysis::Signal;
 
 use super::{HintSeverity, PartialAnswer, conflicts};
 use crate::engine::ParsedAnswer;

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-use greenroom_domain::analysis::QuestionType;
+use greenroom_domain::interviews::analysis::QuestionType;
 use serde::Deserialize;
 
 #[derive(Deserialize)]

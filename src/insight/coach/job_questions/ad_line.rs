@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use greenroom_domain::job_ad::Reason;
+use greenroom_domain::practice::job_ad::Reason;
 
 use super::LINE_BYTES_MAX;
 use super::employer::Employer;

@@ -1,7 +1,7 @@
 //! Finds the questions that a line of an ad calls for, and ranks them.
 
-use greenroom_domain::job_ad::{JobQuestion, Origin, Reason};
-use greenroom_domain::kit::KitQuestion;
+use greenroom_domain::interviews::kit::KitQuestion;
+use greenroom_domain::practice::job_ad::{JobQuestion, Origin, Reason};
 
 use super::ad_line::AdLine;
 use super::employer::Employer;

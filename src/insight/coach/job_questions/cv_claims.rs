@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use greenroom_domain::career::CareerStageKind;
-use greenroom_domain::job_ad::{JobQuestion, Origin, Reason};
+use greenroom_domain::practice::career::CareerStageKind;
+use greenroom_domain::practice::job_ad::{JobQuestion, Origin, Reason};
 use greenroom_domain::text_validation::in_one_line;
 
 use super::{LINE_BYTES_MAX, Sources, for_quote, templates};

@@ -3,8 +3,8 @@
 use std::cmp::Reverse;
 use std::ops::RangeInclusive;
 
-use greenroom_domain::job_ad::Reason;
-use greenroom_domain::kit::{Kit, KitQuestion};
+use greenroom_domain::interviews::kit::{Kit, KitQuestion};
+use greenroom_domain::practice::job_ad::Reason;
 
 use super::ad_line::AdLine;
 use super::candidates::{Group, best};

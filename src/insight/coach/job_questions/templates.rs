@@ -3,8 +3,8 @@
 //! **Invariant:** `{}` takes only a name: of a skill from our own lists, or of a post in the CV.
 //! Words that are cut from a line do not fit into a sentence reliably.
 
-use greenroom_domain::analysis::QuestionType;
-use greenroom_domain::kit::KitQuestion;
+use greenroom_domain::interviews::analysis::QuestionType;
+use greenroom_domain::interviews::kit::KitQuestion;
 
 /// How a question begins about a skill that the CV does not show.
 pub const GAP_OPENING: &str = "This job asks for experience ";

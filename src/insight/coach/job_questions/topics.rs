@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-use greenroom_domain::kit::KitQuestion;
+use greenroom_domain::interviews::kit::KitQuestion;
 use serde::Deserialize;
 
 use super::Sources;

@@ -1,6 +1,6 @@
 //! Tests of question choice: follow-ups, coverage and difficulty.
 
-use greenroom_domain::analysis::Hint;
+use greenroom_domain::interviews::analysis::Hint;
 
 use super::*;
 use crate::{AnswerInput, Engine};

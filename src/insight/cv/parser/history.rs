@@ -3,7 +3,7 @@
 
 use std::ops::Range;
 
-use greenroom_domain::career::CareerStageKind;
+use greenroom_domain::practice::career::CareerStageKind;
 
 use super::doubts::{Doubt, Evidence};
 use super::layout::{CvLine, CvPage, Gap};

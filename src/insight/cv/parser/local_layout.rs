@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use greenroom_domain::career::CareerStageKind;
+use greenroom_domain::practice::career::CareerStageKind;
 use greenroom_domain::search::fold;
 
 use super::CareerEntry;

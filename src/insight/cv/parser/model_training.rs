@@ -9,7 +9,7 @@ mod synthetic_cvs;
 use std::ops::Range;
 
 pub use employment_classifier::learn as learn_stays;
-use greenroom_domain::career::CareerStageKind;
+use greenroom_domain::practice::career::CareerStageKind;
 pub use synthetic_cvs::made;
 
 use super::CareerEntry;

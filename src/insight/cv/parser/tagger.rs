@@ -8,7 +8,7 @@ use std::fmt::{self, Arguments, Write as _};
 use std::hash::{BuildHasherDefault, Hasher};
 use std::ops::Range;
 
-use greenroom_domain::career::CareerStageKind;
+use greenroom_domain::practice::career::CareerStageKind;
 
 use super::features::EmitFeature;
 use super::layout::{CvDate, CvPage, CvUnit, Gap};

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::HashMap;
 use std::ops::Range;
 
-use greenroom_domain::career::CareerStageKind;
+use greenroom_domain::practice::career::CareerStageKind;
 
 use super::CareerEntry;
 use super::entry_builder::{BestPicks, EntryCandidates, NamePick, RelativePosition};

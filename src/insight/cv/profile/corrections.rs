@@ -1,7 +1,7 @@
 //! Applies the owner's corrections to a parsed CV.
 
-use greenroom_domain::analysis::Conflict;
-use greenroom_domain::career::Career;
+use greenroom_domain::interviews::analysis::Conflict;
+use greenroom_domain::practice::career::Career;
 
 use super::{CvProfile, NamedSpan, ProfileStage, Skill, years};
 
@@ -50,7 +50,7 @@ impl ProfileStage {
         self.kind == super::CareerStageKind::Work && self.begun.is_some() && self.ended.is_none()
     }
 
-    fn is(&self, confirmed: &greenroom_domain::career::CareerStage) -> bool {
+    fn is(&self, confirmed: &greenroom_domain::practice::career::CareerStage) -> bool {
         let text = |named: &Option<NamedSpan>| named.as_ref().map(|named| named.text.clone());
         self.kind == confirmed.kind
             && text(&self.role) == confirmed.role
@@ -69,7 +69,7 @@ impl ProfileStage {
 fn stage(
     text: &str,
     read: &CvProfile,
-    confirmed: &greenroom_domain::career::CareerStage,
+    confirmed: &greenroom_domain::practice::career::CareerStage,
 ) -> ProfileStage {
     if let Some(same) = read.stages.iter().find(|stage| stage.is(confirmed)) {
         return same.clone();

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use greenroom_domain::analysis::Conflict;
-use greenroom_domain::career::{Career, CareerStageKind};
+use greenroom_domain::interviews::analysis::Conflict;
+use greenroom_domain::practice::career::{Career, CareerStageKind};
 
 use super::skills::SkillIndex;
 use super::{CvProfile, Doubt, NamedSpan, ProfileStage, corrections, named, stages};

@@ -1,7 +1,7 @@
 //! Tests of CV and job description parsing.
 
-use greenroom_domain::analysis::{Conflict, ConflictState, Quote, Severity};
-use greenroom_domain::career::Career;
+use greenroom_domain::interviews::analysis::{Conflict, ConflictState, Quote, Severity};
+use greenroom_domain::practice::career::Career;
 
 use super::*;
 use crate::Engine;
@@ -119,7 +119,7 @@ fn education_does_not_count_as_work_years() {
 fn owner_corrections_override_the_parsed_profile() {
     let engine = Engine::built_in();
     let text = "Nurse, Oak Ward, 2015 - 2019\nExcel";
-    let stage = greenroom_domain::career::CareerStage {
+    let stage = greenroom_domain::practice::career::CareerStage {
         role: Some("Ward manager".to_owned()),
         employer: Some("Oak Ward".to_owned()),
         begun: Some("2015-01".to_owned()),

@@ -1,8 +1,8 @@
 //! A report's strengths and risks, each linked to its evidence.
 
-use greenroom_domain::analysis::{Conflict, Driver, Hint};
-use greenroom_domain::content_check::{DRIVER, PointStatus};
 use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::analysis::{Conflict, Driver, Hint};
+use greenroom_domain::interviews::content_check::{DRIVER, PointStatus};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

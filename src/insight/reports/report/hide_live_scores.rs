@@ -1,6 +1,6 @@
 //! Removes automated scores from the reports of live interviews, which people judge.
 
-use greenroom_domain::content_check::Content;
+use greenroom_domain::interviews::content_check::Content;
 
 use super::{DeliveryStats, Report};
 

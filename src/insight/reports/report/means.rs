@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use greenroom_domain::analysis::{Analysis, Driver};
 use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::analysis::{Analysis, Driver};
 
 pub(super) fn mean(values: impl Iterator<Item = Milli>) -> Option<Milli> {
     let (sum, count) = values.fold((0, 0), |(sum, count), value| (sum + value.0, count + 1));

@@ -1,6 +1,6 @@
 //! The report behind a share link: one practice, and nothing from the owner's other data.
 
-use greenroom_domain::content_check::DRIVER;
+use greenroom_domain::interviews::content_check::DRIVER;
 
 use super::{Report, summary};
 

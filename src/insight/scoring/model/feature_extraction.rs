@@ -1,6 +1,6 @@
 //! Feature extraction for each model: question, sentence, sentence sequence and answer.
 
-use greenroom_domain::analysis::QuestionType;
+use greenroom_domain::interviews::analysis::QuestionType;
 
 use super::embeddings::TopicSimilarity;
 use super::features::{FeatureTokens, Features, log2};

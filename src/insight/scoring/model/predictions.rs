@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use greenroom_domain::analysis::QuestionType;
+use greenroom_domain::interviews::analysis::QuestionType;
 
 use super::{ANSWER_OUTPUTS, Predictions, output_of};
 

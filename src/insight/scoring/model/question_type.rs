@@ -1,6 +1,6 @@
 //! Helpers for the question-kind classifier's scores.
 
-use greenroom_domain::analysis::QuestionType;
+use greenroom_domain::interviews::analysis::QuestionType;
 
 use super::linear::ModelOutputs;
 

@@ -16,7 +16,7 @@ use std::hash::Hasher;
 
 pub use data::TrainingData;
 use data::{AugmentPhrases, LabelledAnswer};
-use greenroom_domain::analysis::{QuestionType, StarPart};
+use greenroom_domain::interviews::analysis::{QuestionType, StarPart};
 use ridge_regression::{FittedWeights, Hyperparameters, TrainingSet};
 use stacking::{added, learn_lacking, learn_verdict};
 

@@ -1,6 +1,6 @@
 //! Parser for the weights file, which has sections of tab-separated names and weights.
 
-use greenroom_domain::analysis::QuestionType;
+use greenroom_domain::interviews::analysis::QuestionType;
 
 use super::features::FeatureKey;
 use super::linear::{FeatureWeights, OUTPUTS_MAX};

@@ -8,8 +8,8 @@ pub(crate) mod fluency;
 use std::collections::{BTreeMap, HashSet};
 use std::ops::Range;
 
-use greenroom_domain::analysis::{Evidence, Signal, TimedWord};
 use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::analysis::{Evidence, Signal, TimedWord};
 
 use super::{AnswerDocument, RulesVersion, share, signal};
 use crate::AnswerInput;

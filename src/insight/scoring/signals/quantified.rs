@@ -6,8 +6,8 @@
 
 use std::collections::BTreeSet;
 
-use greenroom_domain::analysis::{Evidence, Signal};
 use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::analysis::{Evidence, Signal};
 
 use super::{Amount, AmountUnit, AnswerDocument, signal};
 use crate::text::lexicon::{WordClass, WordList};

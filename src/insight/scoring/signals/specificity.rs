@@ -3,8 +3,8 @@
 //! One formula serves all subjects. Figures, names and uncommon words add; vague words, hedges and
 //! pronouns subtract. Texts over [`WINDOW`] words are scored by density, so length gains nothing.
 
-use greenroom_domain::analysis::{Evidence, Signal};
 use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::analysis::{Evidence, Signal};
 
 use super::{AnswerDocument, RulesVersion, signal};
 use crate::text::lexicon::WordClass;

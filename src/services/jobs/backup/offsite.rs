@@ -17,8 +17,8 @@ use greenroom_clients::offsite::{Content, OffsiteError, OffsiteStore, encryption
 use greenroom_cluster::LeaderLocation;
 use greenroom_domain::command::Envelope;
 use greenroom_domain::id::ClusterId;
-use greenroom_domain::offsite::{OffsiteCopy, OffsiteSettings};
 use greenroom_domain::operations::OperationsCommand;
+use greenroom_domain::operations::offsite::{OffsiteCopy, OffsiteSettings};
 use greenroom_store::backup::directory::BackupFile;
 use greenroom_store::backup::lineage::Lineage;
 use greenroom_store::query::offsite::Offsite;

@@ -3,7 +3,8 @@
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use greenroom_domain::{backup_retention, limit};
+use greenroom_domain::limit;
+use greenroom_domain::operations::backup_retention;
 use greenroom_store::{Fault, query};
 
 use super::{Backups, stored};

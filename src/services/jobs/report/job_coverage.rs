@@ -3,8 +3,8 @@
 //! **Invariant:** a requirement is met only if a content check confirmed that answer. Matching
 //! words in other answers make it mentioned at most.
 
-use greenroom_domain::job_ad::{JobPractice, Reason};
-use greenroom_domain::room::Room;
+use greenroom_domain::interviews::room::Room;
+use greenroom_domain::practice::job_ad::{JobPractice, Reason};
 use greenroom_insight::Engine;
 use greenroom_insight::cv::profile::RequirementWeight;
 use greenroom_insight::reports::competency_coverage::{

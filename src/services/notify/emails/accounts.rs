@@ -5,11 +5,11 @@
 
 use greenroom_auth::cluster_secrets::TokenPurpose;
 use greenroom_auth::cluster_secrets::sign_on_link::{DirectoryLink, SignOnToken, TypedAddressLink};
-use greenroom_domain::directory;
+use greenroom_domain::accounts::directory;
+use greenroom_domain::accounts::person::{Person, Role};
+use greenroom_domain::accounts::sign_in_policy::StaffRequirement;
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::mail::{EmailTemplate, FORGOT_PASSWORD_MS, PASSWORD_FORGOT};
-use greenroom_domain::person::{Person, Role};
-use greenroom_domain::sign_in_policy::StaffRequirement;
+use greenroom_domain::operations::mail::{EmailTemplate, FORGOT_PASSWORD_MS, PASSWORD_FORGOT};
 use greenroom_domain::time::Time;
 use greenroom_export::message;
 use greenroom_store::Fault;

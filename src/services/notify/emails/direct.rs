@@ -2,7 +2,7 @@
 
 use greenroom_clients::notifications::{DeliveryError, MailTurn, OutgoingEmail};
 use greenroom_domain::id::PersonId;
-use greenroom_domain::interview::MemberRole;
+use greenroom_domain::interviews::interview::MemberRole;
 use greenroom_store::Fault;
 use greenroom_store::query::appointment::invitation;
 use greenroom_store::query::{self, Connection};

@@ -1,12 +1,14 @@
 //! Renders the emails to a group's members. None contains an answer or a comment.
 
 use greenroom_auth::cluster_secrets::address_link;
+use greenroom_domain::accounts::person::Person;
+use greenroom_domain::groups::joining::{ADDRESS_CONFIRMATION, DAY_MS, EMAIL_DAYS};
 use greenroom_domain::id::AssignmentId;
-use greenroom_domain::joining::{ADDRESS_CONFIRMATION, DAY_MS, EMAIL_DAYS};
 use greenroom_domain::language::Language;
-use greenroom_domain::mail::{ASSIGNMENT_REMINDER, ASSIGNMENT_SET, HAND_IN_REVIEWED, QueuedEmail};
+use greenroom_domain::operations::mail::{
+    ASSIGNMENT_REMINDER, ASSIGNMENT_SET, HAND_IN_REVIEWED, QueuedEmail,
+};
 use greenroom_domain::permission::GroupPermission::Practise;
-use greenroom_domain::person::Person;
 use greenroom_export::{message, messages};
 use greenroom_store::Fault;
 use greenroom_store::query::group::{assignment, hand_in};

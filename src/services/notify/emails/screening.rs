@@ -2,8 +2,8 @@
 //!
 //! **Invariant:** none has an answer or a comment. A mailbox is outside erasure and retention.
 
-use greenroom_domain::pipeline::PipelineStage;
-use greenroom_domain::screening::{MENTION_EVENT, REPLY_EVENT};
+use greenroom_domain::hiring::pipeline::PipelineStage;
+use greenroom_domain::hiring::screening::{MENTION_EVENT, REPLY_EVENT};
 use greenroom_export::message;
 use greenroom_store::Fault;
 use greenroom_store::query::pipeline_index::{PipelineFilter, PipelineView};

@@ -1,7 +1,7 @@
 //! Renders the link that proves an account at a first sign-on, and the notice of a moved method.
 
 use greenroom_auth::cluster_secrets::sign_on_link::{EmailedLink, SignOnToken};
-use greenroom_domain::sign_in_method::{LINK_MS, MOVE_EMAIL};
+use greenroom_domain::accounts::sign_in_method::{LINK_MS, MOVE_EMAIL};
 use greenroom_export::message;
 use greenroom_store::Fault;
 use greenroom_store::query::mail::LoggedEmail;

@@ -13,7 +13,7 @@ use crate::notify::emails::{PreparedEmail, send_to};
 use crate::notify::outbox::is_leader;
 
 /// How long an email waits: through a weekend's outage, and as long as an application link works.
-const LIFETIME: Duration = Duration::from_millis(greenroom_domain::intake::LINK_MS as u64);
+const LIFETIME: Duration = Duration::from_millis(greenroom_domain::hiring::intake::LINK_MS as u64);
 
 /// The first pause after the server deferred one recipient. It doubles each time.
 const FIRST_RETRY: Duration = Duration::from_secs(30);

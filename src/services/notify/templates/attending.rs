@@ -1,10 +1,10 @@
 //! Tells each reader how to attend: by a link, by phone or in person.
 
-use greenroom_domain::appointment::format::InterviewFormat;
+use greenroom_domain::accounts::person::Person;
+use greenroom_domain::hiring::appointment::format::InterviewFormat;
 use greenroom_domain::id::PersonId;
-use greenroom_domain::interview::{InterviewKind, MemberRole};
+use greenroom_domain::interviews::interview::{InterviewKind, MemberRole};
 use greenroom_domain::language::Language;
-use greenroom_domain::person::Person;
 use greenroom_export::message;
 
 use super::{InvitationData, JoinLink};

@@ -1,9 +1,9 @@
 //! Short emails that do not describe an interview's current state.
 
-use greenroom_domain::appointment::invitation::Invitation;
+use greenroom_domain::accounts::person::Person;
+use greenroom_domain::hiring::appointment::invitation::Invitation;
 use greenroom_domain::id::InterviewId;
 use greenroom_domain::language::Language;
-use greenroom_domain::person::Person;
 use greenroom_domain::text_validation::in_one_line;
 use greenroom_export::icalendar::{self, CalendarInvite};
 use greenroom_export::{message, messages};

@@ -1,7 +1,7 @@
 //! Tests that each recipient gets their own email and calendar file, without others' secrets.
 
-use greenroom_domain::appointment::Appointment;
-use greenroom_domain::interview::{InterviewKind, InterviewPlan};
+use greenroom_domain::hiring::appointment::Appointment;
+use greenroom_domain::interviews::interview::{InterviewKind, InterviewPlan};
 use greenroom_domain::text_validation::Email;
 
 use super::*;

@@ -1,10 +1,10 @@
 //! The wording of the emails about an interview. A candidate's comes from a template.
 
+use greenroom_domain::accounts::person::Person;
 use greenroom_domain::id::PersonId;
-use greenroom_domain::interview::{InterviewKind, MemberRole};
+use greenroom_domain::interviews::interview::{InterviewKind, MemberRole};
 use greenroom_domain::language::Language;
-use greenroom_domain::mail::{EmailTemplate, TemplateText, TemplateValues};
-use greenroom_domain::person::Person;
+use greenroom_domain::operations::mail::{EmailTemplate, TemplateText, TemplateValues};
 use greenroom_export::{message, messages};
 
 use super::{InvitationData, JoinLink, Purpose};

@@ -13,8 +13,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::Bytes;
-use greenroom_domain::analysis::TimedWord;
 use greenroom_domain::id::{InterviewId, PersonId, QuestionId};
+use greenroom_domain::interviews::analysis::TimedWord;
 use greenroom_domain::limit;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_inference::scheduler::EarlyTranscription;

@@ -3,16 +3,16 @@
 //! **Invariant:** overlap, buffers and daily maximums are checked here, in log order, so a race for
 //! a time has exactly one winner.
 
-use greenroom_domain::appointment::Appointment;
-use greenroom_domain::availability::Period;
-use greenroom_domain::booking::lifecycle::CandidateAction;
-use greenroom_domain::booking::{
+use greenroom_domain::command::{CommandOutcome, Envelope};
+use greenroom_domain::hiring::appointment::Appointment;
+use greenroom_domain::hiring::availability::Period;
+use greenroom_domain::hiring::booking::lifecycle::CandidateAction;
+use greenroom_domain::hiring::booking::{
     ChosenSlot, EligibleInterviewer, InterviewDraft, not_free, period_of,
 };
-use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::interview::{InterviewPlan, Member, MemberRole};
-use greenroom_domain::room::RoomCommand;
+use greenroom_domain::interviews::interview::{InterviewPlan, Member, MemberRole};
+use greenroom_domain::interviews::room::RoomCommand;
 use rusqlite::Connection;
 
 use crate::apply::{ApplyResult, RoomCache, booking_links, hiring, interviews, mail, rooms};

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use greenroom_domain::privacy::ERASED_TEXT;
+use greenroom_domain::operations::privacy::ERASED_TEXT;
 use greenroom_domain::search::fold;
 
 /// The characters that one match may span: more than the longest name or address.

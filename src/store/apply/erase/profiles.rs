@@ -1,7 +1,7 @@
 //! Deletes candidates' profiles: whole, or within one scope.
 
 use greenroom_domain::id::PersonId;
-use greenroom_domain::privacy::DeletionCounts;
+use greenroom_domain::operations::privacy::DeletionCounts;
 use rusqlite::{Connection, params};
 
 use super::{add_count, delete_owned};

@@ -2,14 +2,14 @@
 
 mod emails;
 
-use greenroom_domain::coaching::ChosenRubric;
+use greenroom_domain::accounts::person::Person;
 use greenroom_domain::command::{CommandOutcome, Envelope};
-use greenroom_domain::group::assignment::{
+use greenroom_domain::groups::assignment::{
     ASSIGNMENTS_MAX, Assignment, AssignmentCommand, AssignmentRevision,
 };
 use greenroom_domain::id::AssignmentId;
 use greenroom_domain::permission::GroupPermission::{self, Coach, Practise};
-use greenroom_domain::person::Person;
+use greenroom_domain::practice::coaching::ChosenRubric;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};

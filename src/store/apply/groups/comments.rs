@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use greenroom_domain::band::Band;
-use greenroom_domain::group::hand_in::{COMMENTS_MAX, CommentContent, DRAFTS_MAX, HandIn};
-use greenroom_domain::group::question_set::QuestionSet;
+use greenroom_domain::accounts::person::Person;
+use greenroom_domain::groups::hand_in::{COMMENTS_MAX, CommentContent, DRAFTS_MAX, HandIn};
+use greenroom_domain::groups::question_set::QuestionSet;
 use greenroom_domain::id::{AnswerId, CoachCommentId, InterviewId, PersonId};
-use greenroom_domain::mail::{HAND_IN_REVIEWED, QueuedEmail};
-use greenroom_domain::person::Person;
+use greenroom_domain::interviews::band::Band;
+use greenroom_domain::operations::mail::{HAND_IN_REVIEWED, QueuedEmail};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};

@@ -2,17 +2,17 @@
 
 use std::collections::BTreeSet;
 
+use greenroom_domain::accounts::person::Person;
 use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::error_key::ErrorKey;
-use greenroom_domain::group::hand_in::{HandInCommand, ROUNDS_MAX};
-use greenroom_domain::group::question_set::QuestionSet;
-use greenroom_domain::group::receipt::Gone;
+use greenroom_domain::groups::hand_in::{HandInCommand, ROUNDS_MAX};
+use greenroom_domain::groups::question_set::QuestionSet;
+use greenroom_domain::groups::receipt::Gone;
 use greenroom_domain::id::{AnswerId, AssignmentId, InterviewId};
-use greenroom_domain::interview::InterviewState;
+use greenroom_domain::interviews::interview::InterviewState;
 use greenroom_domain::permission::GroupPermission;
-use greenroom_domain::person::Person;
 use greenroom_domain::practice::STRETCH;
-use greenroom_domain::practice_privacy::may_delete;
+use greenroom_domain::practice::practice_privacy::may_delete;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};

@@ -1,11 +1,11 @@
 //! Applies what happens to one member: joining, leaving, coming back and getting more time.
 
+use greenroom_domain::accounts::person::Person;
 use greenroom_domain::command::Envelope;
-use greenroom_domain::group::receipt::Gone;
-use greenroom_domain::group::{Group, GroupRole};
+use greenroom_domain::groups::receipt::Gone;
+use greenroom_domain::groups::{Group, GroupRole};
 use greenroom_domain::id::{AssignmentId, GroupId, PersonId};
 use greenroom_domain::permission::GroupPermission::{Coach, Practise};
-use greenroom_domain::person::Person;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};

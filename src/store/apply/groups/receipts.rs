@@ -3,7 +3,7 @@
 //! **Invariant:** whatever changes a round or deletes one of its answers then updates its receipt,
 //! because the review queue is counted from receipts alone.
 
-use greenroom_domain::group::receipt::{Gone, Receipt};
+use greenroom_domain::groups::receipt::{Gone, Receipt};
 use greenroom_domain::id::{AssignmentId, GroupId, PersonId};
 use rusqlite::{Connection, OptionalExtension, params};
 

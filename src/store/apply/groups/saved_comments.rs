@@ -1,9 +1,9 @@
 //! Keeps the texts that a coach has saved for reuse.
 
-use greenroom_domain::group::hand_in::SAVED_COMMENTS_MAX;
+use greenroom_domain::accounts::person::Person;
+use greenroom_domain::groups::hand_in::SAVED_COMMENTS_MAX;
 use greenroom_domain::id::{CoachCommentId, PersonId};
 use greenroom_domain::permission::{AccessRequest, GroupPermission, may};
-use greenroom_domain::person::Person;
 use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, params};
 

@@ -3,15 +3,15 @@
 
 use std::collections::BTreeMap;
 
-use greenroom_domain::appointment::format::FormatCommand;
-use greenroom_domain::booking::BookingCommand;
 use greenroom_domain::command::{
     AccountCommand, Command, CvCommand, Envelope, InterviewCommand, ScoringCommand,
 };
-use greenroom_domain::group::hand_in::HandInCommand;
+use greenroom_domain::groups::hand_in::HandInCommand;
+use greenroom_domain::hiring::appointment::format::FormatCommand;
+use greenroom_domain::hiring::booking::BookingCommand;
+use greenroom_domain::hiring::quote::QuoteCommand;
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::job_ad::JobAdCommand;
-use greenroom_domain::quote::QuoteCommand;
+use greenroom_domain::practice::job_ad::JobAdCommand;
 use greenroom_domain::schema_version::{GROUPS, IDENTITY};
 use rusqlite::Connection;
 

@@ -3,15 +3,15 @@
 //! **Invariant:** an existing account stays as its owner sees it, and so does the CV of an
 //! application that is still being considered.
 
-use greenroom_domain::application::ProfileScope;
-use greenroom_domain::application_lifecycle::ApplicationChange;
-use greenroom_domain::candidate_profile::ImportedProfile;
+use greenroom_domain::accounts::person::{BY_INTERVIEW, Role};
 use greenroom_domain::command::{CommandOutcome, Envelope, NewPerson, ProfileCommand};
-use greenroom_domain::document::NewDocument;
+use greenroom_domain::hiring::application::ProfileScope;
+use greenroom_domain::hiring::application_lifecycle::ApplicationChange;
+use greenroom_domain::hiring::candidate_profile::ImportedProfile;
+use greenroom_domain::hiring::document::NewDocument;
+use greenroom_domain::hiring::intake::{ApplicationAnswer, CandidateWithCv, no_page};
 use greenroom_domain::id::PersonId;
-use greenroom_domain::intake::{ApplicationAnswer, CandidateWithCv, no_page};
-use greenroom_domain::mail::QueuedEmail;
-use greenroom_domain::person::{BY_INTERVIEW, Role};
+use greenroom_domain::operations::mail::QueuedEmail;
 use greenroom_domain::text_coverage::TextCoverage;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};

@@ -3,8 +3,8 @@
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use greenroom_domain::command::Envelope;
+use greenroom_domain::hiring::intake::{JobListing, LegalDetails, Logo};
 use greenroom_domain::id::PositionId;
-use greenroom_domain::intake::{JobListing, LegalDetails, Logo};
 use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, params};
 

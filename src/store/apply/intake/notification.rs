@@ -1,9 +1,9 @@
 //! Tells the person who is responsible for a position that people have applied.
 
+use greenroom_domain::hiring::pipeline::PipelineStage;
+use greenroom_domain::hiring::screening::APPLICATIONS_EVENT;
 use greenroom_domain::id::PositionId;
-use greenroom_domain::mail::QueuedEmail;
-use greenroom_domain::pipeline::PipelineStage;
-use greenroom_domain::screening::APPLICATIONS_EVENT;
+use greenroom_domain::operations::mail::QueuedEmail;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 

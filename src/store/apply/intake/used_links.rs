@@ -1,6 +1,6 @@
 //! Records which application links were used, for as long as they would work.
 
-use greenroom_domain::intake::{CandidateWithCv, LINK_MS, used_link};
+use greenroom_domain::hiring::intake::{CandidateWithCv, LINK_MS, used_link};
 use greenroom_domain::limit;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};

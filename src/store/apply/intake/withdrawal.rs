@@ -1,11 +1,11 @@
 //! Withdraws an application through the applicant's link.
 
-use greenroom_domain::application_lifecycle::ApplicationChange;
 use greenroom_domain::command::{CommandOutcome, Envelope};
+use greenroom_domain::hiring::application_lifecycle::ApplicationChange;
+use greenroom_domain::hiring::intake::OwnApplicationState;
+use greenroom_domain::hiring::pipeline::CandidateStatus;
+use greenroom_domain::hiring::tasks::AlertKind;
 use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::intake::OwnApplicationState;
-use greenroom_domain::pipeline::CandidateStatus;
-use greenroom_domain::tasks::AlertKind;
 use rusqlite::Connection;
 
 use crate::apply::alerts::{self, NewAlert};

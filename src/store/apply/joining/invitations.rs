@@ -3,13 +3,13 @@
 //! **Invariant:** nothing that a coach can see depends on an account outside the group, and an
 //! account that has only typed an address neither prevents nor ends an emailed invitation to it.
 
+use greenroom_domain::accounts::person::Person;
 use greenroom_domain::command::Envelope;
 use greenroom_domain::error_key::ErrorKey;
-use greenroom_domain::group::{GroupRole, ended_invitation};
+use greenroom_domain::groups::joining::{INVITATIONS_MAX, Invitee};
+use greenroom_domain::groups::{GroupRole, ended_invitation};
 use greenroom_domain::id::{GroupId, PersonId};
-use greenroom_domain::joining::{INVITATIONS_MAX, Invitee};
-use greenroom_domain::mail::EmailState;
-use greenroom_domain::person::Person;
+use greenroom_domain::operations::mail::EmailState;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::IDENTITY;
 use greenroom_domain::search::fold;

@@ -1,6 +1,6 @@
 //! Counts the emails to unproven addresses.
 
-use greenroom_domain::joining::DAY_MS;
+use greenroom_domain::groups::joining::DAY_MS;
 use greenroom_domain::schema_version::IDENTITY;
 use greenroom_domain::text_validation::Email;
 use greenroom_domain::time::Time;

@@ -3,16 +3,16 @@
 //! **Invariant:** the form never depends on a proven address outside the group, which could reveal
 //! an application or a member of staff.
 
-use greenroom_domain::address::Proof;
+use greenroom_domain::accounts::address::Proof;
+use greenroom_domain::accounts::person::{Person, Role};
 use greenroom_domain::command::{Envelope, NewPerson};
 use greenroom_domain::error_key::ErrorKey;
-use greenroom_domain::group::{GroupRole, invalid_link};
-use greenroom_domain::id::PersonId;
-use greenroom_domain::joining::{
+use greenroom_domain::groups::joining::{
     ACCOUNTS_MAX, ACCOUNTS_PER_ADDRESS_MAX, ADDRESS_CONFIRMATION, Registration,
 };
-use greenroom_domain::mail::QueuedEmail;
-use greenroom_domain::person::{Person, Role};
+use greenroom_domain::groups::{GroupRole, invalid_link};
+use greenroom_domain::id::PersonId;
+use greenroom_domain::operations::mail::QueuedEmail;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::IDENTITY;
 use greenroom_domain::search::fold;

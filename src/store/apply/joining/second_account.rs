@@ -3,9 +3,9 @@
 //! **Invariant:** no work is deleted. What both accounts have, such as a CV, stays on the closed
 //! row, which the main account's export, erasure and holds cover.
 
+use greenroom_domain::accounts::person::BY_INTERVIEW;
 use greenroom_domain::command::Envelope;
 use greenroom_domain::id::PersonId;
-use greenroom_domain::person::BY_INTERVIEW;
 use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, params};
 

@@ -2,12 +2,14 @@
 
 use std::path::Path;
 
+use greenroom_domain::accounts::person::{BY_INTERVIEW, CandidateContext};
 use greenroom_domain::command::{AccountCommand, ClusterCommand, Command, PrivacyCommand};
 use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::id::{FeedbackId, InterviewId};
-use greenroom_domain::legacy_import::NO_ADDRESS;
-use greenroom_domain::person::{BY_INTERVIEW, CandidateContext};
-use greenroom_domain::privacy::{ExpiredData, HoldSubject, RetentionKind, RetentionRule};
+use greenroom_domain::operations::legacy_import::NO_ADDRESS;
+use greenroom_domain::operations::privacy::{
+    ExpiredData, HoldSubject, RetentionKind, RetentionRule,
+};
 use greenroom_domain::text_validation::Email;
 
 use super::*;

@@ -1,10 +1,12 @@
 //! Queues account invitations and password resets, and sets a password through such an email.
 
-use greenroom_domain::address::Proof;
+use greenroom_domain::accounts::address::Proof;
+use greenroom_domain::accounts::person::Person;
 use greenroom_domain::command::Envelope;
 use greenroom_domain::id::PersonId;
-use greenroom_domain::mail::{ACCOUNT_INVITATION, PASSWORD_FORGOT, PASSWORD_RESET, QueuedEmail};
-use greenroom_domain::person::Person;
+use greenroom_domain::operations::mail::{
+    ACCOUNT_INVITATION, PASSWORD_FORGOT, PASSWORD_RESET, QueuedEmail,
+};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::IDENTITY;
 use rusqlite::{Connection, params};

@@ -5,8 +5,8 @@
 use greenroom_domain::budget::{Exhausted, Usage};
 use greenroom_domain::command::{Command, Envelope};
 use greenroom_domain::limit;
-use greenroom_domain::mail::OUTBOX;
-use greenroom_domain::mail::lifecycle::EmailEvent;
+use greenroom_domain::operations::mail::OUTBOX;
+use greenroom_domain::operations::mail::lifecycle::EmailEvent;
 use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, Params};
 

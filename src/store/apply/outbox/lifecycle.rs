@@ -3,7 +3,7 @@
 //! Below schema version 25 this module does nothing, because triggers hold the rules.
 
 use greenroom_domain::id::PersonId;
-use greenroom_domain::mail::lifecycle::{Attempt, EmailEffect, EmailEvent};
+use greenroom_domain::operations::mail::lifecycle::{Attempt, EmailEffect, EmailEvent};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, Params, params};
 use uuid::Uuid;

@@ -3,7 +3,7 @@
 //! **Invariant:** no rejection email waits for a candidate who is not rejected.
 
 use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::mail::lifecycle::{Attempt, EmailEvent};
+use greenroom_domain::operations::mail::lifecycle::{Attempt, EmailEvent};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 use uuid::Uuid;

@@ -2,8 +2,8 @@
 //! the newest of a series has to wait.
 
 use greenroom_domain::command::Delivery;
-use greenroom_domain::mail::lifecycle::EmailEvent;
-use greenroom_domain::mail::{QueuedEmail, pacing};
+use greenroom_domain::operations::mail::lifecycle::EmailEvent;
+use greenroom_domain::operations::mail::{QueuedEmail, pacing};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, Params, params};
 use uuid::Uuid;

@@ -1,10 +1,10 @@
 //! Stores the tasks that say that an email has not reached its recipient.
 
+use greenroom_domain::accounts::person::{Person, Role};
 use greenroom_domain::id::PersonId;
-use greenroom_domain::interview::InterviewKind;
-use greenroom_domain::mail::QueuedEmail;
-use greenroom_domain::mail::lifecycle::Topic;
-use greenroom_domain::person::{Person, Role};
+use greenroom_domain::interviews::interview::InterviewKind;
+use greenroom_domain::operations::mail::QueuedEmail;
+use greenroom_domain::operations::mail::lifecycle::Topic;
 use rusqlite::{Connection, params};
 use uuid::Uuid;
 

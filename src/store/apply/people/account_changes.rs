@@ -1,17 +1,16 @@
 //! What follows from a change to an account: links, shares and passwords that must end with it.
 
-use greenroom_domain::booking::lifecycle::BookingEvent;
+use greenroom_domain::accounts::person::{BY_INTERVIEW, Person, Role};
+use greenroom_domain::hiring::booking::lifecycle::BookingEvent;
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::limit;
 use greenroom_domain::permission::{AccessRequest, Permission, may};
-use greenroom_domain::person::{BY_INTERVIEW, Person, Role};
 use greenroom_domain::schema_version::{ACCESS, PLAN_CHANGES};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use super::{existing, revoke_all};
-use crate::apply::ApplyResult;
-use crate::apply::booking_links;
+use crate::apply::{ApplyResult, booking_links};
 use crate::query;
 use crate::query::booking::LinkScope;
 

@@ -6,12 +6,12 @@
 use std::collections::BTreeMap;
 
 use greenroom_domain::command::Envelope;
-use greenroom_domain::event::{Event, EventKind};
 use greenroom_domain::id::{AnswerId, QuestionId};
-use greenroom_domain::interview::QuestionReason;
+use greenroom_domain::interviews::event::{Event, EventKind};
+use greenroom_domain::interviews::interview::QuestionReason;
+use greenroom_domain::interviews::room::{self, Room};
 use greenroom_domain::practice::{RETRY, STRETCH};
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::room::{self, Room};
 use rusqlite::{Connection, params};
 
 use super::code;

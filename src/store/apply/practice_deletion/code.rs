@@ -4,8 +4,8 @@
 //! the question inserts the whole text, to which the later edits refer.
 
 use greenroom_domain::id::{InterviewId, QuestionId};
+use greenroom_domain::interviews::pad::{TextChange, apply_stored};
 use greenroom_domain::limit;
-use greenroom_domain::pad::{TextChange, apply_stored};
 use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, params};
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use greenroom_domain::analysis::{Conflict, Quote};
+use greenroom_domain::interviews::analysis::{Conflict, Quote};
 use greenroom_domain::limit;
 use rusqlite::{Connection, params};
 

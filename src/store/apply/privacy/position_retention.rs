@@ -4,15 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::limit;
-use greenroom_domain::privacy::DeletionCounts;
+use greenroom_domain::operations::privacy::DeletionCounts;
 use greenroom_domain::schema_version::OPERATIONS;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 use serde_json::json;
 use uuid::Uuid;
 
-use super as privacy;
-use crate::apply::{ApplyResult, erase};
+use crate::apply::{ApplyResult, erase, privacy};
 use crate::query::{self, application_retention};
 
 /// The applications that one command deletes ahead of their position. Each has a CV and perhaps
@@ -197,16 +196,18 @@ fn ids(db: &Connection, sql: &str, key: &str) -> ApplyResult<Vec<PersonId>> {
 
 #[cfg(test)]
 mod tests {
-    use greenroom_domain::appointment::Appointment;
+    use greenroom_domain::accounts::person::{BY_INTERVIEW, Role};
     use greenroom_domain::command::{
         AccountCommand, ClusterCommand, Command, CommandOutcome, Envelope, InterviewCommand,
         NewPerson, PositionCommand, PrivacyCommand,
     };
+    use greenroom_domain::hiring::appointment::Appointment;
+    use greenroom_domain::hiring::position::{Position, Round};
     use greenroom_domain::id::InterviewId;
-    use greenroom_domain::interview::{InterviewKind, InterviewPlan, Member, MemberRole};
-    use greenroom_domain::person::{BY_INTERVIEW, Role};
-    use greenroom_domain::position::{Position, Round};
-    use greenroom_domain::privacy::ExpiredData;
+    use greenroom_domain::interviews::interview::{
+        InterviewKind, InterviewPlan, Member, MemberRole,
+    };
+    use greenroom_domain::operations::privacy::ExpiredData;
     use greenroom_domain::text_validation::Email;
 
     use super::*;

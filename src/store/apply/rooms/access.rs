@@ -2,11 +2,11 @@
 
 use greenroom_domain::command::{Command, Envelope};
 use greenroom_domain::id::PersonId;
-use greenroom_domain::interview::InterviewKind;
+use greenroom_domain::interviews::interview::InterviewKind;
+use greenroom_domain::interviews::room::{Room, RoomCommand};
+use greenroom_domain::interviews::room_rules;
 use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::room::{Room, RoomCommand};
-use greenroom_domain::room_rules;
 use greenroom_domain::schema_version::RECRUITING;
 use rusqlite::Connection;
 

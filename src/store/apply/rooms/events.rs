@@ -1,9 +1,9 @@
 //! Writes a room's events, and the changes that they make to its rows.
 
 use greenroom_domain::command::Envelope;
-use greenroom_domain::event::{Event, EventKind};
 use greenroom_domain::id::InterviewId;
-use greenroom_domain::room::{self, Room, RoomCommand};
+use greenroom_domain::interviews::event::{Event, EventKind};
+use greenroom_domain::interviews::room::{self, Room, RoomCommand};
 use rusqlite::{Connection, params};
 
 use crate::apply::{ApplyResult, interviews};

@@ -1,16 +1,16 @@
 //! Stores speech without a speaker when one microphone may hear both sides of an interview.
 
-use greenroom_domain::analysis::TimedWord;
-use greenroom_domain::appointment::format::InterviewFormat;
-use greenroom_domain::appointment::is_link;
 use greenroom_domain::command::Envelope;
-use greenroom_domain::event::{AudioSpan, EventKind};
+use greenroom_domain::hiring::appointment::format::InterviewFormat;
+use greenroom_domain::hiring::appointment::is_link;
 use greenroom_domain::id::QuestionId;
-use greenroom_domain::interview::{InterviewKind, MemberRole};
+use greenroom_domain::interviews::analysis::TimedWord;
+use greenroom_domain::interviews::event::{AudioSpan, EventKind};
+use greenroom_domain::interviews::interview::{InterviewKind, MemberRole};
+use greenroom_domain::interviews::room::Room;
+use greenroom_domain::interviews::speakers::SpeakerAttribution;
 use greenroom_domain::limit;
-use greenroom_domain::room::Room;
 use greenroom_domain::schema_version::IDENTITY;
-use greenroom_domain::speakers::SpeakerAttribution;
 use rusqlite::{Connection, params};
 
 use crate::{Fault, query};

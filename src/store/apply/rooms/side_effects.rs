@@ -1,9 +1,9 @@
 //! Writes what a room command stores besides events: an answer, a note, a report or an audit entry.
 
 use greenroom_domain::command::Envelope;
-use greenroom_domain::event::Event;
 use greenroom_domain::id::InterviewId;
-use greenroom_domain::room::RoomCommand;
+use greenroom_domain::interviews::event::Event;
+use greenroom_domain::interviews::room::RoomCommand;
 use rusqlite::{Connection, params};
 
 use crate::apply::{ApplyResult, application_history, content_checks, saved_questions};

@@ -1,12 +1,12 @@
 //! Tests of room commands within a batch.
 
+use greenroom_domain::accounts::person::Role;
 use greenroom_domain::command::{
     AccountCommand, ClusterCommand, Command, InterviewCommand, NewPerson,
 };
-use greenroom_domain::event::AudioSpan;
 use greenroom_domain::id::PersonId;
-use greenroom_domain::interview::{InterviewKind, InterviewPlan, Member};
-use greenroom_domain::person::Role;
+use greenroom_domain::interviews::event::AudioSpan;
+use greenroom_domain::interviews::interview::{InterviewKind, InterviewPlan, Member};
 use greenroom_domain::text_validation::Email;
 use greenroom_domain::time::Time;
 

@@ -1,7 +1,7 @@
 //! Stores the answer that a person keeps for a question.
 
 use greenroom_domain::id::{JobAdId, PersonId, QuestionKey};
-use greenroom_domain::questions::KeptAnswer;
+use greenroom_domain::practice::questions::KeptAnswer;
 use greenroom_domain::schema_version::DELETION_DATES;
 use rusqlite::{Connection, params};
 

@@ -1,12 +1,12 @@
 //! Stores and queues the emails that staff write to candidates, and deletes them for retention.
 
-use greenroom_domain::appointment::invitation::EmailKind;
 use greenroom_domain::command::{DecisionEmail, Delivery, Envelope};
 use greenroom_domain::error_key::ErrorKey;
+use greenroom_domain::hiring::appointment::invitation::EmailKind;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
-use greenroom_domain::mail::WrittenKind;
-use greenroom_domain::mail::lifecycle::EmailEvent;
-use greenroom_domain::privacy::DeletionCounts;
+use greenroom_domain::operations::mail::WrittenKind;
+use greenroom_domain::operations::mail::lifecycle::EmailEvent;
+use greenroom_domain::operations::privacy::DeletionCounts;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
@@ -14,8 +14,7 @@ use uuid::Uuid;
 
 use crate::apply::screening::told;
 use crate::apply::{ApplyResult, outbox, pipeline_index};
-use crate::tables;
-use crate::{audit, query};
+use crate::{audit, query, tables};
 
 /// Emails to one candidate about one position: one for each of many rounds, and corrections.
 const PER_CANDIDATE_MAX: usize = 50;

@@ -6,11 +6,11 @@
 //!
 //! **Invariant:** a command that changes none of these facts queues nothing.
 
-use greenroom_domain::appointment::invitation::{EmailKind, Invitation, InvitationDetails};
 use greenroom_domain::command::{Command, CvCommand, Delivery, Envelope, InterviewCommand};
+use greenroom_domain::hiring::appointment::invitation::{EmailKind, Invitation, InvitationDetails};
 use greenroom_domain::id::InterviewId;
-use greenroom_domain::interview::{InterviewKind, InterviewState};
-use greenroom_domain::room::RoomCommand;
+use greenroom_domain::interviews::interview::{InterviewKind, InterviewState};
+use greenroom_domain::interviews::room::RoomCommand;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 use sha2::{Digest, Sha256};
@@ -18,8 +18,7 @@ use uuid::Builder;
 
 use crate::apply::{ApplyResult, mail, outbox};
 use crate::query;
-use crate::query::appointment::invitation;
-use crate::query::appointment::invitation::Recipient;
+use crate::query::appointment::invitation::{self, Recipient};
 
 /// How long after its start a cancelled invitation is kept: longer than any interview lasts.
 const CANCELLED_KEPT_MS: i64 = 24 * 60 * 60 * 1_000;

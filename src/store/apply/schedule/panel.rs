@@ -3,10 +3,10 @@
 use greenroom_domain::command::Envelope;
 use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::interview::MemberRole;
+use greenroom_domain::interviews::interview::MemberRole;
+use greenroom_domain::interviews::room::RoomCommand;
 use greenroom_domain::permission::{AccessRequest, Actor, RoomPermission, may};
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::room::RoomCommand;
 use rusqlite::Connection;
 
 use crate::apply::{ApplyResult, RoomCache, rooms};

@@ -1,9 +1,9 @@
 //! Raises the task to tell a candidate of a changed interview while email is off.
 
-use greenroom_domain::appointment::invitation::EmailKind;
 use greenroom_domain::command::{Delivery, Envelope};
-use greenroom_domain::interview::MemberRole;
-use greenroom_domain::tasks::AlertKind;
+use greenroom_domain::hiring::appointment::invitation::EmailKind;
+use greenroom_domain::hiring::tasks::AlertKind;
+use greenroom_domain::interviews::interview::MemberRole;
 use rusqlite::Connection;
 
 use crate::apply::alerts::{self, NewAlert};

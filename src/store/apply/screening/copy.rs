@@ -3,13 +3,13 @@
 //! **Invariant:** the privacy notice covers one position, so each copy rests on an agreement, which
 //! the new application's history records.
 
-use greenroom_domain::application::ProfileScope;
 use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::error_key::ErrorKey;
+use greenroom_domain::hiring::application::ProfileScope;
+use greenroom_domain::hiring::standard_text::StandardText;
 use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::privacy::RetentionKind;
+use greenroom_domain::operations::privacy::RetentionKind;
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::standard_text::StandardText;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use greenroom_domain::hiring::screening::REPLY_EVENT;
 use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::mail::QueuedEmail;
-use greenroom_domain::screening::REPLY_EVENT;
+use greenroom_domain::operations::mail::QueuedEmail;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 use uuid::Uuid;

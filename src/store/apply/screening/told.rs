@@ -1,9 +1,9 @@
 //! Records that a rejected candidate has been told.
 
 use greenroom_domain::command::Envelope;
+use greenroom_domain::hiring::pipeline::PipelineStage;
 use greenroom_domain::id::PersonId;
-use greenroom_domain::mail::{EmailState, WrittenKind};
-use greenroom_domain::pipeline::PipelineStage;
+use greenroom_domain::operations::mail::{EmailState, WrittenKind};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 

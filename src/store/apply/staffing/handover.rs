@@ -1,14 +1,14 @@
 //! Passes a position, or a part of a person's work, to a colleague.
 
+use greenroom_domain::accounts::person::Person;
 use greenroom_domain::command::Envelope;
 use greenroom_domain::error_key::ErrorKey;
+use greenroom_domain::hiring::position::Position;
+use greenroom_domain::hiring::scorecard::Card;
+use greenroom_domain::hiring::staffing::{HANDOVER_ITEMS_MAX, Handover, replace};
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
-use greenroom_domain::interview::MemberRole;
-use greenroom_domain::person::Person;
-use greenroom_domain::position::Position;
+use greenroom_domain::interviews::interview::MemberRole;
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::scorecard::Card;
-use greenroom_domain::staffing::{HANDOVER_ITEMS_MAX, Handover, replace};
 use rusqlite::{Connection, params};
 
 use super::panels;

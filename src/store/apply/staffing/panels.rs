@@ -2,11 +2,11 @@
 
 use greenroom_domain::command::{Envelope, ScheduleCommand};
 use greenroom_domain::error_key::ErrorKey;
+use greenroom_domain::hiring::tasks::AlertKind;
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::interview::MemberRole;
-use greenroom_domain::mail::EmailState;
+use greenroom_domain::interviews::interview::MemberRole;
+use greenroom_domain::operations::mail::EmailState;
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::tasks::AlertKind;
 use rusqlite::{Connection, params};
 
 use crate::apply::alerts::{self, NewAlert};

@@ -2,9 +2,9 @@
 //!
 //! **Invariant:** extra time is always computed from the planned length, so it never compounds.
 
-use greenroom_domain::candidate_requests::Adjustments;
+use greenroom_domain::hiring::candidate_requests::Adjustments;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
-use greenroom_domain::room::Room;
+use greenroom_domain::interviews::room::Room;
 use greenroom_domain::schema_version::BOOKING;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};

@@ -1,8 +1,8 @@
 //! Raises and settles the alert about a candidate's chat messages before an interview.
 
-use greenroom_domain::event::{Event, EventKind};
-use greenroom_domain::interview::{InterviewKind, InterviewState, MemberRole};
-use greenroom_domain::room::Room;
+use greenroom_domain::interviews::event::{Event, EventKind};
+use greenroom_domain::interviews::interview::{InterviewKind, InterviewState, MemberRole};
+use greenroom_domain::interviews::room::Room;
 use greenroom_domain::schema_version::EVIDENCE;
 use rusqlite::{Connection, params};
 

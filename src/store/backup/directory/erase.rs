@@ -2,8 +2,8 @@
 //!
 //! **Invariant:** a backup that cannot be rewritten stays as it is, and does not hold up the rest.
 
-use greenroom_domain::backup_retention::Origin;
 use greenroom_domain::id::PersonId;
+use greenroom_domain::operations::backup_retention::Origin;
 use sha2::{Digest, Sha256};
 
 use super::ledger::{Failure, FileVersion, Finding};

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use greenroom_domain::backup_retention::Origin;
 use greenroom_domain::id::ClusterId;
+use greenroom_domain::operations::backup_retention::Origin;
 
 use super::ledger::{FileVersion, Finding};
 use super::{BackupDir, BackupFile};

@@ -1,7 +1,7 @@
 //! The formats of rounds and interviews. Below schema version [`SCREENING`] all are by video.
 
-use greenroom_domain::appointment::Appointment;
-use greenroom_domain::appointment::format::{InterviewFormat, RoundFormat, RoundFormats};
+use greenroom_domain::hiring::appointment::Appointment;
+use greenroom_domain::hiring::appointment::format::{InterviewFormat, RoundFormat, RoundFormats};
 use greenroom_domain::id::{InterviewId, PositionId};
 use greenroom_domain::schema_version::SCREENING;
 use rusqlite::{Connection, OptionalExtension};

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use greenroom_domain::appointment::invitation::{Invitation, InvitationDetails};
+use greenroom_domain::hiring::appointment::invitation::{Invitation, InvitationDetails};
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::schema_version::RECRUITING;
 use rusqlite::Connection;

@@ -5,10 +5,10 @@
 
 use std::collections::BTreeMap;
 
-use greenroom_domain::application::{PositionRole, ProfileScope};
-use greenroom_domain::appointment::format::InterviewFormat;
+use greenroom_domain::hiring::application::{PositionRole, ProfileScope};
+use greenroom_domain::hiring::appointment::format::InterviewFormat;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
-use greenroom_domain::interview::MemberRole;
+use greenroom_domain::interviews::interview::MemberRole;
 use rusqlite::Connection;
 
 use crate::Fault;

@@ -3,13 +3,13 @@
 //! **Invariant:** a decision that is hidden from one of a link's senders has no effect on their
 //! copy. An interview that is booked meanwhile is treated like one that they scheduled by hand.
 
-use greenroom_domain::booking::standing::{Circumstances, LinkEndReason, LinkedInterview};
+use greenroom_domain::hiring::booking::standing::{Circumstances, LinkEndReason, LinkedInterview};
+use greenroom_domain::hiring::pipeline::CandidateStatus;
+use greenroom_domain::hiring::position::Round;
+use greenroom_domain::hiring::scorecard::HiringDecision;
 use greenroom_domain::id::PersonId;
-use greenroom_domain::interview::MemberRole;
-use greenroom_domain::pipeline::CandidateStatus;
-use greenroom_domain::position::Round;
+use greenroom_domain::interviews::interview::MemberRole;
 use greenroom_domain::schema_version::PLAN_CHANGES;
-use greenroom_domain::scorecard::HiringDecision;
 use rusqlite::{Connection, params};
 
 use super::{ActiveLink, BookingLink, can_interview, panel_of};

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use greenroom_domain::analysis::TimedWord;
-use greenroom_domain::event::AudioSpan;
 use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::id::{InterviewId, PersonId, QuestionId};
+use greenroom_domain::interviews::analysis::TimedWord;
+use greenroom_domain::interviews::event::AudioSpan;
 use greenroom_domain::limit;
 use rusqlite::{Connection, OptionalExtension, params};
 use serde::Deserialize;

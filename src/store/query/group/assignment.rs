@@ -1,14 +1,14 @@
 //! Reads assignments, and the practices that were started from them.
 
-use greenroom_domain::coaching::ChosenRubric;
-use greenroom_domain::group::Group;
-use greenroom_domain::group::assignment::Assignment;
+use greenroom_domain::accounts::person::Person;
+use greenroom_domain::groups::Group;
+use greenroom_domain::groups::assignment::Assignment;
 use greenroom_domain::id::{AssignmentId, GroupId, InterviewId, PersonId, QuestionId};
-use greenroom_domain::interview::InterviewState;
+use greenroom_domain::interviews::interview::InterviewState;
+use greenroom_domain::interviews::room::Room;
 use greenroom_domain::permission::GroupPermission;
-use greenroom_domain::person::Person;
+use greenroom_domain::practice::coaching::ChosenRubric;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
-use greenroom_domain::room::Room;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, Row, params};
 

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use greenroom_domain::band::Band;
-use greenroom_domain::group::hand_in::{CoachComment, CommentContent};
+use greenroom_domain::groups::hand_in::{CoachComment, CommentContent};
 use greenroom_domain::id::{AnswerId, AssignmentId, CoachCommentId, InterviewId, PersonId};
+use greenroom_domain::interviews::band::Band;
 use rusqlite::{Connection, Row, params};
 
 use super::rows;

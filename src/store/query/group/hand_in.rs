@@ -1,13 +1,13 @@
 //! Reads what members have handed in.
 
-use greenroom_domain::group::Group;
-use greenroom_domain::group::assignment::Assignment;
-use greenroom_domain::group::hand_in::{HandIn, HandInReader, Round};
-use greenroom_domain::group::progress::Progress;
-use greenroom_domain::group::question_set::QuestionSet;
+use greenroom_domain::accounts::person::Person;
+use greenroom_domain::groups::Group;
+use greenroom_domain::groups::assignment::Assignment;
+use greenroom_domain::groups::hand_in::{HandIn, HandInReader, Round};
+use greenroom_domain::groups::progress::Progress;
+use greenroom_domain::groups::question_set::QuestionSet;
 use greenroom_domain::id::{AnswerId, AssignmentId, InterviewId, PersonId};
 use greenroom_domain::permission::GroupPermission;
-use greenroom_domain::person::Person;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::IDENTITY;
 use greenroom_domain::time::Time;

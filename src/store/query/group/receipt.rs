@@ -1,7 +1,7 @@
 //! Reads the receipts of hand-ins.
 
-use greenroom_domain::group::question_set::QuestionSet;
-use greenroom_domain::group::receipt::Receipt;
+use greenroom_domain::groups::question_set::QuestionSet;
+use greenroom_domain::groups::receipt::Receipt;
 use greenroom_domain::id::{AssignmentId, PersonId};
 use rusqlite::{Connection, Row, params};
 

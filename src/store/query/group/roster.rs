@@ -2,7 +2,7 @@
 //!
 //! **Invariant:** leaving takes hand-ins back, so each that waits is by a member.
 
-use greenroom_domain::group::assignment::Assignment;
+use greenroom_domain::groups::assignment::Assignment;
 use greenroom_domain::id::{AssignmentId, GroupId, PersonId};
 use rusqlite::{Connection, params};
 use serde::Deserialize;

@@ -1,9 +1,9 @@
 //! Reads a group's record: everyone who is, was or should be in it, by assignment. A page reads the
 //! work of its own rows only.
 
-use greenroom_domain::group::Membership;
-use greenroom_domain::group::assignment::Assignment;
-use greenroom_domain::group::progress::WorkStatus;
+use greenroom_domain::groups::Membership;
+use greenroom_domain::groups::assignment::Assignment;
+use greenroom_domain::groups::progress::WorkStatus;
 use greenroom_domain::id::{GroupId, PersonId};
 use greenroom_domain::search::fold;
 use greenroom_domain::text_validation::Email;

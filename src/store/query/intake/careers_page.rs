@@ -1,7 +1,7 @@
 //! Queries for the careers page: which positions it lists, and the organisation's name and logo.
 
+use greenroom_domain::hiring::intake::JobListing;
 use greenroom_domain::id::PositionId;
-use greenroom_domain::intake::JobListing;
 use greenroom_domain::schema_version::PLAN_CHANGES;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension};

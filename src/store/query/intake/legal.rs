@@ -1,7 +1,7 @@
 //! Reads the organisation's legal details.
 
+use greenroom_domain::hiring::intake::LegalDetails;
 use greenroom_domain::id::PersonId;
-use greenroom_domain::intake::LegalDetails;
 use greenroom_domain::schema_version::DELETION_DATES;
 use rusqlite::{Connection, OptionalExtension};
 

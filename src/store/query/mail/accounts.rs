@@ -1,8 +1,8 @@
 //! Which accounts may be sent a link that sets their password.
 
+use greenroom_domain::accounts::person::{BY_INTERVIEW, Person, Role};
 use greenroom_domain::id::PersonId;
-use greenroom_domain::mail::FORGOT_PASSWORD_MS;
-use greenroom_domain::person::{BY_INTERVIEW, Person, Role};
+use greenroom_domain::operations::mail::FORGOT_PASSWORD_MS;
 use greenroom_domain::schema_version::{DELETIONS, IDENTITY};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};

@@ -1,6 +1,6 @@
 //! Loads what the email state machine needs to know.
 
-use greenroom_domain::mail::lifecycle::{Email, Topic};
+use greenroom_domain::operations::mail::lifecycle::{Email, Topic};
 use rusqlite::{Connection, OptionalExtension, Params, params};
 use uuid::Uuid;
 

@@ -1,8 +1,8 @@
 //! What written emails are for, and whether a rejection email may still go out.
 
+use greenroom_domain::hiring::pipeline::PipelineStage;
 use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::mail::WrittenKind;
-use greenroom_domain::pipeline::PipelineStage;
+use greenroom_domain::operations::mail::WrittenKind;
 use greenroom_domain::schema_version::IDENTITY;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};

@@ -1,7 +1,7 @@
 //! The time zone in which a person reads their emails.
 
 use greenroom_domain::id::PersonId;
-use greenroom_domain::interview::MemberRole;
+use greenroom_domain::interviews::interview::MemberRole;
 use rusqlite::{Connection, OptionalExtension};
 
 use crate::Fault;

@@ -1,7 +1,7 @@
 //! Computes a candidate's rows of `pipeline_entry`.
 
-use greenroom_domain::pipeline::Placement;
-use greenroom_domain::position::Round;
+use greenroom_domain::hiring::pipeline::Placement;
+use greenroom_domain::hiring::position::Round;
 use greenroom_domain::schema_version::{BOOKING, SCREENING};
 use greenroom_domain::search::fold;
 use serde_json::{Value, json};

@@ -4,8 +4,8 @@
 
 use std::collections::BTreeSet;
 
-use greenroom_domain::kit::{Kit, KitQuestion};
-use greenroom_domain::position::Round;
+use greenroom_domain::hiring::position::Round;
+use greenroom_domain::interviews::kit::{Kit, KitQuestion};
 
 use super::StoredPosition;
 

@@ -1,7 +1,7 @@
 //! Who is responsible for a position. It is computed, so that it holds however an owner leaves.
 
+use greenroom_domain::accounts::person::{Person, Role};
 use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::person::{Person, Role};
 use greenroom_domain::schema_version::PLAN_CHANGES;
 use rusqlite::{Connection, OptionalExtension, params};
 

@@ -4,9 +4,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use greenroom_domain::application::ProfileScope;
+use greenroom_domain::hiring::application::ProfileScope;
+use greenroom_domain::hiring::phone;
 use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::phone;
 use greenroom_domain::search::fold;
 use rusqlite::{Connection, params};
 

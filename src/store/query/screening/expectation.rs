@@ -2,9 +2,9 @@
 //! them is not compared, so a refusal reveals nothing.
 
 use greenroom_domain::error_key::ErrorKey;
+use greenroom_domain::hiring::screening::{Expectation, ExpectedCandidate};
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::screening::{Expectation, ExpectedCandidate};
 use rusqlite::Connection;
 
 use crate::{Fault, query};

@@ -2,10 +2,10 @@
 //!
 //! **Invariant:** the task and the email both come from [`open`].
 
+use greenroom_domain::accounts::person::Role;
+use greenroom_domain::hiring::screening::Opinion;
 use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::person::Role;
 use greenroom_domain::schema_version::REPLIES;
-use greenroom_domain::screening::Opinion;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, Row, params};
 use uuid::Uuid;

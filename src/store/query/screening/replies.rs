@@ -4,9 +4,9 @@
 
 use std::collections::BTreeMap;
 
+use greenroom_domain::hiring::screening::Opinion;
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::schema_version::REPLIES;
-use greenroom_domain::screening::Opinion;
 use greenroom_domain::time::Time;
 use rusqlite::Connection;
 use uuid::Uuid;

@@ -1,7 +1,7 @@
 //! Whether a rejected candidate has been told.
 
+use greenroom_domain::hiring::screening::Notices;
 use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::screening::Notices;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use greenroom_domain::accounts::person::BY_INTERVIEW;
 use greenroom_domain::id::PersonId;
-use greenroom_domain::person::BY_INTERVIEW;
 use greenroom_domain::schema_version::IDENTITY;
 use rusqlite::Connection;
 

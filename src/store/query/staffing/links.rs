@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use greenroom_domain::booking::BookingOffer;
+use greenroom_domain::hiring::booking::BookingOffer;
+use greenroom_domain::hiring::position::Round;
 use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::position::Round;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 

@@ -1,13 +1,13 @@
 //! Who could take over an interview. It uses time zone data, so only [`is_eligible`] is for the
 //! state machine.
 
-use greenroom_domain::application::PositionRole;
-use greenroom_domain::appointment::Appointment;
-use greenroom_domain::availability::DAY_MS;
-use greenroom_domain::booking::period_of;
+use greenroom_domain::hiring::application::PositionRole;
+use greenroom_domain::hiring::appointment::Appointment;
+use greenroom_domain::hiring::availability::DAY_MS;
+use greenroom_domain::hiring::booking::period_of;
+use greenroom_domain::hiring::staffing::SubstituteStatus;
 use greenroom_domain::id::PersonId;
-use greenroom_domain::interview::MemberRole;
-use greenroom_domain::staffing::SubstituteStatus;
+use greenroom_domain::interviews::interview::MemberRole;
 use greenroom_domain::time::Time;
 use rusqlite::Connection;
 

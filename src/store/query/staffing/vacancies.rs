@@ -2,13 +2,13 @@
 //!
 //! They stay on the panel until then, so that enabling an account or undoing a decline restores it.
 
-use greenroom_domain::application::PositionRole;
-use greenroom_domain::appointment::Appointment;
+use greenroom_domain::accounts::person::{Person, Role};
+use greenroom_domain::hiring::application::PositionRole;
+use greenroom_domain::hiring::appointment::Appointment;
+use greenroom_domain::hiring::staffing::VacancyReason;
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::interview::MemberRole;
-use greenroom_domain::person::{Person, Role};
-use greenroom_domain::room::Room;
-use greenroom_domain::staffing::VacancyReason;
+use greenroom_domain::interviews::interview::MemberRole;
+use greenroom_domain::interviews::room::Room;
 use greenroom_domain::time::Time;
 use rusqlite::Connection;
 

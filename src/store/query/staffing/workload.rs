@@ -1,7 +1,7 @@
 //! The hiring work that depends on one person, as far as the viewer may know.
 
+use greenroom_domain::hiring::position::Position;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
-use greenroom_domain::position::Position;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 

@@ -1,6 +1,6 @@
 //! Queries for the adjustments that a candidate requested for a whole application.
 
-use greenroom_domain::candidate_requests::{AdjustmentState, Adjustments};
+use greenroom_domain::hiring::candidate_requests::{AdjustmentState, Adjustments};
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};

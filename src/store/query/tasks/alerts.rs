@@ -2,10 +2,10 @@
 //!
 //! **Invariant:** the list, the actions and the emails all ask [`is_for`].
 
+use greenroom_domain::accounts::person::{Person, Role};
+use greenroom_domain::hiring::tasks::AlertKind;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
-use greenroom_domain::interview::MemberRole;
-use greenroom_domain::person::{Person, Role};
-use greenroom_domain::tasks::AlertKind;
+use greenroom_domain::interviews::interview::MemberRole;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Params, Row, params};
 

@@ -3,11 +3,11 @@
 
 use std::collections::BTreeSet;
 
+use greenroom_domain::accounts::person::{Person, Role};
+use greenroom_domain::hiring::pipeline::PipelineStage;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
-use greenroom_domain::interview::MemberRole;
+use greenroom_domain::interviews::interview::MemberRole;
 use greenroom_domain::limit;
-use greenroom_domain::person::{Person, Role};
-use greenroom_domain::pipeline::PipelineStage;
 use greenroom_domain::schema_version::BOOKING;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};

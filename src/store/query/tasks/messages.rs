@@ -1,7 +1,7 @@
 //! Queries for the alert about a candidate's chat messages before an interview.
 
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::mail::EmailState;
+use greenroom_domain::operations::mail::EmailState;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 

@@ -1,9 +1,9 @@
 //! The open positions that a manager is responsible for, and the candidates who wait in them.
 
+use greenroom_domain::accounts::person::{Person, Role};
+use greenroom_domain::hiring::pipeline::PipelineStage;
+use greenroom_domain::hiring::position::Position;
 use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::person::{Person, Role};
-use greenroom_domain::pipeline::PipelineStage;
-use greenroom_domain::position::Position;
 use greenroom_domain::schema_version::{APPLICATIONS, BOOKING};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};

@@ -1,6 +1,6 @@
 //! The busy times that are read from iCalendar files.
 
-use greenroom_domain::availability::{BusyTimes, Period};
+use greenroom_domain::hiring::availability::{BusyTimes, Period};
 use greenroom_domain::time::Time;
 use greenroom_formats::calendar::CalendarFeed;
 use jiff::ToSpan;

@@ -9,7 +9,7 @@ use flate2::Compression;
 use flate2::read::GzEncoder;
 use greenroom_clients::calendar::allowed_url;
 use greenroom_config::calendar::CalendarHost;
-use greenroom_domain::availability::{DAY_MS, Period};
+use greenroom_domain::hiring::availability::{DAY_MS, Period};
 use greenroom_domain::time::Time;
 use greenroom_store::query::availability::free_time;
 use serde_json::json;

@@ -2,7 +2,7 @@
 
 use greenroom_auth::cluster_secrets::Secrets;
 use greenroom_auth::cluster_secrets::application_link::ApplicationLink;
-use greenroom_domain::intake::{CV_BYTES_COUNTED_MIN, DAILY_BYTES_MAX, LINK_DAYS};
+use greenroom_domain::hiring::intake::{CV_BYTES_COUNTED_MIN, DAILY_BYTES_MAX, LINK_DAYS};
 use greenroom_store::query;
 use rusqlite::Connection;
 use serde_json::{Value, json};

@@ -1,6 +1,6 @@
 //! One visitor cannot use up a position's uploads, or the links of another person's mailbox.
 
-use greenroom_domain::intake::DAILY_BYTES_MAX;
+use greenroom_domain::hiring::intake::DAILY_BYTES_MAX;
 use serde_json::json;
 
 use super::{form, set_page};

@@ -1,6 +1,6 @@
 //! The public list of positions, the logo, and what search engines read.
 
-use greenroom_domain::intake::LOGO_BYTES_MAX;
+use greenroom_domain::hiring::intake::LOGO_BYTES_MAX;
 use greenroom_formats::documents::uploads::UploadParser;
 use greenroom_formats::documents::uploads::logo::LogoFile;
 use serde_json::{Value, json};

@@ -1,8 +1,8 @@
 //! Edited templates, and users' text in emails.
 
-use greenroom_domain::intake::LegalDetails;
+use greenroom_domain::hiring::intake::LegalDetails;
 use greenroom_domain::language::Language;
-use greenroom_domain::mail::{EmailTemplate, TemplateValues, first_name, full_name};
+use greenroom_domain::operations::mail::{EmailTemplate, TemplateValues, first_name, full_name};
 use greenroom_export::messages::default_template;
 use greenroom_services::email_content::{EmailContent, Sender};
 use serde_json::json;

@@ -1,6 +1,6 @@
 //! Closing a position, and telling the candidates who are still active.
 
-use greenroom_domain::rounds::CONCLUDED_MAX;
+use greenroom_domain::hiring::rounds::CONCLUDED_MAX;
 use serde_json::{Value, json};
 
 use super::rounds::{ended_reason, held, link};

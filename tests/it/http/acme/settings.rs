@@ -9,7 +9,7 @@ use axum::{Json, Router};
 use greenroom_config::install_defaults::{PublicSite, file};
 use greenroom_config::settings::Settings;
 use greenroom_config::tls::ListenSchemes;
-use greenroom_domain::acme::AcmeState;
+use greenroom_domain::operations::acme::AcmeState;
 use greenroom_domain::time::Time;
 use serde_json::json;
 

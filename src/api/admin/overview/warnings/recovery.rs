@@ -1,9 +1,8 @@
 //! The warnings about sick nodes, damaged files, off-site copies and the last restore.
 
 use greenroom_cluster::{LOST_FILES_MAX, NodeHealth, NodeState};
-use greenroom_domain::clock_jump;
 use greenroom_domain::limit::admin;
-use greenroom_domain::operations::SET_ASIDE_DAYS;
+use greenroom_domain::operations::{SET_ASIDE_DAYS, clock_jump};
 
 use super::WarningLevel::{Fail, Warn};
 use super::{HOUR_MS, OverviewFacts, WarningList, format_duration};

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use greenroom_domain::candidate_profile::{CandidateDetails, FIELDS_MAX};
+use greenroom_domain::hiring::candidate_profile::{CandidateDetails, FIELDS_MAX};
 use greenroom_domain::language::Language;
 use greenroom_export::message;
 use greenroom_export::spreadsheet::{Sheet, SheetCell};

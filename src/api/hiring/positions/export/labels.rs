@@ -1,11 +1,11 @@
 //! The headings and the fixed values of an export, in the requested language.
 
+use greenroom_domain::hiring::pipeline::PipelineStage;
+use greenroom_domain::hiring::position::Position;
+use greenroom_domain::hiring::rounds::CLOSED_REASON;
+use greenroom_domain::hiring::scorecard::{HiringDecision, Recommendation};
+use greenroom_domain::hiring::standard_text::StandardText;
 use greenroom_domain::language::Language;
-use greenroom_domain::pipeline::PipelineStage;
-use greenroom_domain::position::Position;
-use greenroom_domain::rounds::CLOSED_REASON;
-use greenroom_domain::scorecard::{HiringDecision, Recommendation};
-use greenroom_domain::standard_text::StandardText;
 use greenroom_export::message;
 
 use super::ROUND_COLUMNS;

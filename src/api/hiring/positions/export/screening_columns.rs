@@ -1,8 +1,8 @@
 //! A candidate's answers and marks in an export.
 
+use greenroom_domain::hiring::position::Position;
 use greenroom_domain::id::PersonId;
 use greenroom_domain::language::Language;
-use greenroom_domain::position::Position;
 use greenroom_export::{message, messages};
 use greenroom_store::Fault;
 use greenroom_store::query::pipeline::Application;

@@ -1,6 +1,6 @@
 //! Fills in what a plain list of questions leaves out.
 
-use greenroom_domain::kit::Kit;
+use greenroom_domain::interviews::kit::Kit;
 use serde::{Deserialize, Serialize};
 
 /// The competency of a list without headings.

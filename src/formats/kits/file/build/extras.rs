@@ -1,8 +1,8 @@
 //! Builds the parts of a question that are stored beside the kit: code and essential points.
 
 use greenroom_domain::error_key::ErrorKey;
-use greenroom_domain::kit::code::{self, CodeTemplate, QuestionCode};
-use greenroom_domain::kit::essential;
+use greenroom_domain::interviews::kit::code::{self, CodeTemplate, QuestionCode};
+use greenroom_domain::interviews::kit::essential;
 use greenroom_domain::limit;
 
 use super::super::tree::{KitFileError, TreeValue};

@@ -1,6 +1,6 @@
 //! Periods in other languages, as a CV's owner sees them.
 
-use greenroom_domain::career::CareerStageKind;
+use greenroom_domain::practice::career::CareerStageKind;
 use proptest::prelude::*;
 
 use crate::Engine;

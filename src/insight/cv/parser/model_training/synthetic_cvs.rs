@@ -6,7 +6,7 @@
 
 use std::collections::HashMap;
 
-use greenroom_domain::career::CareerStageKind;
+use greenroom_domain::practice::career::CareerStageKind;
 
 use super::perceptron::SeededRng;
 use super::{EntryLabel, LabelledCv};

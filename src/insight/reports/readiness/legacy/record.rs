@@ -5,8 +5,8 @@
 
 use std::collections::BTreeMap;
 
-use greenroom_domain::analysis::CalibrationId;
 use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::analysis::CalibrationId;
 use greenroom_domain::limit;
 use greenroom_domain::text_validation::in_one_line;
 use greenroom_domain::time::Time;

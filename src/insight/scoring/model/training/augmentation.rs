@@ -3,7 +3,7 @@
 
 use std::iter;
 
-use greenroom_domain::analysis::{QuestionType, StarPart};
+use greenroom_domain::interviews::analysis::{QuestionType, StarPart};
 
 use super::data::{AugmentPhrases, LabelledAnswer};
 use super::{FOLDS, fold_of};

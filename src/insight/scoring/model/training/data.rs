@@ -1,7 +1,7 @@
 //! Parses training data: answers and their labels. The bundled data is model-written and
 //! model-labelled. `tests/training/answers/README.md` describes the format.
 
-use greenroom_domain::analysis::{QuestionType, StarPart};
+use greenroom_domain::interviews::analysis::{QuestionType, StarPart};
 
 use crate::scoring::model::{ANSWER_OUTPUTS, GRADE, STARS};
 

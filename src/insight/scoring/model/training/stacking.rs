@@ -1,6 +1,6 @@
 //! Trains the second-stage models on the answer model's outputs.
 
-use greenroom_domain::analysis::QuestionType;
+use greenroom_domain::interviews::analysis::QuestionType;
 
 use super::data::{AugmentPhrases, LabelledAnswer};
 use super::ridge_regression::{Hyperparameters, TrainingSet};

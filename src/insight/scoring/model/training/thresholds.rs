@@ -1,6 +1,6 @@
 //! Sets each prediction's threshold so that it reaches its target precision on held-out answers.
 
-use greenroom_domain::analysis::QuestionType;
+use greenroom_domain::interviews::analysis::QuestionType;
 
 use super::{ANSWER_OUTPUTS, LABELS, ModelOutputs, ParsedExample, STARS, write_line};
 use crate::scoring::connectives::{RulesVersion, joins_reason};

@@ -6,8 +6,8 @@
 use std::collections::{BTreeMap, HashMap};
 use std::hash::BuildHasherDefault;
 
-use greenroom_domain::analysis::{Evidence, Signal};
 use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::analysis::{Evidence, Signal};
 
 use super::timing;
 use crate::AnswerInput;
@@ -159,7 +159,7 @@ fn categorical_index(reading: &AnswerDocument, words: &[usize]) -> Option<Milli>
 
 #[cfg(test)]
 mod tests {
-    use greenroom_domain::analysis::TimedWord;
+    use greenroom_domain::interviews::analysis::TimedWord;
 
     use super::*;
     use crate::Engine;

@@ -8,9 +8,9 @@ use std::os::unix::fs::MetadataExt;
 use std::path::Path;
 
 use greenroom_clients::offsite::{Content, OffsiteError, OffsiteStore, encryption, names};
-use greenroom_domain::backup_retention::Origin;
 use greenroom_domain::id::{ClusterId, PersonId};
-use greenroom_domain::offsite::{Destination, OffsiteSettings};
+use greenroom_domain::operations::backup_retention::Origin;
+use greenroom_domain::operations::offsite::{Destination, OffsiteSettings};
 use greenroom_domain::time::Time;
 use greenroom_store::backup::lineage::Lineage;
 use serde_json::json;

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use greenroom_domain::id::InterviewId;
+use greenroom_domain::interviews::pad::{TextChange, apply_changes};
 use greenroom_domain::limit;
-use greenroom_domain::pad::{TextChange, apply_changes};
 use greenroom_domain::schema_version::EVIDENCE;
 use rusqlite::{Connection, params};
 

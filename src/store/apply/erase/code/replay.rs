@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use greenroom_domain::pad::{TextChange, apply_stored};
+use greenroom_domain::interviews::pad::{TextChange, apply_stored};
 
 use super::{COPIED_LINE_BYTES_MIN, asterisks};
 

@@ -2,9 +2,9 @@
 
 use greenroom_domain::command::Envelope;
 use greenroom_domain::error_key::ErrorKey;
-use greenroom_domain::group::assignment::{ANNOUNCEMENTS_PER_DAY_MAX, Assignment};
+use greenroom_domain::groups::assignment::{ANNOUNCEMENTS_PER_DAY_MAX, Assignment};
 use greenroom_domain::id::PersonId;
-use greenroom_domain::mail::{ASSIGNMENT_REMINDER, ASSIGNMENT_SET, QueuedEmail};
+use greenroom_domain::operations::mail::{ASSIGNMENT_REMINDER, ASSIGNMENT_SET, QueuedEmail};
 use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, params};
 

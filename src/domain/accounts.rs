@@ -1,0 +1,7 @@
+//! Accounts: people, sessions, sign-in, the directory and tokens.
+
+pub mod address;
+pub mod directory;
+pub mod person;
+pub mod sign_in_method;
+pub mod sign_in_policy;

@@ -1,0 +1,22 @@
+//! Hiring: positions, applications, screening, scheduling, scorecards and decisions.
+
+pub mod application;
+pub mod application_lifecycle;
+pub mod application_retention;
+pub mod appointment;
+pub mod availability;
+pub mod booking;
+pub mod candidate_profile;
+pub mod candidate_requests;
+pub mod document;
+pub mod intake;
+pub mod phone;
+pub mod pipeline;
+pub mod position;
+pub mod quote;
+pub mod rounds;
+pub mod scorecard;
+pub mod screening;
+pub mod staffing;
+pub mod standard_text;
+pub mod tasks;

@@ -1,0 +1,35 @@
+//! Changes to a candidate's way through a position's rounds, and its end when the position closes.
+
+mod progress;
+
+pub use progress::RoundProgress;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+/// Candidates in one `RoundCommand::Conclude`, which carries an email for each.
+pub const CONCLUDED_MAX: usize = 50;
+
+/// The reason that is stored with the status of a closed position's candidates.
+pub const CLOSED_REASON: &str = crate::hiring::standard_text::StandardText::PositionClosed.stored();
+
+/// What a manager does with a round.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum RoundChange {
+    /// The candidate continues there, even if they have had it before.
+    MoveTo,
+    /// The candidate does not need it.
+    Skip,
+}
+
+/// Why a manager cannot end an application together with the others of a closed position.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum ClosingObstacle {
+    /// The candidate is being interviewed.
+    InInterview,
+    /// The manager owes a scorecard, so cannot see whether a colleague has hired or told them.
+    ScorecardDue,
+    /// Colleagues owe scorecards, so the manager cannot see whether one of them has made an offer.
+    DecisionsHidden,
+}

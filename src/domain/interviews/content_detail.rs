@@ -1,0 +1,45 @@
+//! What a content check found beyond [`super::content_check::Content`], whose shape is released.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::fixed_point::Milli;
+
+/// The rest of a check's result. Results that an earlier release stored have none.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ContentDetail {
+    /// One for each key point; none if an LLM did the check.
+    pub points: Vec<PointDetail>,
+    /// Whether it seems to answer another question; `None` without the sentence encoder.
+    pub off_topic: Option<bool>,
+    /// `None` if no model was asked about blame. Stored from schema version 32.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub blame: Option<BlameDetail>,
+}
+
+/// Whether the model heard the speaker blame someone.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BlameDetail {
+    /// The log-odds for the whole answer, or their mean with its worst passage's if that is higher.
+    pub log_odds: Milli,
+    /// The passages that blame by themselves, from the clearest.
+    pub passages: Vec<AnswerSpan>,
+}
+
+/// How sure the model was of one key point.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PointDetail {
+    /// The log-odds that the answer makes it.
+    pub log_odds: Milli,
+    /// If the model is unsure: the words that may make it.
+    pub maybe: Option<AnswerSpan>,
+}
+
+/// Some words of an answer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct AnswerSpan {
+    /// The first code point.
+    pub from: u32,
+    /// One past the last code point.
+    pub to: u32,
+}
