@@ -123,7 +123,8 @@ pub(crate) async fn show(
 ) -> Result<Json<CallResponse>, ApiError> {
     let interview = interview_id(&id)?;
     let room = room_for(&app, interview, caller.person()?, RoomPermission::See).await?;
-    let appointment = app.replica.read(move |db| query::appointment::of(db, interview)).await?;
+    let appointment =
+        app.replica.read(move |db| query::hiring::appointment::of(db, interview)).await?;
     let media = app.media.get().filter(|media| media.address().is_some());
     let participants = match media {
         Some(media) => media.participants(interview).await,
@@ -256,7 +257,11 @@ async fn admit(
     // Anyone can create guests, so their seats count against the person who invited them.
     let inviter = match request.identity.part {
         MemberRole::Interviewer => None,
-        _ => app.replica.read(move |db| query::event::added_by(db, interview, person)).await?,
+        _ => {
+            app.replica
+                .read(move |db| query::interviews::event::added_by(db, interview, person))
+                .await?
+        }
     };
     let sponsor = inviter.unwrap_or(person);
     let (seat, answer) =

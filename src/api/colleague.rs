@@ -3,7 +3,7 @@
 use greenroom_domain::accounts::person::Person;
 use greenroom_domain::hiring::staffing::VacancyReason;
 use greenroom_domain::id::PersonId;
-use greenroom_store::query::staffing::vacancies::Vacancy;
+use greenroom_store::query::hiring::staffing::vacancies::Vacancy;
 use serde::Serialize;
 use utoipa::ToSchema;
 

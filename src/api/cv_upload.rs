@@ -143,10 +143,11 @@ pub(crate) async fn outcome(
     email: Email,
 ) -> Result<(PersonId, Vec<String>), ApiError> {
     let read = move |db: &Connection| {
-        let Some((person, _)) = query::person::by_email(db, email.as_str())? else {
+        let Some((person, _)) = query::accounts::person::by_email(db, email.as_str())? else {
             return Ok(None);
         };
-        let stored = query::documents::all_in(db, person.id, ProfileScope::Position(position))?;
+        let stored =
+            query::hiring::documents::all_in(db, person.id, ProfileScope::Position(position))?;
         Ok(Some((person.id, stored.into_iter().map(|one| one.file.sha256).collect::<Vec<_>>())))
     };
     Ok(app.replica.read(read).await?.ok_or_else(|| Refusal::not_found("candidate"))?)

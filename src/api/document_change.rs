@@ -10,7 +10,8 @@ use greenroom_formats::documents::uploads::application_cv::CvProblem;
 use greenroom_http::error::ApiError;
 use greenroom_http::write::{SpooledFile, WriteRequest};
 use greenroom_services::app::SharedApp;
-use greenroom_store::query::{self, Connection, documents};
+use greenroom_store::query::hiring::documents;
+use greenroom_store::query::{self, Connection};
 use serde::Deserialize;
 
 use crate::cv_upload::{self, Sender};
@@ -41,7 +42,11 @@ impl<'a> DocumentChange<'a> {
         let (person, scope) = (owner.person, *owner.scopes.first().ok_or_else(document::gone)?);
         let read = move |db: &Connection| {
             let own = documents::own_in(db, person, scope)?;
-            Ok((documents::all_in(db, person, scope)?, own, query::privacy::is_held(db, person)?))
+            Ok((
+                documents::all_in(db, person, scope)?,
+                own,
+                query::operations::privacy::is_held(db, person)?,
+            ))
         };
         let (all, own, is_held) = app.replica.read(read).await?;
 
@@ -72,7 +77,7 @@ impl<'a> DocumentChange<'a> {
     ) -> Result<Command, ApiError> {
         let DocumentChange { owner, upload, document, replaces } = self;
         let person = owner.person;
-        let found = app.replica.read(move |db| query::person::by_id(db, person)).await?;
+        let found = app.replica.read(move |db| query::accounts::person::by_id(db, person)).await?;
         let email = found.ok_or_else(|| Refusal::not_found("candidate"))?.email;
 
         let page = owner.scopes.first().filter(|_| owner.by_link).and_then(|it| it.position());

@@ -12,7 +12,7 @@ use greenroom_http::error::{ApiError, Problem};
 use greenroom_http::write::WriteRequest;
 use greenroom_runtime::content::Content;
 use greenroom_services::app::SharedApp;
-use greenroom_store::query::candidate_profile::APPLICATION_CV;
+use greenroom_store::query::hiring::candidate_profile::APPLICATION_CV;
 use greenroom_store::query::{Connection, uploaded_file};
 
 /// Announces a file and stores it on a majority. `subject` is whose CV it is, and `with` a command

@@ -39,7 +39,7 @@ pub(crate) async fn group_for(
     action: GroupPermission,
 ) -> Result<Group, ApiError> {
     let person = person.clone();
-    Ok(app.replica.read(move |db| query::group::permitted(db, &person, id, action)).await??)
+    Ok(app.replica.read(move |db| query::groups::permitted(db, &person, id, action)).await??)
 }
 
 /// An assignment in whose group this person has a permission.
@@ -51,7 +51,7 @@ pub(crate) async fn assignment_for(
 ) -> Result<Assignment, ApiError> {
     let person = person.clone();
     let read =
-        move |db: &query::Connection| query::group::assignment::permitted(db, &person, id, action);
+        move |db: &query::Connection| query::groups::assignment::permitted(db, &person, id, action);
     Ok(app.replica.read(read).await??.1)
 }
 
@@ -68,7 +68,7 @@ async fn read_link(app: &SharedApp, token: &str) -> Result<(GroupId, u32), ApiEr
 /// The group of a current join link. It may be archived.
 pub(crate) async fn open_link(app: &SharedApp, token: &str) -> Result<Group, ApiError> {
     let (id, generation) = read_link(app, token).await?;
-    let group = app.replica.read(move |db| query::group::with_open_link(db, id)).await?;
+    let group = app.replica.read(move |db| query::groups::with_open_link(db, id)).await?;
     Ok(group.filter(|group| group.link_generation == generation).ok_or_else(invalid_link)?)
 }
 

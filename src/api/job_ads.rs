@@ -90,7 +90,7 @@ pub(crate) async fn list(
     caller: Caller,
 ) -> Result<Json<JobAdList>, ApiError> {
     let person = caller.person()?.id;
-    let ads = app.replica.read(move |db| query::job_ad::of(db, person)).await?;
+    let ads = app.replica.read(move |db| query::practice::job_ad::of(db, person)).await?;
     let plans = plans(&app, person).await?;
     Ok(Json(JobAdList {
         items: ads.into_iter().map(|ad| SavedJobAd::of(ad, &plans)).collect(),
@@ -175,7 +175,7 @@ async fn read_title(
 }
 
 async fn find(app: &SharedApp, person: PersonId, ad: JobAdId) -> Result<JobAd, ApiError> {
-    let found = app.replica.read(move |db| query::job_ad::find(db, person, ad)).await?;
+    let found = app.replica.read(move |db| query::practice::job_ad::find(db, person, ad)).await?;
     Ok(found.ok_or_else(not_found)?)
 }
 
@@ -198,7 +198,7 @@ async fn saved(app: &SharedApp, person: PersonId, ad: JobAdId) -> Result<SavedJo
 }
 
 async fn plans(app: &SharedApp, person: PersonId) -> Result<Vec<JobPlan>, ApiError> {
-    Ok(app.replica.read(move |db| query::saved_question::job_plans(db, person)).await?)
+    Ok(app.replica.read(move |db| query::practice::saved_question::job_plans(db, person)).await?)
 }
 
 /// Tells a null date from one that is left out.

@@ -17,8 +17,8 @@ use greenroom_http::router::reply::Reply;
 use greenroom_http::write::WriteRequest;
 use greenroom_services::app::SharedApp;
 use greenroom_store::query;
-use greenroom_store::query::pad::StoredEdit;
-use greenroom_store::query::pad_history::{self, WrittenCode};
+use greenroom_store::query::interviews::pad::StoredEdit;
+use greenroom_store::query::interviews::pad_history::{self, WrittenCode};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -75,7 +75,7 @@ pub(crate) async fn show(
     Path(id): Path<String>,
 ) -> Result<Json<Pad>, ApiError> {
     let interview = readable(&app, &caller, &id).await?;
-    Ok(Json(app.replica.read(move |db| query::pad::current(db, interview)).await?))
+    Ok(Json(app.replica.read(move |db| query::interviews::pad::current(db, interview)).await?))
 }
 
 pub(crate) async fn replace(
@@ -86,7 +86,7 @@ pub(crate) async fn replace(
     let (interview, person) = (interview_id(&id)?, write.caller.person()?);
     let PadBody { text, base_version, language } = &write.body;
     let room = room_of(&app, interview, person).await?;
-    let before = app.replica.read(move |db| query::pad::current(db, interview)).await?;
+    let before = app.replica.read(move |db| query::interviews::pad::current(db, interview)).await?;
     let edit = async || {
         pad::may_edit(&room, Some(person.id))?;
         pad::check_size(text)?;
@@ -122,11 +122,11 @@ pub(crate) async fn edits(
     let interview = readable(&app, &caller, &id).await?;
     let items_max = page.items_max()?;
     let read = move |db: &query::Connection| {
-        let newest = query::pad::current(db, interview)?.version;
+        let newest = query::interviews::pad::current(db, interview)?.version;
         if page.after >= newest {
             return Ok(PadEditListResponse { items: Vec::new(), next: None });
         }
-        let items = query::pad::edits(db, interview, page.after, items_max)?;
+        let items = query::interviews::pad::edits(db, interview, page.after, items_max)?;
         let next = items.last().map(|edit| edit.version).filter(|last| *last < newest);
         Ok(PadEditListResponse { items, next })
     };

@@ -127,18 +127,18 @@ impl Subject {
         match self {
             Subject::Careers => Ok(best_offer(&query::language::of_openings(db)?, wanted)),
             Subject::Opening(id) => {
-                Ok(query::intake::opening(db, id)?.and_then(|opening| opening.language))
+                Ok(query::hiring::intake::opening(db, id)?.and_then(|opening| opening.language))
             }
             Subject::ApplicationLink(position) => query::language::of_position(db, position),
             Subject::BookingLink(id) => {
-                let position = match query::booking::by_id(db, id)? {
+                let position = match query::hiring::booking::by_id(db, id)? {
                     Some(link) => Some(link.position),
-                    None => query::booking::retired(db, id)?.map(|(position, _)| position),
+                    None => query::hiring::booking::retired(db, id)?.map(|(position, _)| position),
                 };
                 position.map_or(Ok(None), |position| query::language::of_position(db, position))
             }
             Subject::Guest(interview) => query::language::of_interview(db, interview),
-            Subject::Member(person, id) => match query::person::visit(db, person, id)? {
+            Subject::Member(person, id) => match query::accounts::person::visit(db, person, id)? {
                 Some((MemberRole::Candidate, _)) => query::language::of_interview(db, id),
                 _ => Ok(None),
             },

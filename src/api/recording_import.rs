@@ -137,7 +137,7 @@ async fn must_repeat(app: &SharedApp, key: ImportKey) -> Result<bool, ApiError> 
 
 async fn is_unfinished(app: &SharedApp, (interview, person): ImportKey) -> Result<bool, ApiError> {
     let read = move |db: &query::Connection| {
-        query::transcript_import::is_unfinished(db, interview, person)
+        query::interviews::transcript_import::is_unfinished(db, interview, person)
     };
     Ok(app.replica.read(read).await?)
 }

@@ -7,7 +7,7 @@ use greenroom_domain::id::PersonId;
 use greenroom_http::error::ApiError;
 use greenroom_services::app::App;
 use greenroom_store::Fault;
-use greenroom_store::query::intake::search;
+use greenroom_store::query::hiring::intake::search;
 
 /// Whether the limit applies to this person.
 pub(crate) async fn applies(app: &App, person: PersonId) -> Result<bool, Fault> {

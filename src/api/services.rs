@@ -16,7 +16,7 @@ use greenroom_http::error::ApiError;
 use greenroom_services::app::config_warnings::ProxyNotice;
 use greenroom_services::app::{App, SharedApp};
 use greenroom_store::query;
-use greenroom_store::query::outbox::StalledTarget;
+use greenroom_store::query::operations::outbox::StalledTarget;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -67,7 +67,8 @@ pub(crate) async fn list(
 ) -> Result<Json<ServiceListResponse>, ApiError> {
     let viewer = caller.person_id();
     let outage = mail_delay::failure(&app, viewer).await?;
-    let stalled = app.replica.read(move |db| query::outbox::stalled_for(db, viewer)).await?;
+    let stalled =
+        app.replica.read(move |db| query::operations::outbox::stalled_for(db, viewer)).await?;
     let stalled = |hook: Option<&str>| {
         let target = stalled.iter().find(|target| target.hook.as_deref() == hook)?;
         Some((summary(target), advice(&app, target)))
@@ -118,7 +119,8 @@ pub(crate) async fn notices(
     if app.post.has_no_targets() {
         return Ok(Vec::new());
     }
-    let stalled = app.replica.read(move |db| query::outbox::stalled_for(db, viewer)).await?;
+    let stalled =
+        app.replica.read(move |db| query::operations::outbox::stalled_for(db, viewer)).await?;
     let delay = mail_delay::describe(app, viewer).await?;
     let delay =
         delay.map(|(what, fix)| ProxyNotice { code: "delivery.mail", what, fix: fix.into() });

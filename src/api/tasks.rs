@@ -14,8 +14,9 @@ use greenroom_http::error::ApiError;
 use greenroom_http::extract::pagination::Paging;
 use greenroom_services::app::SharedApp;
 use greenroom_services::app::system_tasks::SystemTask;
-use greenroom_store::query::tasks::positions;
-use greenroom_store::query::{Connection, application_retention, closing};
+use greenroom_store::query::Connection;
+use greenroom_store::query::hiring::tasks::positions;
+use greenroom_store::query::hiring::{application_retention, closing};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -24,7 +24,7 @@ use base64::Engine;
 use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};
 use greenroom_domain::id::{InterviewId, SessionId};
 use greenroom_domain::time::Time;
-use greenroom_store::query::cluster::ClusterIdentity;
+use greenroom_store::query::operations::cluster::ClusterIdentity;
 use jsonwebtoken::crypto::aws_lc;
 use sha2::{Digest, Sha256};
 use uuid::Uuid;

@@ -360,7 +360,7 @@ fn urls(settings: &Settings, address: SocketAddr) -> Vec<String> {
 /// printed link survives a restart.
 fn setup_token(
     directory: &DataDir,
-    identity: &query::cluster::ClusterIdentity,
+    identity: &query::operations::cluster::ClusterIdentity,
     secrets: &Secrets,
 ) -> Result<Option<String>, Fault> {
     if identity.organisation.is_some() {

@@ -63,7 +63,7 @@ impl Replica {
     /// Starts the clock monitor.
     pub(super) fn start_clock_monitor(&self) {
         // A state that cannot be read stops the node by itself.
-        if let Ok(last_ran) = self.inner.state.read(query::clock::last_ran) {
+        if let Ok(last_ran) = self.inner.state.read(query::operations::clock::last_ran) {
             self.inner.clock.resume_from(last_ran);
         }
 

@@ -26,7 +26,7 @@ const TRIES: usize = 4;
 impl Replica {
     /// The newest receipt whose data may still be in this node's files.
     pub async fn scrub_due(&self) -> Result<Option<u64>, Fault> {
-        let newest = self.read(query::privacy::newest_receipt).await?;
+        let newest = self.read(query::operations::privacy::newest_receipt).await?;
         let scrubbed = self.last_scrubbed_receipt();
         // A marker from a newer state would hide the next erasures of an older one.
         let is_stale = newest < scrubbed && self.is_caught_up();
@@ -45,7 +45,7 @@ impl Replica {
         self.scrub_state().await?;
         let (state, directory) = (self.inner.state.clone(), self.inner.directory.clone());
         on_disk(move || {
-            former_states::erase(&directory, &state.read(query::privacy::erased)?)?;
+            former_states::erase(&directory, &state.read(query::operations::privacy::erased)?)?;
             // A snapshot built since the erasure still has traces, and Raft would not rebuild one
             // for the same index.
             snapshot::build(&state, &directory.snapshots())?;

@@ -53,9 +53,9 @@ impl Replica {
     fn jump_query(&self) -> JumpQuery {
         let is_follower = matches!(self.leader_location(), LeaderLocation::There(_));
         if !is_follower && self.inner.clock.has_observed_jump() {
-            query::clock::observed_jump
+            query::operations::clock::observed_jump
         } else {
-            query::clock::jump
+            query::operations::clock::jump
         }
     }
 
@@ -78,13 +78,18 @@ impl Replica {
         let Some(jump) = self.clock_jump().await.map_err(unreadable)? else { return Ok(None) };
 
         let now = self.now();
-        let newest = self.read(query::cluster::newest_time).await.map_err(unreadable)?;
+        let newest =
+            self.read(query::operations::cluster::newest_time).await.map_err(unreadable)?;
         if jump.is_corrected(now) && self.inner.clock.ahead().is_none() {
             self.submit(Envelope::own(now, jump.clear().into())).await?;
             *self.inner.clock.unrecorded_jump() = None;
         } else if self.inner.clock.may_have_jumped(now)
             || now > newest.plus_ms(CLOCK_HEARTBEAT_MS)
-            || self.read(query::clock::recorded_jump).await.map_err(unreadable)?.is_none()
+            || self
+                .read(query::operations::clock::recorded_jump)
+                .await
+                .map_err(unreadable)?
+                .is_none()
         {
             // The write also tells the state how a clock that was behind moves.
             self.record_clock_jump().await?;

@@ -105,7 +105,8 @@ impl Replica {
         self.read(move |db| {
             let mut leaving = BTreeSet::new();
             for node in members {
-                let retired_at = query::node::by_id(db, node)?.and_then(|it| it.retired_at);
+                let retired_at =
+                    query::operations::node::by_id(db, node)?.and_then(|it| it.retired_at);
                 leaving.extend(retired_at.map(|_| node));
             }
             Ok(leaving)

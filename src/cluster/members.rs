@@ -6,12 +6,10 @@ use std::time::Duration;
 
 use greenroom_domain::command::{ClusterCommand, CommandOutcome, Envelope};
 use greenroom_domain::id::ClusterId;
-use greenroom_store::Fault;
-use greenroom_store::query;
+use greenroom_store::{Fault, query};
 use openraft::Instant as _;
 use openraft::async_runtime::watch::WatchReceiver;
 
-use super::certificate_authority;
 use super::connect::Dialer;
 use super::error::Unavailable;
 use super::identity::{NodeCredentials, NodeIdentity, SeedPeer};
@@ -21,7 +19,8 @@ use super::replica::Replica;
 use super::tls::ClusterTls;
 use super::wire_protocol::{NodeInfo, RpcKind};
 use super::{
-    discovery, dispute_monitor, health_exchange, membership_reconciler, model_sync, state_check,
+    certificate_authority, discovery, dispute_monitor, health_exchange, membership_reconciler,
+    model_sync, state_check,
 };
 
 /// The cluster's status as one node sees it.
@@ -114,11 +113,13 @@ impl Replica {
         {
             return Ok(());
         }
-        let Some(cluster) = self.read(query::cluster::identity).await?.map(|i| i.cluster_id) else {
+        let Some(cluster) =
+            self.read(query::operations::cluster::identity).await?.map(|i| i.cluster_id)
+        else {
             return Err(Fault::plain("the cluster is not initialised"));
         };
         let key = certificate_authority::machine_key()?;
-        let authority = match self.read(query::node::authority).await? {
+        let authority = match self.read(query::operations::node::authority).await? {
             Some(authority) => authority,
             None => self.create_ca(cluster, &key.public).await?,
         };
@@ -142,7 +143,7 @@ impl Replica {
         &self,
         cluster: ClusterId,
         public: &str,
-    ) -> Result<query::node::StoredCa, Fault> {
+    ) -> Result<query::operations::node::StoredCa, Fault> {
         let (certificate, key) = certificate_authority::found(cluster)?;
         let public_key = certificate_authority::fingerprint(public)
             .ok_or_else(|| Fault::plain("this node's key is invalid"))?;
@@ -151,7 +152,7 @@ impl Replica {
             ClusterCommand::StoreCa { certificate: kept, key: key.clone(), node, public_key }
                 .into();
         match self.propose_command(Envelope::own(self.now(), command)).await {
-            Ok(CommandOutcome::Done) => Ok(query::node::StoredCa { certificate, key }),
+            Ok(CommandOutcome::Done) => Ok(query::operations::node::StoredCa { certificate, key }),
             Ok(other) => Err(Fault::plain(format!("cannot store the cluster's CA: {other:?}"))),
             Err(unavailable) => Err(Fault::new("cannot store the cluster's CA", unavailable)),
         }
@@ -199,8 +200,12 @@ impl Replica {
     /// Issues an admitted node's certificate and lists its peers.
     pub async fn admission(&self, node: u64, public: &str) -> Result<NodeAdmission, Fault> {
         let read = |db: &query::Connection| {
-            let identity = query::cluster::identity(db)?;
-            Ok((identity, query::node::authority(db)?, query::node::active(db)?))
+            let identity = query::operations::cluster::identity(db)?;
+            Ok((
+                identity,
+                query::operations::node::authority(db)?,
+                query::operations::node::active(db)?,
+            ))
         };
         let (Some(identity), Some(authority), nodes) = self.read(read).await? else {
             return Err(Fault::plain("this cluster has no CA yet"));
@@ -220,7 +225,7 @@ impl Replica {
 
     /// The cluster's status as this node sees it. Only the leader knows the replication progress.
     pub async fn overview(&self) -> Result<ClusterOverview, Fault> {
-        let known = self.read(query::node::active).await?;
+        let known = self.read(query::operations::node::active).await?;
         let metrics = self.inner.raft.metrics().borrow_watched().clone();
         // Ignore a leader remembered from before the restart that has not been heard from.
         let leader =
@@ -228,7 +233,7 @@ impl Replica {
         let membership = metrics.membership_config.membership();
         let own = self.inner.about.lock().unwrap_or_else(PoisonError::into_inner).clone();
         let last = metrics.last_log_index.unwrap_or(0);
-        let view = |node: query::node::StoredNode| {
+        let view = |node: query::operations::node::StoredNode| {
             let reported: Option<NodeInfo> = if node.id == self.node() {
                 Some(own.clone())
             } else {
@@ -379,7 +384,7 @@ mod tests {
         replica.upgrade_schema_if_alone().await.unwrap();
         let public_key = || certificate_authority::machine_key().unwrap().public;
         replica.create_ca(cluster_id, &public_key()).await.unwrap();
-        assert_eq!(replica.read(query::node::active).await.unwrap()[0].cluster, "");
+        assert_eq!(replica.read(query::operations::node::active).await.unwrap()[0].cluster, "");
 
         let peers = replica.admission(2, &public_key()).await.unwrap().peers;
         let peers: Vec<_> = peers.iter().map(|peer| (peer.node, peer.cluster.as_str())).collect();

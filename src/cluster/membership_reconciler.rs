@@ -118,7 +118,7 @@ pub(super) async fn run(replica: Replica) {
 
 /// Makes the first pending change, and returns whether there was one.
 async fn reconcile(replica: &Replica, barrier: &mut FileBarrier) -> bool {
-    let nodes = match replica.read(query::node::active).await {
+    let nodes = match replica.read(query::operations::node::active).await {
         Ok(nodes) => nodes,
         Err(fault) => {
             tracing::error!(%fault, "cannot read the nodes, so membership changes must wait");
@@ -178,7 +178,10 @@ async fn reconcile(replica: &Replica, barrier: &mut FileBarrier) -> bool {
 }
 
 /// The command that updates a node's addresses, if they differ from the state.
-fn address_update(replica: &Replica, node: &query::node::StoredNode) -> Option<Command> {
+fn address_update(
+    replica: &Replica,
+    node: &query::operations::node::StoredNode,
+) -> Option<Command> {
     let about = replica.inner.addresses.reported_info(node.id)?;
     let same = about.address == node.cluster && about.http == node.http;
     (!same).then_some(

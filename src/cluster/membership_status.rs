@@ -37,7 +37,7 @@ impl Replica {
 
     /// Whether the state marks a node as removed. The others may still need its vote.
     pub async fn is_retired(&self, node: u64) -> Result<bool, Fault> {
-        let known = self.read(move |db| query::node::by_id(db, node)).await?;
+        let known = self.read(move |db| query::operations::node::by_id(db, node)).await?;
         Ok(known.is_some_and(|known| known.retired_at.is_some()))
     }
 

@@ -116,7 +116,8 @@ impl PeerAddresses {
         if let Some(about) = self.reported_info(node) {
             return Some(about.address);
         }
-        if let Some(Some(known)) = logged(self.state.read(|db| query::node::by_id(db, node)))
+        if let Some(Some(known)) =
+            logged(self.state.read(|db| query::operations::node::by_id(db, node)))
             && !known.cluster.is_empty()
         {
             return Some(known.cluster);
@@ -126,7 +127,7 @@ impl PeerAddresses {
 
     /// All known nodes except removed ones. May read the disk.
     pub(super) fn known_nodes(&self) -> Vec<u64> {
-        let known = logged(self.state.read(query::node::active)).unwrap_or_default();
+        let known = logged(self.state.read(query::operations::node::active)).unwrap_or_default();
         if known.is_empty() {
             return self.lock().seeds.keys().copied().collect();
         }
@@ -138,7 +139,7 @@ impl PeerAddresses {
     pub(super) async fn has_left(&self, node: u64) -> bool {
         let state = self.state.clone();
         let check = move || {
-            logged(state.read(|db| query::node::by_id(db, node)))??.retired_at?;
+            logged(state.read(|db| query::operations::node::by_id(db, node)))??.retired_at?;
             let membership: Membership = logged(decode(&logged(state.applied())?.1?))?;
             Some(membership.get_node(&node).is_none())
         };

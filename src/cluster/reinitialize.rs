@@ -14,9 +14,8 @@ use greenroom_domain::time::Time;
 use greenroom_runtime::telemetry::metrics::Metrics;
 use greenroom_store::data_dir::DataDir;
 use greenroom_store::journal::{Journal, PURGED};
-use greenroom_store::query::cluster::CredentialCounts;
-use greenroom_store::state::StateDb;
-use greenroom_store::state::open_or_recover;
+use greenroom_store::query::operations::cluster::CredentialCounts;
+use greenroom_store::state::{StateDb, open_or_recover};
 use greenroom_store::{Fault, crash_recovery, former_states, query, snapshot};
 use openraft::entry::RaftEntry;
 
@@ -65,10 +64,10 @@ pub fn remains(directory: &DataDir) -> Result<RecoverableData, Fault> {
     };
     let last_log_id = applied.max(last).ok_or_else(nothing_to_recover)?;
     let unapplied = last_log_id.index + 1 - applied.map_or(0, |log_id| log_id.index + 1);
-    let nodes = state.read(query::node::active)?;
+    let nodes = state.read(query::operations::node::active)?;
     let was = NodeIdentity::load(directory)?.map(|identity| identity.node);
-    let newest = state.read(query::cluster::newest_time)?;
-    let highest = state.read(query::node::highest)?.max(was.unwrap_or(0));
+    let newest = state.read(query::operations::cluster::newest_time)?;
+    let highest = state.read(query::operations::node::highest)?.max(was.unwrap_or(0));
     Ok(RecoverableData {
         node: highest + 1,
         index: last_log_id.index,
@@ -77,7 +76,7 @@ pub fn remains(directory: &DataDir) -> Result<RecoverableData, Fault> {
         nodes: nodes.into_iter().map(|node| (node.id, node.cluster)).collect(),
         was,
         damage,
-        given_out: state.read(move |db| query::cluster::given_out(db, newest))?,
+        given_out: state.read(move |db| query::operations::cluster::given_out(db, newest))?,
     })
 }
 

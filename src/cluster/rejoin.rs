@@ -98,7 +98,7 @@ async fn targets(directory: &DataDir, own: &NodeIdentity, hints: &[String]) -> V
         own.peers.iter().map(|peer| (peer.node, peer.cluster.clone())).collect();
     // The state may be the damaged part.
     let state = directory.state().exists().then(|| StateDb::open(&directory.state()).ok());
-    let stored = state.flatten().and_then(|state| state.read(query::node::active).ok());
+    let stored = state.flatten().and_then(|state| state.read(query::operations::node::active).ok());
     known.extend(stored.into_iter().flatten().map(|node| (node.id, node.cluster)));
     let runs = run_ledger::load(directory);
     known.extend(runs.iter().map(|(node, run)| (*node, run.address.clone())));
@@ -147,7 +147,7 @@ impl Replica {
         }
         self.linearize().await.map_err(io::Error::other)?;
         let public_key = fingerprint(public).ok_or_else(|| io::Error::other("invalid key"))?;
-        let active = self.read(query::node::active).await.map_err(Fault::into_io)?;
+        let active = self.read(query::operations::node::active).await.map_err(Fault::into_io)?;
         let node = match active.iter().find(|node| node.public_key == public_key) {
             Some(admitted) => admitted.id,
             None if active.iter().any(|node| node.id == old) => self.admit(old, public_key).await?,

@@ -185,7 +185,8 @@ impl Replica {
         let (state, digests) = (Arc::new(state), StateDigests::default());
         let identity = NodeIdentity::load(&directory)?.unwrap_or(NodeIdentity::new(FIRST_NODE));
         let (node, on_applied, dialer) = (identity.node, Arc::default(), Arc::default());
-        let clock = Arc::new(AtomicI64::new(state.read(query::cluster::newest_time)?.0));
+        let clock =
+            Arc::new(AtomicI64::new(state.read(query::operations::cluster::newest_time)?.0));
         let mut machine = MachineAdapter {
             runtime: ThreadedRuntime,
             state: state.clone(),

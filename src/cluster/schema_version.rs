@@ -322,7 +322,7 @@ fn version_and_undo_preview(db: &query::Connection) -> Result<(u32, Option<UndoP
         irreversible.map(|step| format!("schema version {} cannot be undone", step.level));
     let obstacle = match irreversible {
         Some(why) => Some(why),
-        None => query::node::kept_by_nodes(db, to)?,
+        None => query::operations::node::kept_by_nodes(db, to)?,
     };
     Ok((
         version,
@@ -331,7 +331,7 @@ fn version_and_undo_preview(db: &query::Connection) -> Result<(u32, Option<UndoP
 }
 
 fn version_and_setup(db: &query::Connection) -> Result<(u32, bool), Fault> {
-    let identity = query::cluster::identity(db)?;
+    let identity = query::operations::cluster::identity(db)?;
     let set_up = identity.is_some_and(|identity| identity.organisation.is_some());
     Ok((query::schema_version::current(db)?, set_up))
 }

@@ -49,7 +49,7 @@ async fn propose(replica: &Replica) -> bool {
         return false;
     }
     // It does not advance the cluster's time, so a clock that is wrong overnight is not adopted.
-    let Ok(at) = replica.read(query::cluster::newest_time).await else { return false };
+    let Ok(at) = replica.read(query::operations::cluster::newest_time).await else { return false };
     let check = Envelope::own(at, OperationsCommand::CheckState {}.into());
     replica.propose_command(check).await.is_ok()
 }

@@ -12,11 +12,9 @@ use greenroom_domain::limit;
 use greenroom_domain::operations::OperationsCommand;
 use greenroom_domain::time::Time;
 use greenroom_runtime::telemetry::metrics::Metrics;
-use greenroom_store::Fault;
-use greenroom_store::disk_space;
-use greenroom_store::query;
 use greenroom_store::snapshot::{self, Snapshot as File};
 use greenroom_store::state::{self, Applied, StateDb, StateEntry as StoreEntry, StatePayload};
+use greenroom_store::{Fault, disk_space, query};
 use openraft::entry::RaftEntry;
 use openraft::storage::{EntryResponder, RaftStateMachine};
 use openraft::{AsyncRuntime, EntryPayload, OptionalSend, RaftSnapshotBuilder};
@@ -103,7 +101,7 @@ impl<R: RaftRuntime> RaftStateMachine<RaftTypesOn<R>> for MachineAdapter<R> {
         let machine = self.clone();
         blocking(self.runtime, move || {
             snapshot::install(&machine.state, &snapshot, &machine.snapshots)?;
-            let newest = machine.state.read(query::cluster::newest_time)?;
+            let newest = machine.state.read(query::operations::cluster::newest_time)?;
             machine.clock.store(newest.0, Ordering::Relaxed);
             Ok(())
         })

@@ -58,9 +58,10 @@ impl Replica {
         }
         let generation = cache.generation();
         let read = move |db: &Connection| {
-            let Some(session) = query::person::session(db, id)? else { return Ok(None) };
-            let terms = query::sign_in_policy::terms(db, id)?;
-            Ok(query::person::by_id(db, session.person)?.map(|person| (person, session, terms)))
+            let Some(session) = query::accounts::person::session(db, id)? else { return Ok(None) };
+            let terms = query::accounts::sign_in_policy::terms(db, id)?;
+            Ok(query::accounts::person::by_id(db, session.person)?
+                .map(|person| (person, session, terms)))
         };
         let found = self.read(read).await?;
         Ok(found.inspect(|(person, session, terms)| {
@@ -75,7 +76,7 @@ impl Replica {
             return Ok(Some(found));
         }
         let generation = cache.generation();
-        let found = self.read(move |db| query::person::by_id(db, id)).await?;
+        let found = self.read(move |db| query::accounts::person::by_id(db, id)).await?;
         Ok(found.inspect(|person| cache.insert(generation, person, None)))
     }
 

@@ -14,8 +14,9 @@ use greenroom_domain::interviews::room_rules;
 use greenroom_domain::time::Time;
 use greenroom_services::jobs::key_rotation;
 use greenroom_store::compat::Applied;
-use greenroom_store::query::tokens_and_keys::StoredKeys;
-use greenroom_store::query::{Connection, idempotency, quota_checks};
+use greenroom_store::query::accounts::tokens_and_keys::StoredKeys;
+use greenroom_store::query::hiring::quota_checks;
+use greenroom_store::query::{Connection, idempotency};
 use greenroom_store::{Fault, state};
 
 pub fn fold(room: &mut Room, event: &Event) {

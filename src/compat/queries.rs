@@ -6,10 +6,11 @@ use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::interviews::room::Room;
 use greenroom_domain::search::SearchQuery;
 use greenroom_store::Fault;
-use greenroom_store::query::candidate_access::{self, CandidateAccess, Viewer};
-use greenroom_store::query::{
-    Connection, candidate_profile, kit_tag, person, quota_checks, search, speech,
-};
+use greenroom_store::query::Connection;
+use greenroom_store::query::accounts::person;
+use greenroom_store::query::hiring::candidate_access::{self, CandidateAccess, Viewer};
+use greenroom_store::query::hiring::{candidate_profile, quota_checks, search};
+use greenroom_store::query::interviews::{kit_tag, speech};
 
 pub fn may_correct(db: &Connection, viewer: &Person, person: &Person) -> Result<bool, Fault> {
     candidate_access::may_correct(db, &viewer.clone().into(), &person.clone().into())

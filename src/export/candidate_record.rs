@@ -1,8 +1,8 @@
 //! Exports a candidate's scorecards, decisions, notes and transcripts as CSV rows or a printable
 //! page. Both are built from the API's JSON, so that all three agree.
 
-use greenroom_store::query::chat_and_code::ChatAndCode;
-use greenroom_store::query::conversation::Conversation;
+use greenroom_store::query::interviews::chat_and_code::ChatAndCode;
+use greenroom_store::query::interviews::conversation::Conversation;
 use serde::Deserialize;
 use serde_json::Value;
 

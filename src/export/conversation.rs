@@ -6,8 +6,8 @@ use greenroom_domain::interviews::code_run::RunStatus;
 use greenroom_domain::time::Time;
 use greenroom_insight::reports::report::Report;
 use greenroom_store::Fault;
-use greenroom_store::query::chat_and_code::{ChatAndCode, NamedRun};
-use greenroom_store::query::conversation::{
+use greenroom_store::query::interviews::chat_and_code::{ChatAndCode, NamedRun};
+use greenroom_store::query::interviews::conversation::{
     Conversation, ConversationLine, ConversationLineKind, ConversationNote,
 };
 use serde::Serialize;

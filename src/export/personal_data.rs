@@ -11,7 +11,7 @@ use greenroom_insight::StopSignal;
 use greenroom_insight::reports::report::Report;
 use greenroom_room::analysis_pool::AnalysisPool;
 use greenroom_runtime::pool::{Pool, PoolFull, PoolPermit, Requester, RequesterId};
-use greenroom_store::query::candidate_profile::APPLICATION_CV;
+use greenroom_store::query::hiring::candidate_profile::APPLICATION_CV;
 use greenroom_store::query::{self, Connection};
 use greenroom_store::{Fault, backup};
 use serde_json::Value;
@@ -152,7 +152,7 @@ impl Read for ExportFile {
 }
 
 fn account(db: &Connection, person: PersonId) -> Result<AccountData, Fault> {
-    let taken_in = query::address::taken_in(db, person)?;
+    let taken_in = query::accounts::address::taken_in(db, person)?;
     let records: Vec<PersonId> = [person].into_iter().chain(taken_in.iter().copied()).collect();
 
     let mut files = Vec::new();
@@ -171,10 +171,11 @@ fn account(db: &Connection, person: PersonId) -> Result<AccountData, Fault> {
         }
     }
 
-    let mut rows = query::personal_data::account(db, person)?;
+    let mut rows = query::operations::personal_data::account(db, person)?;
     let mut applicant_records = Vec::new();
     for record in taken_in {
-        for (n, (name, more)) in query::personal_data::account(db, record)?.into_iter().enumerate()
+        for (n, (name, more)) in
+            query::operations::personal_data::account(db, record)?.into_iter().enumerate()
         {
             match name {
                 "account" => applicant_records.extend(more),
@@ -190,7 +191,7 @@ fn account(db: &Connection, person: PersonId) -> Result<AccountData, Fault> {
 
     let mut interviews = Memberships::new();
     for member in records {
-        let own = query::personal_data::interviews(db, member)?;
+        let own = query::operations::personal_data::interviews(db, member)?;
         interviews.extend(own.into_iter().map(|interview| (interview, member)));
     }
     Ok(AccountData { rows, files, interviews })
@@ -224,13 +225,16 @@ fn tables(
     interview: InterviewId,
     person: PersonId,
 ) -> Result<InterviewData, Fault> {
-    let tables = query::personal_data::interview(db, interview, person)?;
+    let tables = query::operations::personal_data::interview(db, interview, person)?;
     let practice = |(name, rows): &(&str, Vec<Value>)| {
         *name == "interview" && rows.iter().any(|row| row["kind"] == "practice")
     };
     // A live interview's report is only for decision makers, after their own scorecards.
-    let report =
-        if tables.iter().any(practice) { query::report::body(db, interview)? } else { None };
+    let report = if tables.iter().any(practice) {
+        query::interviews::report::body(db, interview)?
+    } else {
+        None
+    };
     Ok((tables, report))
 }
 

@@ -71,7 +71,11 @@ impl Challenges {
         if token.len() > TEXT_BYTES_MAX || !token.bytes().all(is_base64url) {
             return Ok(None);
         }
-        let stored = self.replica.read(query::acme::state).await?.and_then(|state| state.challenge);
+        let stored = self
+            .replica
+            .read(query::operations::acme::state)
+            .await?
+            .and_then(|state| state.challenge);
         match (stored, self.replica.leader_location()) {
             (Some(stored), _) if stored.token == token => Ok(Some(stored.response.into())),
             // The issuer can be faster than replication.

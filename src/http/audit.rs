@@ -101,10 +101,11 @@ pub async fn propose(
 pub fn failed(app: &SharedApp, extensions: &Extensions, from: ClientNetwork, email: String) {
     let (app, extensions) = (app.clone(), extensions.clone());
     tokio::spawn(async move {
-        let read = move |db: &query::Connection| match query::person::by_email(db, &email)? {
-            None => Ok(query::person::by_sign_in_email(db, &email)?.pop()),
-            found => Ok(found),
-        };
+        let read =
+            move |db: &query::Connection| match query::accounts::person::by_email(db, &email)? {
+                None => Ok(query::accounts::person::by_sign_in_email(db, &email)?.pop()),
+                found => Ok(found),
+            };
         let found = app.replica.read(read).await;
         let account = match found {
             Ok(found) => found.map(|(person, _)| person.id),

@@ -12,7 +12,7 @@ use greenroom_domain::interviews::interview::QuestionReason;
 use greenroom_domain::interviews::room::Room;
 pub use greenroom_domain::practice::{RETRY, STRETCH};
 use greenroom_insight::Calibration;
-use greenroom_store::query::interview::StoredAnswer;
+use greenroom_store::query::interviews::interview::StoredAnswer;
 use greenroom_store::{Fault, query};
 
 /// The rule of a rubric's follow-up question is this prefix and the index of the point.
@@ -29,7 +29,7 @@ pub struct QuestionAttempts {
 impl QuestionAttempts {
     /// Reads them from the interview's events.
     pub fn load(db: &query::Connection, interview: InterviewId) -> Result<QuestionAttempts, Fault> {
-        Ok(QuestionAttempts { reasons: query::event::chosen(db, interview)? })
+        Ok(QuestionAttempts { reasons: query::interviews::event::chosen(db, interview)? })
     }
 
     /// The question that this one is a retry of, or itself.

@@ -105,14 +105,14 @@ impl AnswerAnalyser {
             let (text, words) = match non_empty(text) {
                 Some(text) => (text, words),
                 None => {
-                    let query::event::AssembledAnswer { text, words: timed_words } =
+                    let query::interviews::event::AssembledAnswer { text, words: timed_words } =
                         question_context.said(db)?;
                     (text, words.or(timed_words))
                 }
             };
             // Drop the timings of a candidate who opted out of delivery measures.
             let no_delivery = question_context.kind == InterviewKind::Live
-                && query::guest_request::adjustments(db, question_context.interview, by)?
+                && query::hiring::guest_request::adjustments(db, question_context.interview, by)?
                     .no_delivery;
             let spoken = words.is_some();
             let (words, duration_s) = if no_delivery { (None, None) } else { (words, duration_s) };
@@ -179,14 +179,14 @@ fn input(
     // A candidate's practice CV is never used in a live interview.
     let (context, career) = match question_context.kind {
         InterviewKind::Practice => (
-            query::person::context(db, question_context.by)?.unwrap_or_default(),
-            query::person::career(db, question_context.by)?,
+            query::accounts::person::context(db, question_context.by)?.unwrap_or_default(),
+            query::accounts::person::career(db, question_context.by)?,
         ),
         InterviewKind::Live => Default::default(),
     };
-    let job =
-        query::job_ad::ad_text(db, question_context.interview)?.unwrap_or(context.job_description);
-    let earlier = query::interview::own_answers(
+    let job = query::practice::job_ad::ad_text(db, question_context.interview)?
+        .unwrap_or(context.job_description);
+    let earlier = query::interviews::interview::own_answers(
         db,
         question_context.by,
         question_context.kind,
@@ -241,12 +241,27 @@ impl QuestionContext {
     }
 
     fn is_transcribed(&self, db: &query::Connection) -> Result<bool, Fault> {
-        query::speech::is_transcribed(db, self.interview, self.by, self.question_id, self.asked_seq)
+        query::interviews::speech::is_transcribed(
+            db,
+            self.interview,
+            self.by,
+            self.question_id,
+            self.asked_seq,
+        )
     }
 
     /// The person's transcript since the question was asked, with word timings.
-    fn said(&self, db: &query::Connection) -> Result<query::event::AssembledAnswer, Fault> {
-        query::event::said(db, self.interview, self.by, self.question_id, self.asked_seq)
+    fn said(
+        &self,
+        db: &query::Connection,
+    ) -> Result<query::interviews::event::AssembledAnswer, Fault> {
+        query::interviews::event::said(
+            db,
+            self.interview,
+            self.by,
+            self.question_id,
+            self.asked_seq,
+        )
     }
 }
 

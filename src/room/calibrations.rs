@@ -35,7 +35,7 @@ impl Calibrations {
 
     /// The engine with the active calibration.
     pub fn in_force(&self, db: &query::Connection) -> Result<Engine, Fault> {
-        let Some(version) = query::calibration::in_force(db)? else {
+        let Some(version) = query::interviews::calibration::in_force(db)? else {
             return Ok(self.default_engine.clone());
         };
         let latest = self.latest.lock().unwrap_or_else(PoisonError::into_inner).clone();
@@ -64,7 +64,7 @@ impl Calibrations {
     /// activation was set up by the first release, whose default was `core-1`.
     pub fn replaced(&self, db: &query::Connection) -> Result<Option<CalibrationChange>, Fault> {
         let now = self.in_force(db)?.calibration().id().version.clone();
-        let Some(before) = query::calibration::in_force(db)? else {
+        let Some(before) = query::interviews::calibration::in_force(db)? else {
             let [(before, ..)] = built_in::EARLIER;
             return Ok(Some(CalibrationChange { before: before.to_owned(), now }));
         };
@@ -73,7 +73,7 @@ impl Calibrations {
 
     /// The engine with this calibration, if it exists and is compatible.
     pub fn find(&self, db: &query::Connection, version: &str) -> Result<Option<Engine>, Fault> {
-        let stored = query::calibration::find(db, version)?;
+        let stored = query::interviews::calibration::find(db, version)?;
         let calibration = match stored {
             Some(stored) => Calibration::parse(&stored.toml).ok(),
             None => built_in::find(version),

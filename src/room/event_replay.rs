@@ -23,7 +23,7 @@ pub(super) async fn run(
 ) {
     while cursor < upto {
         let read = move |db: &query::Connection| {
-            query::event::after(db, interview, cursor, limit::EVENTS_PAGE)
+            query::interviews::event::after(db, interview, cursor, limit::EVENTS_PAGE)
         };
         let page = match replica.read(read).await {
             Ok(page) => page,

@@ -89,10 +89,10 @@ impl LiveCoach {
             shown: BTreeMap::new(),
         };
         if room.plan.kind == InterviewKind::Practice {
-            if let Some(context) = query::person::context(db, room.plan.owner)? {
+            if let Some(context) = query::accounts::person::context(db, room.plan.owner)? {
                 coach.intensity = context.assist_intensity;
             }
-            for answer in query::interview::answers(db, room.plan.id)? {
+            for answer in query::interviews::interview::answers(db, room.plan.id)? {
                 coach.add_answer(&answer.text);
             }
         }

@@ -54,7 +54,7 @@ impl Rubrics {
                 let attempts = QuestionAttempts::load(db, room.plan.id)?;
                 let point = attempts.point(question);
                 let first = attempts.original(point.map_or(question, |(first, _)| first));
-                (point, query::coaching::chosen_rubric(db, room.plan.id, first)?)
+                (point, query::practice::coaching::chosen_rubric(db, room.plan.id, first)?)
             }
             InterviewKind::Live => (None, None),
         };
@@ -76,7 +76,7 @@ impl Rubrics {
     ) -> Result<KitQuestion, Fault> {
         let is_asked = |text: &str| text.trim() == question.trim();
         let in_kit = self.kit(db, plan)?.into_iter().flat_map(|kit| kit.questions);
-        let for_job = query::job_ad::practice(db, plan.id)?.into_iter();
+        let for_job = query::practice::job_ad::practice(db, plan.id)?.into_iter();
         let for_job = for_job.flat_map(|practice| practice.questions).map(|item| item.question);
         let planned = in_kit.chain(for_job).find(|item| is_asked(&item.text));
         let found = planned.or_else(|| match plan.kind {
@@ -104,7 +104,7 @@ impl Rubrics {
 
     fn kit(&self, db: &query::Connection, plan: &InterviewPlan) -> Result<Option<Kit>, Fault> {
         let Some(id) = &plan.kit_id else { return Ok(None) };
-        let Some(stored) = query::scorecard::kit(db, plan.id)? else {
+        let Some(stored) = query::hiring::scorecard::kit(db, plan.id)? else {
             let kits = self.default_kits.map_or(&*self.kits, |load| load());
             return Ok(kits.iter().find(|kit| kit.id == *id).cloned());
         };
@@ -112,7 +112,7 @@ impl Rubrics {
             return Ok(Some(stored));
         }
         // A result shows the rubric's points, and the kit may have been closed to candidates since.
-        let Some(owner) = query::person::by_id(db, plan.owner)? else { return Ok(None) };
-        Ok(query::kit::is_seen_by(db, &stored, owner.role)?.then_some(stored))
+        let Some(owner) = query::accounts::person::by_id(db, plan.owner)? else { return Ok(None) };
+        Ok(query::interviews::kit::is_seen_by(db, &stored, owner.role)?.then_some(stored))
     }
 }

@@ -102,15 +102,16 @@ impl RoomLoop {
         commits: CommitReceiver,
     ) -> Result<Option<RoomLoop>, Fault> {
         let read = move |db: &query::Connection| {
-            let Some(room) = query::room::load(db, interview)? else { return Ok(None) };
+            let Some(room) = query::interviews::room::load(db, interview)? else { return Ok(None) };
             let names = view::names(db, &room)?;
-            let begun = query::event::begun(db, &room)?;
-            let epoch = query::cluster::identity(db)?.map(|i| i.cluster_id.to_string());
+            let begun = query::interviews::event::begun(db, &room)?;
+            let epoch = query::operations::cluster::identity(db)?.map(|i| i.cluster_id.to_string());
             let coach = LiveCoach::read(db, &room)?;
-            let declined = query::privacy::declined(db, interview)?.into_iter().collect();
-            let asks_planned = query::scorecard::known(db)?;
+            let declined =
+                query::operations::privacy::declined(db, interview)?.into_iter().collect();
+            let asks_planned = query::hiring::scorecard::known(db)?;
             let epoch = epoch.unwrap_or_default();
-            let pad_version = query::pad::current(db, interview)?.version;
+            let pad_version = query::interviews::pad::current(db, interview)?.version;
             Ok(Some((room, names, begun, declined, (coach, asks_planned), epoch, pad_version)))
         };
         let Some((room, names, begun, declined, (coach, asks_planned), epoch, pad_version)) =

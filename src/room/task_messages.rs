@@ -5,7 +5,7 @@ use greenroom_domain::id::{ConnectionId, InterviewId, PersonId, QuestionId, Sess
 use greenroom_domain::interviews::event::Event;
 use greenroom_domain::interviews::room::Room;
 use greenroom_domain::refusal::Refusal;
-use greenroom_store::query::pad::StoredEdit;
+use greenroom_store::query::interviews::pad::StoredEdit;
 use serde::Serialize;
 use tokio::sync::oneshot;
 

@@ -107,14 +107,14 @@ pub struct MemberNames {
 pub fn names(db: &Connection, room: &Room) -> Result<MemberNames, Fault> {
     // A kit that is not stored is built in, and visible to everyone.
     let kit = match &room.plan.kit_id {
-        Some(id) => query::kit::newest(db, id)?,
+        Some(id) => query::interviews::kit::newest(db, id)?,
         None => None,
     };
     let mut names = MemberNames::default();
     for person in room.members.keys() {
-        if let Some(person) = query::person::by_id(db, *person)? {
+        if let Some(person) = query::accounts::person::by_id(db, *person)? {
             let sees_kit = match &kit {
-                Some(kit) => query::kit::is_seen_by(db, kit, person.role)?,
+                Some(kit) => query::interviews::kit::is_seen_by(db, kit, person.role)?,
                 None => true,
             };
             if sees_kit {

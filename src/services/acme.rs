@@ -74,7 +74,7 @@ impl Acme {
 
     /// The state under this node's settings; `None` until the schema version can store it.
     async fn state(&self) -> Result<Option<AcmeState>, Fault> {
-        let mut state = self.replica.read(query::acme::state).await?;
+        let mut state = self.replica.read(query::operations::acme::state).await?;
         if let Some(state) = &mut state {
             state.adopt(self.request.clone());
         }

@@ -45,8 +45,8 @@ use greenroom_room::rubrics::Rubrics;
 use greenroom_runtime::pool::Pool;
 use greenroom_runtime::telemetry::metrics::Metrics;
 use greenroom_store::data_dir::DataDir;
-use greenroom_store::query::{self, cluster::ClusterIdentity};
-use greenroom_store::{Fault, disk_space};
+use greenroom_store::query::operations::cluster::ClusterIdentity;
+use greenroom_store::{Fault, disk_space, query};
 use http::HeaderValue;
 use idempotency::IdempotencyKeys;
 use serde_json::Value;
@@ -350,7 +350,7 @@ impl App {
         if self.is_set_up() {
             return Ok(true);
         }
-        let identity = self.replica.read(query::cluster::identity).await?;
+        let identity = self.replica.read(query::operations::cluster::identity).await?;
         if identity.is_some_and(|identity| identity.organisation.is_some()) {
             self.mark_set_up();
         }
@@ -381,7 +381,7 @@ impl App {
 }
 
 async fn read_identity(replica: &Replica) -> Result<(ClusterIdentity, Secrets), Fault> {
-    let identity = replica.read(query::cluster::identity).await?;
+    let identity = replica.read(query::operations::cluster::identity).await?;
     let identity = identity.ok_or_else(|| Fault::plain("the cluster is not initialised"))?;
 
     let secrets =

@@ -17,7 +17,8 @@ use greenroom_formats::calendar::CalendarFeed;
 use greenroom_formats::documents::uploads;
 use greenroom_runtime::pool::{Requester, RequesterId};
 use greenroom_store::Fault;
-use greenroom_store::query::{self, Connection, availability};
+use greenroom_store::query::hiring::availability;
+use greenroom_store::query::{self, Connection};
 use tokio::sync::watch;
 use tokio::task::JoinSet;
 
@@ -136,7 +137,8 @@ async fn update(app: &SharedApp, person: PersonId) -> Result<(), Fault> {
         let Some(calendar) = availability::calendar(db, person)? else { return Ok(None) };
         let always = Period { from: Time(i64::MIN), until: Time(i64::MAX) };
         let busy = availability::busy_times(db, person, always)?;
-        let owner = query::person::by_id(db, person)?.zip(availability::hours(db, person)?);
+        let owner =
+            query::accounts::person::by_id(db, person)?.zip(availability::hours(db, person)?);
         Ok(owner.map(|(owner, (hours, _))| (owner, hours.time_zone, calendar, busy)))
     });
     let Some((owner, time_zone, calendar, before)) = stored.await? else { return Ok(()) };
@@ -167,7 +169,7 @@ fn only_in(periods: &[Period], others: &[Period]) -> Vec<Period> {
 /// The hosts in the settings, and those that admins have allowed.
 pub async fn allowed_hosts(app: &SharedApp) -> Result<Vec<CalendarHost>, Fault> {
     let configured = app.calendars.hosts();
-    let stored = app.replica.read(query::calendar_hosts::all).await?;
+    let stored = app.replica.read(query::hiring::calendar_hosts::all).await?;
     let stored = stored.iter().filter_map(|host| CalendarHost::parse(host).ok());
     Ok(configured.iter().cloned().chain(stored.filter(|host| !configured.contains(host))).collect())
 }

@@ -4,7 +4,7 @@ use greenroom_auth::cluster_secrets::TokenPurpose;
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_store::Fault;
 use greenroom_store::query::Connection;
-use greenroom_store::query::booking::{self, BookingLink};
+use greenroom_store::query::hiring::booking::{self, BookingLink};
 use uuid::Uuid;
 
 use crate::app::App;

@@ -11,7 +11,7 @@ pub mod worker;
 
 use greenroom_clients::llm::LlmClient;
 use greenroom_domain::time::Time;
-use greenroom_store::query::content_check::PendingCheck;
+use greenroom_store::query::interviews::content_check::PendingCheck;
 use greenroom_store::{Fault, query};
 
 use crate::app::App;
@@ -49,7 +49,7 @@ async fn queue(app: &App) -> Result<Option<Vec<PendingCheck>>, Fault> {
     let now = queue_time(app);
     let practice_only = local_model::stamp(app).is_none();
     let read = move |db: &query::Connection| {
-        query::content_check::pending_since(db, now, since, practice_only)
+        query::interviews::content_check::pending_since(db, now, since, practice_only)
     };
     app.replica.read(read).await.map(Some)
 }

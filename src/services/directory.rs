@@ -17,7 +17,7 @@ use greenroom_domain::command::{
 use greenroom_domain::id::PersonId;
 use greenroom_domain::limit::directory as limit;
 use greenroom_domain::time::Time;
-use greenroom_store::query::directory::DirectoryAccount;
+use greenroom_store::query::accounts::directory::DirectoryAccount;
 use greenroom_store::{Fault, query};
 
 use crate::app::{App, SharedApp};
@@ -129,7 +129,7 @@ impl Directory {
     }
 
     async fn check_all(&self, app: &App) -> Result<(), Fault> {
-        let accounts = app.replica.read(query::directory::all).await?;
+        let accounts = app.replica.read(query::accounts::directory::all).await?;
         if accounts.is_empty() {
             self.set_failure(self.client.test(None).await.err());
             self.lock().absent = AbsentAccounts::default();
@@ -218,7 +218,8 @@ async fn set_left(app: &App, account: &DirectoryAccount) -> Result<(), Fault> {
 /// Ends a person's sessions and API tokens.
 async fn sign_out(app: &App, person: PersonId) -> Result<(), Fault> {
     let now = app.replica.now();
-    let read = app.replica.read(move |db| query::person::sessions(db, person, now, query::ALL));
+    let read =
+        app.replica.read(move |db| query::accounts::person::sessions(db, person, now, query::ALL));
     for session in read.await? {
         propose(app, SessionCommand::Revoke { session: session.id }).await?;
     }

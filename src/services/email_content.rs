@@ -76,7 +76,9 @@ pub fn base_url(app: &App) -> String {
 
 /// The name of the organisation, which is the sender of every email.
 pub fn organisation(db: &Connection) -> Result<String, Fault> {
-    Ok(query::cluster::identity(db)?.and_then(|item| item.organisation).unwrap_or_default())
+    Ok(query::operations::cluster::identity(db)?
+        .and_then(|item| item.organisation)
+        .unwrap_or_default())
 }
 
 /// A text after a greeting with the reader's whole name.
@@ -99,7 +101,9 @@ pub fn titles(
     round: Option<&str>,
 ) -> Result<TemplateValues, Fault> {
     let mut values = TemplateValues { organisation: organisation(db)?, ..Default::default() };
-    if let Some(stored) = position.map(|id| query::position::by_id(db, id)).transpose()?.flatten() {
+    if let Some(stored) =
+        position.map(|id| query::hiring::position::by_id(db, id)).transpose()?.flatten()
+    {
         let found = stored.position.rounds.iter().find(|item| Some(item.id.as_str()) == round);
         values.round = found.map(|round| round.title.clone()).unwrap_or_default();
         values.position = stored.position.title;

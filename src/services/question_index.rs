@@ -15,7 +15,7 @@ use std::time::{Duration, Instant};
 
 use greenroom_domain::id::PersonId;
 use greenroom_domain::practice::questions::JobPlan;
-use greenroom_store::query::practice_change::Revision;
+use greenroom_store::query::practice::practice_change::Revision;
 
 use self::catalog::OrganisationKit;
 use self::history::Practices;

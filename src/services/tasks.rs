@@ -6,7 +6,7 @@ use greenroom_domain::command::Envelope;
 use greenroom_domain::hiring::tasks::{AlertEmail, AlertKind, TaskCommand};
 use greenroom_store::Fault;
 use greenroom_store::query::Connection;
-use greenroom_store::query::tasks::{alerts, messages};
+use greenroom_store::query::hiring::tasks::{alerts, messages};
 
 use crate::app::App;
 

@@ -11,8 +11,9 @@ use greenroom_domain::id::InterviewId;
 
 use crate::Fault;
 use crate::data_dir::DataDir;
-use crate::query::event::StoredEvent;
-use crate::query::{Connection, candidate_access::Viewer};
+use crate::query::Connection;
+use crate::query::hiring::candidate_access::Viewer;
+use crate::query::interviews::event::StoredEvent;
 use crate::state::{self, StateDb};
 use crate::state_files::FileSweeper;
 
@@ -20,7 +21,7 @@ use crate::state_files::FileSweeper;
 impl StateDb {
     /// Now [`FileSweeper::sweep`].
     pub fn delete_unnamed_files(&self) -> Result<bool, Fault> {
-        let now = self.read(crate::query::cluster::newest_time)?;
+        let now = self.read(crate::query::operations::cluster::newest_time)?;
         Ok(FileSweeper::default().sweep(self, now, false)?.is_finished)
     }
 }

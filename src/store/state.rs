@@ -248,7 +248,7 @@ impl StateDb {
     ) -> Result<Option<Vec<Applied>>, Fault> {
         let tx = db.transaction()?;
         let mut results = Vec::with_capacity(entries.len());
-        let mut stored_at = query::cluster::newest_time(&tx)?;
+        let mut stored_at = query::operations::cluster::newest_time(&tx)?;
         let mut newest_at = stored_at;
         for entry in entries {
             results.push(match &entry.what {
@@ -453,6 +453,6 @@ mod tests {
             })
             .unwrap();
         assert_eq!(times, [5_000, 5_000, 6_000, 6_000]);
-        assert_eq!(state.read(query::cluster::newest_time).unwrap(), Time(6_000));
+        assert_eq!(state.read(query::operations::cluster::newest_time).unwrap(), Time(6_000));
     }
 }

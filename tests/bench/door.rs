@@ -131,7 +131,7 @@ fn context() -> CandidateContext {
 /// The control: the context handlers without any middleware.
 async fn bare(replica: Replica, person: PersonId) -> SocketAddr {
     let read = async |replica: &Replica, person| {
-        let read = move |db: &query::Connection| query::person::context(db, person);
+        let read = move |db: &query::Connection| query::accounts::person::context(db, person);
         Json(json!(replica.read(read).await.unwrap()))
     };
     let show = async move |State(replica): State<Replica>| read(&replica, person).await;

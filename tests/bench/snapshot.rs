@@ -176,7 +176,7 @@ fn longest_read(state: &StateDb, running: &AtomicBool) -> Duration {
     let mut longest = Duration::ZERO;
     while running.load(Ordering::Relaxed) {
         let read = timed(|| {
-            state.read(greenroom_store::query::cluster::newest_time).unwrap();
+            state.read(greenroom_store::query::operations::cluster::newest_time).unwrap();
         });
         longest = longest.max(read);
     }

@@ -76,7 +76,7 @@ pub(crate) async fn show(
         let next = entries.last().filter(|_| is_full_page).map(|entry| entry.seq.to_string());
         let mut items = Vec::with_capacity(entries.len());
         for mut entry in entries {
-            let hides = |viewer| query::log_access::hides_entry(db, &entry, viewer);
+            let hides = |viewer| query::operations::log_access::hides_entry(db, &entry, viewer);
             if viewer.map(hides).transpose()? == Some(true) {
                 if is_filtered {
                     continue;
@@ -86,7 +86,7 @@ pub(crate) async fn show(
                 (entry.by, entry.from, entry.request_id) = (None, None, None);
             }
             // Free text is stored outside the hash chain, so that it can be erased.
-            let reason = query::scorecard::why_early(db, &entry)?;
+            let reason = query::hiring::scorecard::why_early(db, &entry)?;
             let audit::AuditEntry { seq, at, by, from, request_id, action, subject, hash } = entry;
             items.push(AuditEntryResponse {
                 seq,

@@ -7,10 +7,9 @@ use axum::extract::{Path, Query, State};
 use greenroom_domain::command::ScoringCommand;
 use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::PersonId;
-use greenroom_domain::limit;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
-use greenroom_domain::text_validation;
 use greenroom_domain::time::Time;
+use greenroom_domain::{limit, text_validation};
 use greenroom_formats::documents::uploads;
 use greenroom_formats::documents::uploads::calibration::CalibrationFile;
 use greenroom_http::auth::caller::Caller;
@@ -25,7 +24,7 @@ use greenroom_insight::golden_set::GoldenResult;
 use greenroom_insight::{AnswerInput, Calibration, Engine, StopSignal};
 use greenroom_room::calibrations::{CalibrationChange, effective_mode};
 use greenroom_services::app::SharedApp;
-use greenroom_store::query::interview::ScoredAnswer;
+use greenroom_store::query::interviews::interview::ScoredAnswer;
 use greenroom_store::{Fault, query};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -107,9 +106,11 @@ pub(crate) async fn list(
     Query(paging): Query<Paging>,
 ) -> Result<Json<CalibrationListResponse>, ApiError> {
     let active = active_version(&app).await?;
-    let stored = app.replica.read(query::calibration::list).await?;
-    let mut activations =
-        app.replica.read(|db| query::calibration::activations(db, ACTIVATIONS_SHOWN + 1)).await?;
+    let stored = app.replica.read(query::interviews::calibration::list).await?;
+    let mut activations = app
+        .replica
+        .read(|db| query::interviews::calibration::activations(db, ACTIVATIONS_SHOWN + 1))
+        .await?;
     let complete = activations.len() <= ACTIVATIONS_SHOWN;
     activations.truncate(ACTIVATIONS_SHOWN);
     let built_in = built_in::all();
@@ -213,7 +214,7 @@ pub(crate) async fn drift(
     let (mut comparison, mut before, mut bytes) = (DriftComparison::new(from, to), None, 0);
     loop {
         let read = move |db: &query::Connection| {
-            query::interview::answers_before(db, before, limit::DRIFT_PAGE)
+            query::interviews::interview::answers_before(db, before, limit::DRIFT_PAGE)
         };
         let work = move |page: Vec<ScoredAnswer>, stop: &StopSignal| {
             let (read, last) =
@@ -232,7 +233,8 @@ pub(crate) async fn drift(
             break;
         }
     }
-    let older = move |db: &query::Connection| query::interview::answers_before(db, before, 1);
+    let older =
+        move |db: &query::Connection| query::interviews::interview::answers_before(db, before, 1);
     let work = move |older: Vec<ScoredAnswer>, _: &StopSignal| comparison.drift(!older.is_empty());
     Ok(Json(app.analyst.desk.compute_from(person, older, work).await?))
 }
@@ -265,7 +267,7 @@ pub(super) fn activate_newest() -> String {
 }
 
 async fn active_version(app: &SharedApp) -> Result<String, ApiError> {
-    let version = app.replica.read(query::calibration::in_force).await?;
+    let version = app.replica.read(query::interviews::calibration::in_force).await?;
     Ok(version.unwrap_or_else(|| app.engine.calibration().id().version.clone()))
 }
 
@@ -292,7 +294,8 @@ fn truncate_version(version: &str) -> String {
 async fn view(app: &SharedApp, version: &str) -> Result<CalibrationResponse, ApiError> {
     let active = active_version(app).await?;
     let requested = version.to_owned();
-    let stored = app.replica.read(move |db| query::calibration::find(db, &requested)).await?;
+    let stored =
+        app.replica.read(move |db| query::interviews::calibration::find(db, &requested)).await?;
     let (summary, toml, mut golden) = match stored {
         Some(stored) => {
             let golden: Value = serde_json::from_str(&stored.golden)
@@ -344,7 +347,9 @@ fn legacy_summary(version: &str, sha256: &str) -> CalibrationSummary {
     }
 }
 
-fn stored_summary(stored: &query::calibration::StoredCalibration) -> CalibrationSummary {
+fn stored_summary(
+    stored: &query::interviews::calibration::StoredCalibration,
+) -> CalibrationSummary {
     CalibrationSummary {
         version: stored.version.clone(),
         sha256: stored.sha256.clone(),

@@ -10,7 +10,8 @@ use greenroom_http::extract::pagination::{Page, Paging};
 use greenroom_http::router::reply::{NoContent, Reply};
 use greenroom_http::write::{EmptyBody, WriteRequest};
 use greenroom_services::app::SharedApp;
-use greenroom_store::query::{self, ended_links};
+use greenroom_store::query;
+use greenroom_store::query::operations::ended_links;
 use serde::Serialize;
 use utoipa::ToSchema;
 

@@ -22,7 +22,7 @@ use greenroom_http::router::reply::{NoContent, Reply};
 use greenroom_http::write::{EmptyBody, WriteRequest};
 use greenroom_insight::StopSignal;
 use greenroom_services::app::{App, SharedApp};
-use greenroom_store::query::legacy_import::{LegacyMatch, UnownedRecord as UnownedRow};
+use greenroom_store::query::operations::legacy_import::{LegacyMatch, UnownedRecord as UnownedRow};
 use greenroom_store::{Fault, query};
 use records::{ImportBatch, LegacyIssuer, LegacyParser};
 use responses::{
@@ -151,7 +151,7 @@ fn issuer(app: &App, requested: Option<&str>) -> Option<LegacyIssuer> {
 fn plan_import(db: &query::Connection, batch: ImportBatch) -> Result<ImportPlan, Fault> {
     let mut matches: BTreeMap<&str, LegacyMatch> = BTreeMap::new();
     for imported in &batch.people {
-        matches.insert(&imported.subject, query::legacy_import::who(db, imported)?);
+        matches.insert(&imported.subject, query::operations::legacy_import::who(db, imported)?);
     }
     let (mut plan, mut seen, mut owners) =
         (ImportPlan::default(), BTreeSet::new(), BTreeSet::new());
@@ -205,13 +205,14 @@ fn skip_reason(
     item: &ImportItem,
     owner: Option<LegacyMatch>,
 ) -> Result<Option<&'static str>, Fault> {
-    if query::legacy_import::is_known(db, item.id)? {
+    if query::operations::legacy_import::is_known(db, item.id)? {
         return Ok(Some("it was already imported"));
     }
     Ok(match owner {
         Some(LegacyMatch::Gone) => Some("its owner was erased here"),
         Some(LegacyMatch::Here(person))
-            if item.context.is_some() && query::person::context(db, person)?.is_some() =>
+            if item.context.is_some()
+                && query::accounts::person::context(db, person)?.is_some() =>
         {
             Some("its owner already has a CV and settings here, which are kept")
         }
@@ -229,10 +230,12 @@ fn email_conflict(
         return Ok(None);
     };
     let email = &imported.person.email;
-    let Some(person) = query::person::by_id(db, id)?.filter(|person| person.email != *email) else {
+    let Some(person) =
+        query::accounts::person::by_id(db, id)?.filter(|person| person.email != *email)
+    else {
         return Ok(None);
     };
-    Ok(match query::person::by_email(db, email.as_str())? {
+    Ok(match query::accounts::person::by_email(db, email.as_str())? {
         Some(_) => Some(EMAIL_TAKEN),
         None if person.email.as_str().ends_with(NO_ADDRESS) => None,
         None => Some(EMAIL_DIFFERS),
@@ -246,13 +249,13 @@ fn has_updates(
     known: LegacyMatch,
 ) -> Result<bool, Fault> {
     let LegacyMatch::Here(person) = known else { return Ok(false) };
-    let person = query::person::by_id(db, person)?;
+    let person = query::accounts::person::by_id(db, person)?;
     let has_placeholder_email =
         person.is_some_and(|person| person.email.as_str().ends_with(NO_ADDRESS));
     let unlinked = match &imported.issuer {
         Some(issuer) => {
-            query::access_policy::identity(db, issuer, &imported.subject)?.is_none()
-                && query::legacy_import::may_open(db, &imported.subject)?
+            query::accounts::access_policy::identity(db, issuer, &imported.subject)?.is_none()
+                && query::operations::legacy_import::may_open(db, &imported.subject)?
         }
         None => false,
     };
@@ -267,7 +270,8 @@ pub(crate) async fn list(
 ) -> Result<Json<UnownedRecordListResponse>, ApiError> {
     let (limit, after) = (paging.limit()?, paging.cursor::<ImportCursor>()?);
     let after = after.map(|ImportCursor(at, id)| (at, id));
-    let read = move |db: &query::Connection| query::legacy_import::unowned(db, after, limit);
+    let read =
+        move |db: &query::Connection| query::operations::legacy_import::unowned(db, after, limit);
     let (found, total) = app.replica.read(read).await?;
     let next = found.last().map(|last| format!("{}.{}", last.at.0, last.id)).unwrap_or_default();
     let items = found.iter().map(unowned_record).collect();
@@ -314,7 +318,8 @@ pub(crate) async fn assign(
     let person: PersonId =
         write.body.person_id.parse().map_err(|_| Refusal::not_found("person"))?;
     let command = async || {
-        let read = move |db: &query::Connection| query::legacy_import::unowned_one(db, id);
+        let read =
+            move |db: &query::Connection| query::operations::legacy_import::unowned_one(db, id);
         let found = app.replica.read(read).await?.ok_or_else(missing)?;
         let (engine, now) = (app.active_engine().await?, app.replica.now());
         let ready = LegacyParser { calibration: engine.calibration(), now }.ready(&found);

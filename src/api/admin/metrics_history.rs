@@ -44,7 +44,7 @@ pub(crate) struct MetricsSample {
 pub(crate) async fn show(
     State(app): State<SharedApp>,
 ) -> Result<Json<MetricsHistoryResponse>, ApiError> {
-    let minutes = app.replica.read(query::metrics_history::all).await?;
+    let minutes = app.replica.read(query::operations::metrics_history::all).await?;
     let items = minutes.iter().map(item).collect();
     Ok(Json(MetricsHistoryResponse { step_seconds: MINUTE_MS / 1_000, items }))
 }

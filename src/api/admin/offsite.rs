@@ -81,7 +81,7 @@ pub(crate) struct RecoveryKeyResponse {
 pub(crate) async fn show(State(app): State<SharedApp>) -> Result<Json<OffsiteResponse>, ApiError> {
     // The job records a copy before it reports its end.
     let status = app.offsite.status();
-    let offsite = app.replica.read(query::offsite::of).await?;
+    let offsite = app.replica.read(query::operations::offsite::of).await?;
     let (settings, newest) = offsite.map(|it| (settings::view(it.settings), it.newest)).unzip();
     Ok(Json(OffsiteResponse {
         settings,
@@ -106,7 +106,7 @@ pub(crate) async fn save(
 ) -> Result<Reply<OffsiteResponse>, ApiError> {
     let command = async || {
         check_not_drill(&app)?;
-        let stored = app.replica.read(query::offsite::of).await?.map(|it| it.settings);
+        let stored = app.replica.read(query::operations::offsite::of).await?.map(|it| it.settings);
         let settings = write.body.resolve(stored, app.directory.root())?;
         let refused = |error: OffsiteError| {
             let mut fix = error.fix.trim_end_matches('.').to_owned();
@@ -143,7 +143,7 @@ pub(crate) async fn copy(
     _write: WriteRequest<EmptyBody>,
 ) -> Result<Json<OffsiteResponse>, ApiError> {
     check_not_drill(&app)?;
-    if app.replica.read(query::offsite::of).await?.is_none() {
+    if app.replica.read(query::operations::offsite::of).await?.is_none() {
         return Err(Refusal::conflict("off-site copies are not set up").into());
     }
     app.offsite.request();

@@ -21,7 +21,7 @@ use greenroom_http::write::{EmptyBody, WriteRequest};
 use greenroom_services::app::SharedApp;
 use greenroom_store::backup::lineage::Lineage;
 use greenroom_store::query;
-use greenroom_store::query::application_retention::{self, RetentionPreview};
+use greenroom_store::query::hiring::application_retention::{self, RetentionPreview};
 use serde::{Deserialize, Deserializer, Serialize};
 use utoipa::ToSchema;
 use uuid::Uuid;
@@ -135,9 +135,9 @@ pub(crate) async fn show(
 ) -> Result<Json<RetentionResponse>, ApiError> {
     let now = app.replica.now();
     let read = move |db: &query::Connection| {
-        let due = query::privacy::due(db, now, query::ALL)?;
+        let due = query::operations::privacy::due(db, now, query::ALL)?;
         Ok(RetentionResponse {
-            rules: query::privacy::retention(db)?,
+            rules: query::operations::privacy::retention(db)?,
             application_days: application_retention::default_days(db)?,
             application_days_chosen: application_retention::is_chosen(db)?,
             due: ExpiredCounts { interviews: due.interviews.len(), contexts: due.contexts.len() },
@@ -186,7 +186,7 @@ pub(crate) async fn holds(
     State(app): State<SharedApp>,
     Query(paging): Query<Paging>,
 ) -> Result<Json<Page<LegalHoldResponse>>, ApiError> {
-    let holds = app.replica.read(query::privacy::holds).await?;
+    let holds = app.replica.read(query::operations::privacy::holds).await?;
     let items = holds
         .into_iter()
         .map(|hold| LegalHoldResponse {
@@ -244,9 +244,11 @@ pub(crate) async fn erasures(
     Query(paging): Query<Paging>,
 ) -> Result<Json<Page<ErasureReceiptResponse>>, ApiError> {
     let (limit, before) = (paging.limit()?, paging.cursor::<u64>()?);
-    let read = move |db: &query::Connection| query::privacy::receipts(db, before, limit);
+    let read =
+        move |db: &query::Connection| query::operations::privacy::receipts(db, before, limit);
     let receipts = app.replica.read(read).await?;
-    let read = |db: &query::Connection| Ok((query::offsite::of(db)?, Lineage::read(db)?));
+    let read =
+        |db: &query::Connection| Ok((query::operations::offsite::of(db)?, Lineage::read(db)?));
     let (offsite, lineage) = app.replica.read(read).await?;
     let stay = app.offsite.status().no_expiry.map(|error| error.what);
     let until = |erased_at: Time| {

@@ -35,7 +35,7 @@ pub(super) async fn all(app: &App) -> Result<Vec<ProxyNotice>, ApiError> {
     let read = app.replica.read(move |db| {
         let mut found = Vec::new();
         for (id, problems) in accounts {
-            found.extend(query::person::by_id(db, id)?.map(|person| (person, problems)));
+            found.extend(query::accounts::person::by_id(db, id)?.map(|person| (person, problems)));
         }
         Ok(found)
     });

@@ -53,8 +53,11 @@ pub(crate) async fn rotate(
 ) -> Result<Reply<SigningKeysResponse>, ApiError> {
     let (now, at_once) = (app.replica.now(), write.body.at_once);
     let command = async || {
-        let keys =
-            app.replica.read(query::tokens_and_keys::keys).await?.ok_or_else(not_initialised)?;
+        let keys = app
+            .replica
+            .read(query::accounts::tokens_and_keys::keys)
+            .await?
+            .ok_or_else(not_initialised)?;
         let command_result = key_rotation::command(&keys, now, at_once);
         Ok(command_result.map_err(|e| Fault::new("cannot generate a signing key", e))?)
     };

@@ -5,7 +5,7 @@ use axum::extract::State;
 use greenroom_http::error::ApiError;
 use greenroom_services::app::SharedApp;
 use greenroom_store::query;
-use greenroom_store::query::stats::UsageStats;
+use greenroom_store::query::operations::stats::UsageStats;
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -18,6 +18,6 @@ pub(crate) struct StatsResponse {
 }
 
 pub(crate) async fn show(State(app): State<SharedApp>) -> Result<Json<StatsResponse>, ApiError> {
-    let stats = app.replica.read(query::stats::stats).await?;
+    let stats = app.replica.read(query::operations::stats::stats).await?;
     Ok(Json(StatsResponse { stats, version: env!("CARGO_PKG_VERSION") }))
 }

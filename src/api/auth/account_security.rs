@@ -80,9 +80,13 @@ pub(crate) async fn sessions(
     Query(paging): Query<Paging>,
 ) -> Result<Json<Page<SessionResponse>>, ApiError> {
     let (person, current, now) = (caller.person()?.id, caller.session(), app.replica.now());
-    let read = move |db: &query::Connection| query::person::sessions(db, person, now, query::ALL);
-    let tokens =
-        app.replica.read(move |db| query::tokens_and_keys::tokens(db, person, now)).await?;
+    let read = move |db: &query::Connection| {
+        query::accounts::person::sessions(db, person, now, query::ALL)
+    };
+    let tokens = app
+        .replica
+        .read(move |db| query::accounts::tokens_and_keys::tokens(db, person, now))
+        .await?;
     let items = app
         .replica
         .read(read)
@@ -107,7 +111,7 @@ pub(crate) async fn end_session(
 ) -> Result<NoContent, ApiError> {
     let person = write.caller.person()?.id;
     let session: SessionId = id.parse().map_err(|_| Refusal::not_found("login"))?;
-    let found = app.replica.read(move |db| query::person::session(db, session)).await?;
+    let found = app.replica.read(move |db| query::accounts::person::session(db, session)).await?;
     let own = found.is_some_and(|found| found.person == person && found.revoked_at.is_none());
     if !own {
         return Err(Refusal::not_found("login").into());
@@ -125,7 +129,7 @@ pub(crate) async fn end_others(
     loop {
         let now = app.replica.now();
         let read = move |db: &query::Connection| {
-            query::person::sessions(db, person, now, limit::PAGE_ITEMS_MAX)
+            query::accounts::person::sessions(db, person, now, limit::PAGE_ITEMS_MAX)
         };
         let all: Vec<Session> = app.replica.read(read).await?;
         let others: Vec<_> = all.iter().filter(|other| Some(other.id) != current).collect();
@@ -173,7 +177,7 @@ pub(crate) async fn begin_totp(
     // A retry gets a new secret, because secrets are never stored in idempotency records.
     let write = write.without_key();
     let secret = totp::secret().map_err(|e| Fault::new("cannot generate a TOTP secret", e))?;
-    let organisation = app.replica.read(query::cluster::identity).await?;
+    let organisation = app.replica.read(query::operations::cluster::identity).await?;
     let organisation = organisation.and_then(|identity| identity.organisation);
     let organisation = organisation.unwrap_or_else(|| "Greenroom".to_owned());
     let uri = totp::uri(&secret, &organisation, person.shown_email().as_str());
@@ -192,7 +196,7 @@ pub(crate) async fn confirm_totp(
     let attempt = count_attempt(&app, &extensions, &person)?;
     let write = write.without_key();
     let id = person.id;
-    let enrollment = app.replica.read(move |db| query::totp::of(db, id)).await?;
+    let enrollment = app.replica.read(move |db| query::accounts::totp::of(db, id)).await?;
     let enrollment = enrollment.filter(|enrollment| !enrollment.confirmed);
     let enrollment = enrollment.ok_or_else(|| Refusal::conflict("set up a second factor first"))?;
     let step = totp::step_by(&enrollment.secret, &write.body.code, app.replica.clocks());
@@ -265,7 +269,7 @@ async fn verify_password(
     field: &str,
 ) -> Result<(), ApiError> {
     let email = person.email.as_str().to_owned();
-    let found = app.replica.read(move |db| query::person::by_email(db, &email)).await?;
+    let found = app.replica.read(move |db| query::accounts::person::by_email(db, &email)).await?;
     let hash = found.and_then(|(_, hash)| hash);
     if !app.passwords.verify(bounded_password(password), hash).await? {
         let detail = "this is not the password of this account";

@@ -122,13 +122,13 @@ pub(crate) struct InterviewCancellation {
 
 impl InvitedInterview {
     fn load(db: &query::Connection, (id, title): (InterviewId, String)) -> Result<Self, Fault> {
-        let room = query::room::load(db, id)?;
+        let room = query::interviews::room::load(db, id)?;
         let Some(room) = room.filter(|room| room.state == InterviewState::Cancelled) else {
             return Ok(Self { id, title, cancellation: None });
         };
-        let position = query::position_access::position_of(db, id)?;
+        let position = query::hiring::position_access::position_of(db, id)?;
         let lead = position.is_none().then_some(room.plan.owner);
-        let contact = query::mail::contact(db, lead, position)?;
+        let contact = query::operations::mail::contact(db, lead, position)?;
         let (contact_name, contact_email) = contact.map(|to| (to.display_name, to.email)).unzip();
         let cancellation = Some(InterviewCancellation { contact_name, contact_email });
         Ok(Self { id, title, cancellation })
@@ -154,7 +154,7 @@ pub(crate) async fn show(
 ) -> Result<Json<InviteResponse>, ApiError> {
     let LinkGrant { person, guest_interview, joins, sets_password, .. } =
         resolve_link(&app, &request.body.token).await?;
-    let identity = app.replica.read(query::cluster::identity).await?;
+    let identity = app.replica.read(query::operations::cluster::identity).await?;
     let expires_at = match &guest_interview {
         // The link in an interview's email can outlast the invitation.
         None => person.invite_expires_at.filter(|end| *end > app.replica.now()),
@@ -281,7 +281,7 @@ async fn accept_command(
 async fn resolve_link(app: &App, token: &str) -> Result<LinkGrant, ApiError> {
     let (claims, audience) = parse_token(app, token).ok_or_else(invalid_link)?;
     let (id, generation, guest_interview) = (PersonId(claims.0), claims.1, claims.2);
-    let person = app.replica.read(move |db| query::person::by_id(db, id)).await?;
+    let person = app.replica.read(move |db| query::accounts::person::by_id(db, id)).await?;
     if let Some(interview) = guest_interview {
         let Some(person) = person else { return ended_guest_link(app, id, interview).await };
         return resolve_guest_link(app, person, (interview, generation), audience).await;
@@ -301,8 +301,9 @@ async fn is_expected(app: &App, token: &str) -> Result<bool, ApiError> {
     let claims = app.secrets.open_link_into(TokenPurpose::MemberInvite, token);
     let Some((id, _, Some(interview))) = claims else { return Ok(false) };
     let read = move |db: &query::Connection| {
-        let planned = query::appointment::of(db, interview)?.map(|item| item.appointment.ends_at());
-        let membership = query::person::visit(db, PersonId(id), interview)?;
+        let planned =
+            query::hiring::appointment::of(db, interview)?.map(|item| item.appointment.ends_at());
+        let membership = query::accounts::person::visit(db, PersonId(id), interview)?;
         Ok(membership.and_then(|(_, ended)| ended.or(planned)))
     };
     let end = app.replica.read(read).await?;
@@ -316,7 +317,8 @@ async fn resolve_guest_link(
     audience: LinkAudience,
 ) -> Result<LinkGrant, ApiError> {
     let account = person.clone();
-    let in_use = move |db: &query::Connection| query::mail::accounts::is_in_use(db, &account);
+    let in_use =
+        move |db: &query::Connection| query::accounts::account_emails::is_in_use(db, &account);
     if app.replica.read(in_use).await? && !person.disabled {
         let detail = "you now have an account: sign in with your email address and password to \
              find the interview on your home page";
@@ -324,11 +326,11 @@ async fn resolve_guest_link(
     }
     let id = person.id;
     let read = move |db: &query::Connection| {
-        let is_current =
-            query::guest_session::link_generation(db, interview, id)? == link_generation;
-        let membership = query::person::visit(db, id, interview)?.filter(|_| is_current);
-        let title = query::room::load(db, interview)?.map(|room| room.plan.title);
-        Ok((membership, title, query::person::is_elsewhere(db, id, interview)?))
+        let is_current = query::interviews::guest_session::link_generation(db, interview, id)?
+            == link_generation;
+        let membership = query::accounts::person::visit(db, id, interview)?.filter(|_| is_current);
+        let title = query::interviews::room::load(db, interview)?.map(|room| room.plan.title);
+        Ok((membership, title, query::accounts::person::is_elsewhere(db, id, interview)?))
     };
     let (Some(found), Some(title), has_other_interviews) = app.replica.read(read).await? else {
         return ended_guest_link(app, id, interview).await;
@@ -340,7 +342,8 @@ async fn resolve_guest_link(
     let joins = person.invite_expires_at == Some(BY_INTERVIEW) && !has_other_interviews;
     let generation = person.invite_generation;
     // A password would give a second account to a person who has one.
-    let accounts = app.replica.read(move |db| query::address::accounts_of(db, id)).await?;
+    let accounts =
+        app.replica.read(move |db| query::accounts::address::accounts_of(db, id)).await?;
     let sets_password = joins && audience == LinkAudience::Private && accounts.is_empty();
     Ok(LinkGrant {
         person,
@@ -358,8 +361,9 @@ async fn ended_guest_link(
     interview: InterviewId,
 ) -> Result<LinkGrant, ApiError> {
     let read = move |db: &query::Connection| {
-        let room = query::room::load(db, interview)?;
-        let may_visit = query::person::by_id(db, guest)?.is_some_and(|one| one.may_visit());
+        let room = query::interviews::room::load(db, interview)?;
+        let may_visit =
+            query::accounts::person::by_id(db, guest)?.is_some_and(|one| one.may_visit());
         let own = room.as_ref().filter(|room| may_visit && room.part(guest).is_some());
         let reason = match own.map(|room| room.state) {
             None => LinkEndReason::Stopped,
@@ -367,9 +371,9 @@ async fn ended_guest_link(
             Some(InterviewState::Finished) => LinkEndReason::Held,
             Some(_) => LinkEndReason::Replaced,
         };
-        let position = query::position_access::position_of(db, interview)?;
+        let position = query::hiring::position_access::position_of(db, interview)?;
         let lead = room.map(|room| room.plan.owner).filter(|_| position.is_none());
-        Ok(reason.not_found(query::mail::contact(db, lead, position)?))
+        Ok(reason.not_found(query::operations::mail::contact(db, lead, position)?))
     };
     Err(app.replica.read(read).await?.into())
 }

@@ -75,7 +75,7 @@ async fn link_holder(app: &App, token: &str) -> Result<Option<Person>, ApiError>
     });
     let Some(id) = emailed.or_else(|| invited.map(|(id, _)| PersonId(id))) else { return Ok(None) };
 
-    let person = app.replica.read(move |db| query::person::by_id(db, id)).await?;
+    let person = app.replica.read(move |db| query::accounts::person::by_id(db, id)).await?;
     Ok(person.filter(|person| {
         let is_open = invited == Some((id.0, person.invite_generation)) && person.is_invited(now);
         emailed.is_some() || is_open
@@ -85,7 +85,7 @@ async fn link_holder(app: &App, token: &str) -> Result<Option<Person>, ApiError>
 /// The ids of an account's entries, and its proven address for an entry that is not linked yet.
 async fn entry_names(app: &App, person: &Person) -> Result<Vec<String>, ApiError> {
     let id = person.id;
-    let entries = app.replica.read(move |db| query::directory::of_person(db, id)).await?;
+    let entries = app.replica.read(move |db| query::accounts::directory::of_person(db, id)).await?;
     let address = (!person.is_unconfirmed()).then(|| person.shown_email().as_str().to_owned());
     Ok(entries.into_iter().map(|entry| entry.subject).chain(address).collect())
 }
@@ -100,7 +100,7 @@ pub(super) async fn offer_link(
     let Some(directory) = app.ldap.get() else { return Ok(None) };
     let id = person.id;
     let is_local_only = directory.local_only.lock().await.contains(&id);
-    let entries = app.replica.read(move |db| query::directory::of_person(db, id)).await?;
+    let entries = app.replica.read(move |db| query::accounts::directory::of_person(db, id)).await?;
     let is_due = person.role != Role::Candidate && entries.is_empty() && !is_local_only;
     if !is_due || !app.has_schema(IDENTITY).await? {
         return Ok(None);
@@ -162,7 +162,8 @@ pub(super) async fn confirms(
     password: &str,
 ) -> Result<bool, ApiError> {
     let Some(directory) = app.ldap.get() else { return Ok(false) };
-    let accounts = app.replica.read(move |db| query::directory::of_person(db, person)).await?;
+    let accounts =
+        app.replica.read(move |db| query::accounts::directory::of_person(db, person)).await?;
 
     for account in accounts {
         let known = [account.subject.clone()];
@@ -184,7 +185,7 @@ pub(crate) async fn accepts(app: &App, name: &str, password: &str) -> bool {
 pub(super) async fn check_now(app: &App, person: PersonId) -> Result<bool, ApiError> {
     let Some(directory) = app.ldap.get() else { return Ok(false) };
     let active = move |db: &query::Connection| {
-        let mut accounts = query::directory::of_person(db, person)?;
+        let mut accounts = query::accounts::directory::of_person(db, person)?;
         accounts.retain(|account| !account.has_left);
         Ok(accounts)
     };
@@ -243,7 +244,8 @@ fn paused(pause: &Pause) -> Explanation {
 /// Records that the entry is active, if it has an account, and returns the role that it last gave.
 async fn record(app: &App, entry: &Entry) -> Result<Option<Role>, ApiError> {
     let id = entry.id.clone();
-    let account = app.replica.read(move |db| query::directory::by_subject(db, &id)).await?;
+    let account =
+        app.replica.read(move |db| query::accounts::directory::by_subject(db, &id)).await?;
     let Some(account) = account else { return Ok(None) };
 
     record_active(app, &account, entry).await?;

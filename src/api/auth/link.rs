@@ -96,23 +96,24 @@ impl Attempt {
         let read = move |db: &query::Connection| {
             // The cookie is used up once the identity has an account.
             let ExternalSubject { issuer, subject, .. } = &pending.identity;
-            if query::access_policy::identity(db, issuer, subject)?.is_some() {
+            if query::accounts::access_policy::identity(db, issuer, subject)?.is_some() {
                 return Ok(None);
             }
 
-            let mut accounts = query::sign_in_method::accounts_with_address(db, &pending.email)?;
+            let mut accounts =
+                query::accounts::sign_in_method::accounts_with_address(db, &pending.email)?;
             accounts.retain(|(account, _)| can_be_linked(account));
             let mut recipient = None;
             let mut is_invited = false;
             for (account, _) in &accounts {
-                let methods = query::sign_in_method::list(db, account.id)?;
+                let methods = query::accounts::sign_in_method::list(db, account.id)?;
                 is_invited |= account.is_invited(now) && methods.is_empty();
 
                 // The provider may have given a leaver's address, and mailbox, to a namesake.
                 if sends_mail
                     && !has_identity_at(db, account, issuer)?
                     && may_recover_by_email(db, &shared, account.id)?
-                    && query::sign_in_method::may_link_by_email(db, account, now)?
+                    && query::accounts::sign_in_method::may_link_by_email(db, account, now)?
                 {
                     recipient = recipient.or(Some(account.id));
                 }
@@ -217,8 +218,9 @@ pub(crate) async fn send_email(
     };
 
     let now = app.replica.now();
-    let read =
-        app.replica.read(move |db| query::sign_in_method::has_link_emails_left(db, person, now));
+    let read = app
+        .replica
+        .read(move |db| query::accounts::sign_in_method::has_link_emails_left(db, person, now));
     if !read.await? {
         let detail = "several links were already sent; use one of them, or try again in an hour";
         return Err(Refusal::conflict(detail).into());

@@ -16,7 +16,8 @@ use greenroom_http::error::ApiError;
 use greenroom_http::middleware::rate_limit;
 use greenroom_http::write::StagedCommands;
 use greenroom_services::app::SharedApp;
-use greenroom_store::query::{self, sign_in_policy};
+use greenroom_store::query;
+use greenroom_store::query::accounts::sign_in_policy;
 
 /// What the caller has verified, with the unverified code of the second factor where it is needed.
 #[derive(Clone, Copy)]
@@ -115,7 +116,7 @@ async fn second_factor(
     person: PersonId,
     code: Option<&str>,
 ) -> Result<Option<SecondFactor>, ApiError> {
-    let found = app.replica.read(move |db| query::totp::of(db, person)).await?;
+    let found = app.replica.read(move |db| query::accounts::totp::of(db, person)).await?;
     let Some(known) = found.filter(|found| found.confirmed) else { return Ok(None) };
     let Some(code) = code.map(str::trim).filter(|code| !code.is_empty()) else {
         let detail = "this account has a second factor; send its code too";

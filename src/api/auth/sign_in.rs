@@ -238,7 +238,7 @@ async fn scoped_to_session<T>(
     write: WriteRequest<T>,
     session: SessionId,
 ) -> Result<WriteRequest<T>, ApiError> {
-    let found = app.replica.read(move |db| query::person::session(db, session)).await?;
+    let found = app.replica.read(move |db| query::accounts::person::session(db, session)).await?;
     Ok(match found {
         Some(session) => write.of(app, session.person)?,
         None => write.without_key(),
@@ -359,11 +359,11 @@ pub(crate) async fn accounts_for(
     let read = move |db: &query::Connection| {
         let normal = Email::normalize(&email);
         // The first release stored addresses with their invisible characters.
-        let owner = match query::person::by_email(db, &email)? {
-            None if !email.is_ascii() => query::person::by_email(db, &normal)?,
+        let owner = match query::accounts::person::by_email(db, &email)? {
+            None if !email.is_ascii() => query::accounts::person::by_email(db, &normal)?,
             found => found,
         };
-        Ok((query::person::by_sign_in_email(db, &normal)?, owner))
+        Ok((query::accounts::person::by_sign_in_email(db, &normal)?, owner))
     };
     let (typed, owner) = app.replica.read(read).await?;
     let password = account_security::bounded_password(password);

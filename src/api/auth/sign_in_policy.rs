@@ -14,7 +14,7 @@ use greenroom_services::app::SharedApp;
 use greenroom_store::query;
 
 pub(crate) async fn show(State(app): State<SharedApp>) -> Result<Json<SignInPolicy>, ApiError> {
-    Ok(Json(app.replica.read(query::sign_in_policy::current).await?.unwrap_or_default()))
+    Ok(Json(app.replica.read(query::accounts::sign_in_policy::current).await?.unwrap_or_default()))
 }
 
 pub(crate) async fn save(

@@ -122,12 +122,13 @@ async fn destination(app: &App, identity: &ClaimedIdentity) -> Result<Destinatio
     let is_staff = identity.role.role != Role::Candidate;
 
     let read = move |db: &query::Connection| {
-        let known = query::access_policy::identity(db, &subject.issuer, &subject.subject)?;
+        let known =
+            query::accounts::access_policy::identity(db, &subject.issuer, &subject.subject)?;
         if known.is_some() || query::schema_version::current(db)? < IDENTITY {
             return Ok(Ok(Destination::Own));
         }
 
-        let accounts = query::sign_in_method::accounts_with_address(db, &email)?;
+        let accounts = query::accounts::sign_in_method::accounts_with_address(db, &email)?;
         let proven = || accounts.iter().filter(|(account, _)| !account.is_unconfirmed());
         if let Some((owner, _)) = proven().next()
             && proven().all(|(account, _)| account.disabled)
@@ -139,7 +140,7 @@ async fn destination(app: &App, identity: &ClaimedIdentity) -> Result<Destinatio
             return Ok(Ok(Destination::Existing(email)));
         }
 
-        Ok(Ok(match query::person::by_email(db, email.as_str())? {
+        Ok(Ok(match query::accounts::person::by_email(db, email.as_str())? {
             Some((record, _)) if is_staff && record.is_record() && !record.disabled => {
                 Destination::Record(record.id, record.invite_generation)
             }
@@ -155,7 +156,9 @@ pub(super) fn has_identity_at(
     account: &Person,
     issuer: &str,
 ) -> Result<bool, Fault> {
-    Ok(query::sign_in_method::identities(db, account.id)?.iter().any(|(known, _)| known == issuer))
+    Ok(query::accounts::sign_in_method::identities(db, account.id)?
+        .iter()
+        .any(|(known, _)| known == issuer))
 }
 
 pub(super) fn can_be_linked(account: &Person) -> bool {

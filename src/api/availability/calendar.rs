@@ -57,7 +57,8 @@ pub(crate) struct ExternalCalendarStatus {
 type Status = Json<ExternalCalendarResponse>;
 
 async fn status(app: &SharedApp, person: PersonId) -> Result<Status, ApiError> {
-    let stored = app.replica.read(move |db| query::availability::calendar(db, person)).await?;
+    let stored =
+        app.replica.read(move |db| query::hiring::availability::calendar(db, person)).await?;
     let calendar = stored.map(|calendar| ExternalCalendarStatus {
         host: greenroom_clients::calendar::host_of(&calendar.url).unwrap_or_default(),
         read_at: calendar.read_at,
@@ -87,7 +88,7 @@ pub(crate) async fn connect(
 
 async fn connect_command(app: &SharedApp, owner: &Person, url: &str) -> Result<Command, ApiError> {
     let person = owner.id;
-    let hours = app.replica.read(move |db| query::availability::hours(db, person)).await?;
+    let hours = app.replica.read(move |db| query::hiring::availability::hours(db, person)).await?;
     let missing = || Refusal::conflict("save your hours first; all-day events need your time zone");
     let (hours, _) = hours.ok_or_else(missing)?;
     let busy = availability::read_feed(app, owner, hours.time_zone, url).await?.map_err(error)?;

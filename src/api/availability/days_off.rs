@@ -31,7 +31,9 @@ pub(crate) struct DaysOffResponse {
 }
 
 pub(crate) async fn list(State(app): State<SharedApp>) -> Result<Json<DaysOffResponse>, ApiError> {
-    Ok(Json(DaysOffResponse { items: app.replica.read(query::availability::days_off).await? }))
+    Ok(Json(DaysOffResponse {
+        items: app.replica.read(query::hiring::availability::days_off).await?,
+    }))
 }
 
 pub(crate) async fn change(

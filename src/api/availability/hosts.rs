@@ -37,7 +37,7 @@ pub(crate) struct CalendarHostsResponse {
 pub(crate) async fn list(
     State(app): State<SharedApp>,
 ) -> Result<Json<CalendarHostsResponse>, ApiError> {
-    let stored = app.replica.read(query::calendar_hosts::all).await?;
+    let stored = app.replica.read(query::hiring::calendar_hosts::all).await?;
     let set_by_operator = app.calendars.hosts().iter().map(ToString::to_string).collect();
     Ok(Json(CalendarHostsResponse { stored, set_by_operator }))
 }

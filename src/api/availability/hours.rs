@@ -68,7 +68,7 @@ pub(crate) async fn get(
     caller: Caller,
 ) -> Result<Json<AvailabilityResponse>, ApiError> {
     let person = caller.person()?.id;
-    Ok(response(app.replica.read(move |db| query::availability::hours(db, person)).await?))
+    Ok(response(app.replica.read(move |db| query::hiring::availability::hours(db, person)).await?))
 }
 
 pub(crate) async fn put(
@@ -88,10 +88,10 @@ pub(crate) async fn put(
     if !errors.is_empty() {
         return Err(Refusal::fields(errors).into());
     }
-    let before = app.replica.read(move |db| query::availability::hours(db, person)).await?;
+    let before = app.replica.read(move |db| query::hiring::availability::hours(db, person)).await?;
     let step = AvailabilityCommand::SetHours { person, hours, base_revision: body.base_revision };
     let done = write.run(&app, async || Ok(step.into())).await?;
-    let stored = app.replica.read(move |db| query::availability::hours(db, person)).await?;
+    let stored = app.replica.read(move |db| query::hiring::availability::hours(db, person)).await?;
     // All-day events follow the owner's zone.
     if before.is_some_and(|(hours, _)| hours.time_zone != body.time_zone) {
         refresh_stale(&app, &[person], 0).await?;

@@ -12,7 +12,8 @@ use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_services::app::SharedApp;
 use greenroom_store::Fault;
-use greenroom_store::query::{Connection, availability, position_access};
+use greenroom_store::query::Connection;
+use greenroom_store::query::hiring::{availability, position_access};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -13,7 +13,7 @@ use greenroom_services::booking::open_token;
 use greenroom_services::guest_links::LinkAudience;
 use greenroom_services::notify::templates::has_address;
 use greenroom_store::Fault;
-use greenroom_store::query::booking::{ActiveLink, BookingLink};
+use greenroom_store::query::hiring::booking::{ActiveLink, BookingLink};
 use greenroom_store::query::{self, Connection};
 use uuid::Uuid;
 
@@ -47,7 +47,7 @@ impl LinkAccess {
         if !link.senders_have_access(db)? {
             return Ok(Self::ExposedCopy);
         }
-        let candidate = query::person::by_id(db, link.person)?;
+        let candidate = query::accounts::person::by_id(db, link.person)?;
         let gets_email = sends_mail && candidate.as_ref().is_some_and(has_address);
         Ok(if gets_email { Self::TeamCopy } else { Self::Candidate })
     }
@@ -59,7 +59,8 @@ pub(super) async fn open(app: &App, token: &str) -> Result<(BookingLink, LinkAcc
     let (id, generation, audience) = open_token(app, token).ok_or_else(absent)?;
     let sends_mail = app.post.sends_mail();
     let read = move |db: &Connection| {
-        let link = query::booking::by_id(db, id)?.filter(|link| link.generation == generation);
+        let link =
+            query::hiring::booking::by_id(db, id)?.filter(|link| link.generation == generation);
         let Some(mut link) = link else { return Ok(Err(revoked(db, id)?)) };
         link.is_emailed = audience == LinkAudience::Private;
         let access = match audience {
@@ -83,7 +84,7 @@ pub(super) async fn active(app: &App, link: &BookingLink) -> Result<ActiveLink, 
 
 /// The active member of the hiring team whom a link's holder can ask.
 pub(super) fn contact(db: &Connection, link: &BookingLink) -> Result<Option<Person>, Fault> {
-    query::mail::contact(db, link.by, Some(link.position))
+    query::operations::mail::contact(db, link.by, Some(link.position))
 }
 
 /// Whether a sender who may not decide could use a withdrawal to replace a decision. A copy ignores
@@ -96,19 +97,20 @@ pub(super) fn could_lift_decision(
     let application = (link.position, link.person);
     let (mut all_decide, mut any_is_blind) = (true, false);
     for sender in link.senders().filter(|_| !link.is_emailed) {
-        all_decide &= query::position_access::may_decide(db, sender, Some(link.position))?;
-        any_is_blind |= query::application_history::owes_scorecard(db, application, sender, now)?;
+        all_decide &= query::hiring::position_access::may_decide(db, sender, Some(link.position))?;
+        any_is_blind |=
+            query::hiring::application_history::owes_scorecard(db, application, sender, now)?;
     }
     Ok(any_is_blind && !all_decide)
 }
 
 fn revoked(db: &Connection, id: Uuid) -> Result<Refusal, Fault> {
-    if let Some(link) = query::booking::by_id(db, id)? {
+    if let Some(link) = query::hiring::booking::by_id(db, id)? {
         let reason = if link.has_ended { LinkEndReason::Stopped } else { LinkEndReason::Replaced };
         return Ok(reason.not_found(contact(db, &link)?));
     }
-    let (position, reason) = query::booking::retired(db, id)?.unzip();
-    let contact = query::mail::contact(db, None, position)?;
+    let (position, reason) = query::hiring::booking::retired(db, id)?.unzip();
+    let contact = query::operations::mail::contact(db, None, position)?;
     Ok(reason.unwrap_or(LinkEndReason::Stopped).not_found(contact))
 }
 

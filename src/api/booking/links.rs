@@ -20,8 +20,8 @@ use greenroom_services::guest_links::LinkAudience;
 use greenroom_services::notify::reminders;
 use greenroom_services::{availability, booking};
 use greenroom_store::Fault;
-use greenroom_store::query::booking::BookingLink;
-use greenroom_store::query::booking::slots::SlotFinder;
+use greenroom_store::query::hiring::booking::BookingLink;
+use greenroom_store::query::hiring::booking::slots::SlotFinder;
 use greenroom_store::query::{self, Connection};
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -121,7 +121,9 @@ pub(crate) async fn send(
     };
     let done = write.run(&app, async || Ok(step.into())).await?;
     let read = move |db: &Connection| {
-        let link = |person| query::booking::of_round(db, (position, person), &round.id).transpose();
+        let link = |person| {
+            query::hiring::booking::of_round(db, (position, person), &round.id).transpose()
+        };
         candidates.into_iter().filter_map(link).collect::<Result<Vec<_>, Fault>>()
     };
     let mut links = Vec::new();
@@ -163,9 +165,10 @@ fn previous(
         place: link.offer.place.clone(),
     });
     let Some(interview) = upcoming else { return Ok(offered) };
-    let Some(room) = query::room::load(db, interview)? else { return Ok(offered) };
-    let place = query::appointment::of(db, interview)?.and_then(|one| one.appointment.place);
-    let panel = query::booking::panel_of(&room);
+    let Some(room) = query::interviews::room::load(db, interview)? else { return Ok(offered) };
+    let place =
+        query::hiring::appointment::of(db, interview)?.and_then(|one| one.appointment.place);
+    let panel = query::hiring::booking::panel_of(&room);
     Ok(Some(match (offered, panel.as_slice()) {
         (Some(offer), [one]) if offer.pool && offer.interviewers.contains(one) => {
             PreviousOffer { place, ..offer }
@@ -189,12 +192,12 @@ fn summarise(
     let mut candidates = Vec::new();
     for &candidate in &checked.candidates {
         let application = (*position, candidate);
-        let request = query::tasks::adjustments::of_application(db, *position, candidate)?;
+        let request = query::hiring::tasks::adjustments::of_application(db, *position, candidate)?;
         let minutes = request.map_or(round.minutes, |one| one.adjustments.extend(round.minutes));
-        let upcoming = query::booking::upcoming_interview(db, application, &round.id, now)?;
-        let link = query::booking::of_round(db, application, &round.id)?;
-        let account = query::person::by_id(db, candidate)?;
-        let is_active = query::booking::is_in_pipeline(db, application, viewer)?;
+        let upcoming = query::hiring::booking::upcoming_interview(db, application, &round.id, now)?;
+        let link = query::hiring::booking::of_round(db, application, &round.id)?;
+        let account = query::accounts::person::by_id(db, candidate)?;
+        let is_active = query::hiring::booking::is_in_pipeline(db, application, viewer)?;
         let name = account.filter(|_| is_active).map(|one| one.display_name).unwrap_or_default();
         candidates.push(BookingRecipient {
             candidate,
@@ -212,7 +215,7 @@ fn summarise(
     }
     let mut without_hours = Vec::new();
     for &person in &offer.interviewers {
-        if offer.times.is_empty() && !query::availability::has_hours(db, person)? {
+        if offer.times.is_empty() && !query::hiring::availability::has_hours(db, person)? {
             without_hours.push(person);
         }
     }

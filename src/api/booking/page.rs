@@ -20,8 +20,8 @@ use greenroom_services::email_content::organisation;
 use greenroom_services::guest_links::{self, LinkAudience};
 use greenroom_services::notify::templates;
 use greenroom_store::Fault;
-use greenroom_store::query::booking::slots::SlotFinder;
-use greenroom_store::query::booking::{ActiveLink, BookingLink};
+use greenroom_store::query::hiring::booking::slots::SlotFinder;
+use greenroom_store::query::hiring::booking::{ActiveLink, BookingLink};
 use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -174,10 +174,13 @@ fn active_page(
     let now = app.replica.now();
     let can_choose = active.booked.is_none() || active.movable(now).is_ok();
     let is_limited = access != LinkAccess::Candidate;
-    let position = query::position::by_id(db, active.link.position)?;
+    let position = query::hiring::position::by_id(db, active.link.position)?;
     let RoundFormat { format, address } = active.format(db)?;
-    let phone =
-        query::appointment::phone::of_application(db, active.link.position, active.link.person)?;
+    let phone = query::hiring::appointment::phone::of_application(
+        db,
+        active.link.position,
+        active.link.person,
+    )?;
     let phone = phone.filter(|_| format == InterviewFormat::Phone);
     let (state, place) = match &active.booked {
         Some((_, appointment)) => (BookingState::Booked, appointment.place.clone()),
@@ -185,7 +188,7 @@ fn active_page(
             (BookingState::Open, active.offer().place.or(address).filter(|place| !is_link(place)))
         }
     };
-    let rounds = query::position::rounds(db, active.link.position)?;
+    let rounds = query::hiring::position::rounds(db, active.link.position)?;
     let round = if rounds.iter().any(|round| round.id == active.round.id) {
         active.round.title.clone()
     } else {
@@ -232,7 +235,7 @@ fn interview(
     let link = &active.link;
     let Some(id) = link.interview else { return Ok(None) };
     let Some(data) = templates::invitation_data_for(db, id)? else { return Ok(None) };
-    let generation = query::guest_session::offered_generation(db, id, link.person)?;
+    let generation = query::interviews::guest_session::offered_generation(db, id, link.person)?;
     let candidate = data.people.iter().find(|(person, _)| person.id == link.person);
     let is_own = access == LinkAccess::Candidate;
     // Without email, staff pass this link on, so it must not lead to one that sets a password.

@@ -20,8 +20,8 @@ use greenroom_services::app::SharedApp;
 use greenroom_services::availability;
 use greenroom_services::notify::reminders;
 use greenroom_store::query;
-use greenroom_store::query::booking::ActiveLink;
-use greenroom_store::query::booking::slots::SlotFinder;
+use greenroom_store::query::hiring::booking::ActiveLink;
+use greenroom_store::query::hiring::booking::slots::SlotFinder;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -153,7 +153,7 @@ async fn draft(
     slot: &ChosenSlot,
 ) -> Result<InterviewDraft, ApiError> {
     let position = active.link.position;
-    let stored = app.replica.read(move |db| query::position::by_id(db, position)).await?;
+    let stored = app.replica.read(move |db| query::hiring::position::by_id(db, position)).await?;
     let stored = stored.ok_or_else(|| Refusal::not_found("position"))?;
     let round = &active.round;
     let appointment = Appointment {

@@ -27,7 +27,7 @@ use greenroom_http::write::{EmptyBody, WriteRequest};
 use greenroom_services::app::SharedApp;
 use greenroom_services::question_index::wording::key_of;
 use greenroom_store::Fault;
-use greenroom_store::query::{self, Connection, group as groups};
+use greenroom_store::query::{self, Connection, groups};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -304,7 +304,7 @@ fn response(
         key_points: rubrics.into_iter().map(Into::into).collect(),
         counts: RosterCounts::of(db, &assignment)?,
         next_reminder_at: assignment.next_reminder(now),
-        sends_email: query::appointment::invitation::email_enabled(db)? == Some(true),
+        sends_email: query::hiring::appointment::invitation::email_enabled(db)? == Some(true),
         assignment,
     })
 }

@@ -18,7 +18,7 @@ use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::{Created, NoContent, Reply};
 use greenroom_http::write::{EmptyBody, WriteRequest};
 use greenroom_services::app::SharedApp;
-use greenroom_store::query::{Connection, group as groups};
+use greenroom_store::query::{Connection, groups};
 use serde::Deserialize;
 use utoipa::ToSchema;
 

@@ -24,8 +24,8 @@ use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_services::app::SharedApp;
 use greenroom_store::Fault;
-use greenroom_store::query::group::{hand_in, table};
-use greenroom_store::query::{self, Connection, group_invitation};
+use greenroom_store::query::groups::{group_invitation, hand_in, table};
+use greenroom_store::query::{self, Connection};
 use serde::Deserialize;
 
 use super::{assignment_for, group_for, path_id};
@@ -123,7 +123,8 @@ async fn locale(
     }
 
     let person = caller.person()?.id;
-    let reported = app.replica.read(move |db| query::mail::zones::reported(db, person)).await?;
+    let reported =
+        app.replica.read(move |db| query::operations::mail::zones::reported(db, person)).await?;
     Ok(reported.and_then(in_zone).unwrap_or_else(|| Locale::in_utc(language)))
 }
 

@@ -18,8 +18,8 @@ use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_services::app::SharedApp;
 use greenroom_store::Fault;
-use greenroom_store::query::group::wording::Wordings;
-use greenroom_store::query::{Connection, group as groups};
+use greenroom_store::query::groups::wording::Wordings;
+use greenroom_store::query::{Connection, groups};
 use serde::Serialize;
 use utoipa::ToSchema;
 

@@ -22,8 +22,8 @@ use greenroom_http::write::{EmptyBody, WriteRequest};
 use greenroom_room::attempts::QuestionAttempts;
 use greenroom_services::app::SharedApp;
 use greenroom_store::Fault;
-use greenroom_store::query::group::wording::Wordings;
-use greenroom_store::query::{self, Connection, group as groups};
+use greenroom_store::query::groups::wording::Wordings;
+use greenroom_store::query::{self, Connection, groups};
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -180,7 +180,9 @@ async fn coaching(
         }
 
         // The comments outlast the group, and with it the assignment.
-        if query::room::load(db, interview)?.is_some_and(|room| room.plan.owner == person.id) {
+        if query::interviews::room::load(db, interview)?
+            .is_some_and(|room| room.plan.owner == person.id)
+        {
             comments = groups::comment::of_practice(db, interview, None)?;
         }
 
@@ -232,7 +234,8 @@ fn earlier(
 ) -> Result<Vec<EarlierComments>, Fault> {
     let assignment = groups::assignment::of_practice(db, person, interview)?;
     let wordings = assignment.map(|id| Wordings::load(db, id)).transpose()?.unwrap_or_default();
-    let asked = query::room::load(db, interview)?.into_iter().flat_map(|room| room.questions);
+    let asked =
+        query::interviews::room::load(db, interview)?.into_iter().flat_map(|room| room.questions);
     let questions: BTreeSet<String> = asked.map(|question| question.text).collect();
 
     let mut found = Vec::new();
@@ -241,7 +244,7 @@ fn earlier(
         let practice = groups::comment::earlier_practice(db, person, interview, &texts)?;
         let Some(practice) = practice else { continue };
 
-        let Some(room) = query::room::load(db, practice)? else { continue };
+        let Some(room) = query::interviews::room::load(db, practice)? else { continue };
         let attempts = QuestionAttempts::load(db, practice)?;
         let is_on_it = |answer: AnswerId| {
             let asked = room.questions.iter().find(|it| it.answer_id == Some(answer));

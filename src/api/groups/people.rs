@@ -14,7 +14,7 @@ use greenroom_http::extract::pagination::{Page, Paging};
 use greenroom_http::router::reply::NoContent;
 use greenroom_http::write::{EmptyBody, WriteRequest};
 use greenroom_services::app::SharedApp;
-use greenroom_store::query::{Connection, group as groups};
+use greenroom_store::query::{Connection, groups};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -135,8 +135,8 @@ async fn rubric(
 async fn is_open_to_members(app: &SharedApp, entry: &Entry) -> Result<bool, Fault> {
     let Some(id) = entry.needed_kit().map(str::to_owned) else { return Ok(true) };
     let read = move |db: &Connection| {
-        let kit = query::kit::list(db)?.into_iter().find(|kit| kit.id == id);
-        kit.map_or(Ok(false), |kit| query::kit::is_seen_by(db, &kit, Role::Candidate))
+        let kit = query::interviews::kit::list(db)?.into_iter().find(|kit| kit.id == id);
+        kit.map_or(Ok(false), |kit| query::interviews::kit::is_seen_by(db, &kit, Role::Candidate))
     };
     app.replica.read(read).await
 }

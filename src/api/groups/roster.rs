@@ -19,8 +19,8 @@ use greenroom_http::error::ApiError;
 use greenroom_http::extract::pagination::Paging;
 use greenroom_services::app::SharedApp;
 use greenroom_store::Fault;
-use greenroom_store::query::group::roster::{self, Place, RosterView};
-use greenroom_store::query::{self, Connection, group as groups};
+use greenroom_store::query::groups::roster::{self, Place, RosterView};
+use greenroom_store::query::{self, Connection, groups};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -125,7 +125,7 @@ pub(crate) async fn show(
         let drafts = groups::comment::draft_counts(db, coach, id)?;
         let mut items = Vec::new();
         for (_, member) in places {
-            let Some(member) = query::person::by_id(db, member)? else { continue };
+            let Some(member) = query::accounts::person::by_id(db, member)? else { continue };
             let progress = groups::hand_in::progress(db, id, member.id)?;
             let rounds = groups::hand_in::rounds(db, id, member.id)?;
             items.push(RosterRow {

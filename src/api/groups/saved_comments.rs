@@ -14,7 +14,7 @@ use greenroom_http::extract::pagination::{Page, Paging};
 use greenroom_http::router::reply::{Created, NoContent};
 use greenroom_http::write::{EmptyBody, WriteRequest};
 use greenroom_services::app::SharedApp;
-use greenroom_store::query::group as groups;
+use greenroom_store::query::groups;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

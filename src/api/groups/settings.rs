@@ -22,7 +22,7 @@ use greenroom_http::router::reply::{Created, NoContent, Reply};
 use greenroom_http::write::{EmptyBody, WriteRequest};
 use greenroom_services::app::SharedApp;
 use greenroom_store::Fault;
-use greenroom_store::query::{Connection, group as groups};
+use greenroom_store::query::{Connection, groups};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -15,8 +15,8 @@ use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_http::extract::pagination::Paging;
 use greenroom_services::app::SharedApp;
-use greenroom_store::query::group::table::{self, Entry, Place};
-use greenroom_store::query::{Connection, group as groups};
+use greenroom_store::query::groups::table::{self, Entry, Place};
+use greenroom_store::query::{Connection, groups};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

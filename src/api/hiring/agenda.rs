@@ -17,7 +17,7 @@ use greenroom_http::error::ApiError;
 use greenroom_http::extract::pagination::{Page, Paging};
 use greenroom_services::app::SharedApp;
 use greenroom_store::Fault;
-use greenroom_store::query::agenda::AgendaScope;
+use greenroom_store::query::hiring::agenda::AgendaScope;
 use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -92,7 +92,7 @@ pub(crate) async fn list(
     let (limit, offset) = (paging.limit()?, paging.cursor::<u32>()?.unwrap_or(0) as usize);
     let read = move |db: &Connection| {
         let (period, end) = (Period { from, until }, offset + limit);
-        let found = query::agenda::interviews(db, (viewer, params.scope), period, end + 1)?;
+        let found = query::hiring::agenda::interviews(db, (viewer, params.scope), period, end + 1)?;
         let (mut items, mut positions) = (Vec::new(), BTreeMap::new());
         for &interview in found.iter().take(end).skip(offset) {
             items.extend(entry(db, viewer, interview, &mut positions)?);
@@ -109,25 +109,26 @@ fn entry(
     (interview_id, starts_at): (InterviewId, Time),
     positions: &mut BTreeMap<PositionId, Option<Position>>,
 ) -> Result<Option<AgendaEntry>, Fault> {
-    let Some(room) = query::room::load(db, interview_id)? else { return Ok(None) };
-    let appointment = query::appointment::of(db, interview_id)?.map(|one| one.appointment);
+    let Some(room) = query::interviews::room::load(db, interview_id)? else { return Ok(None) };
+    let appointment = query::hiring::appointment::of(db, interview_id)?.map(|one| one.appointment);
     let position_id = appointment.as_ref().and_then(|one| one.position);
     if let Some(id) = position_id
         && let Entry::Vacant(slot) = positions.entry(id)
     {
-        slot.insert(query::position::by_id(db, id)?.map(|stored| stored.position));
+        slot.insert(query::hiring::position::by_id(db, id)?.map(|stored| stored.position));
     }
     let position = position_id.and_then(|id| positions.get(&id)?.as_ref());
     let round = appointment.as_ref().and_then(|one| position?.round(one.round.as_deref()?));
     let members = |wanted: MemberRole| -> Result<Vec<AgendaPerson>, Fault> {
         let ids = room.members.iter().filter(|(_, part)| **part == wanted).map(|(id, _)| *id);
         let person = |(person_id, display_name)| -> Result<AgendaPerson, Fault> {
-            let declined = query::staffing::vacancies::has_declined(db, interview_id, person_id)?;
+            let declined =
+                query::hiring::staffing::vacancies::has_declined(db, interview_id, person_id)?;
             Ok(AgendaPerson { person_id, display_name, declined })
         };
         names(db, ids)?.into_iter().map(person).collect()
     };
-    let manages = query::position_access::manages(db, viewer, position_id)?;
+    let manages = query::hiring::position_access::manages(db, viewer, position_id)?;
     Ok(Some(AgendaEntry {
         interview_id,
         title: position.map_or(&room.plan.title, |position| &position.title).clone(),
@@ -137,9 +138,9 @@ fn entry(
         starts_at,
         minutes: appointment.as_ref().map(|one| one.minutes),
         place: appointment.and_then(|one| one.place),
-        format: query::appointment::format::of(db, interview_id)?,
-        phone: query::appointment::phone::number(db, interview_id, viewer)?,
-        phone_country: query::appointment::phone::country_in(db, interview_id)?,
+        format: query::hiring::appointment::format::of(db, interview_id)?,
+        phone: query::hiring::appointment::phone::number(db, interview_id, viewer)?,
+        phone_country: query::hiring::appointment::phone::country_in(db, interview_id)?,
         candidates: members(MemberRole::Candidate)?,
         interviewers: members(MemberRole::Interviewer)?,
         part: room.part(viewer),

@@ -22,7 +22,7 @@ use greenroom_insight::StopSignal;
 use greenroom_insight::stats::{Agreement, Estimate, RaterSeverity, RatingRow, RatingTable};
 use greenroom_services::app::{App, SharedApp};
 use greenroom_store::Fault;
-use greenroom_store::query::scorecard::{StoredCard, TimeRange};
+use greenroom_store::query::hiring::scorecard::{StoredCard, TimeRange};
 use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -89,7 +89,7 @@ pub(crate) async fn reliability(
     let kit = params.kit_id.filter(|id| !id.is_empty());
     let (shared_app, person) = (app.clone(), viewer.id);
     let read = move |db: &Connection| {
-        let rated = query::scorecard::rated(db, &period, limit::RATED_INTERVIEWS_MAX + 1)?;
+        let rated = query::hiring::scorecard::rated(db, &period, limit::RATED_INTERVIEWS_MAX + 1)?;
         let (rows, complete) = rows(&shared_app, db, &viewer, &rated, kit.as_deref(), latest)?;
         let raters: BTreeSet<PersonId> = rows.iter().map(|row| row.rater).collect();
         let names = names(db, raters)?;
@@ -129,7 +129,8 @@ pub(crate) async fn own(
     let viewer = caller.person()?.clone();
     let (shared_app, person) = (app.clone(), viewer.id);
     let read = move |db: &Connection| {
-        let rated = query::scorecard::rated_by(db, person, limit::RATED_INTERVIEWS_MAX + 1)?;
+        let rated =
+            query::hiring::scorecard::rated_by(db, person, limit::RATED_INTERVIEWS_MAX + 1)?;
         rows(&shared_app, db, &viewer, &rated, None, latest)
     };
     let work = move |(rows, complete): (RatingRows, bool), _: &StopSignal| {
@@ -177,12 +178,12 @@ fn rows(
     let mut found = Vec::new();
     let mut remaining = latest.map_or(usize::MAX, NonZeroUsize::get);
     for interview in rated.iter().copied().take(limit::RATED_INTERVIEWS_MAX) {
-        if query::position_access::hides_interview(db, interview, viewer.id)? {
+        if query::hiring::position_access::hides_interview(db, interview, viewer.id)? {
             continue;
         }
-        let viewer = &query::position_access::acting_in(db, interview, viewer.clone())?;
-        let Some(room) = query::room::load(db, interview)? else { continue };
-        let progress = query::scorecard::standing(db, interview)?;
+        let viewer = &query::hiring::position_access::acting_in(db, interview, viewer.clone())?;
+        let Some(room) = query::interviews::room::load(db, interview)? else { continue };
+        let progress = query::hiring::scorecard::standing(db, interview)?;
         if may(viewer, AccessRequest::Cards(CardPermission::Read, &room, &progress)).is_err() {
             continue;
         }
@@ -195,7 +196,7 @@ fn rows(
             return Ok((found, false));
         }
         remaining -= 1;
-        for card in query::scorecard::all(db, interview)? {
+        for card in query::hiring::scorecard::all(db, interview)? {
             found.extend(ratings(&card));
         }
     }

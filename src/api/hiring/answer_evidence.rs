@@ -19,7 +19,7 @@ use greenroom_insight::reports::report::OF_DELIVERY;
 use greenroom_services::app::SharedApp;
 use greenroom_services::outline;
 use greenroom_store::query;
-use greenroom_store::query::interview::StoredAnswer;
+use greenroom_store::query::interviews::interview::StoredAnswer;
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -102,8 +102,8 @@ pub(crate) async fn list(
     let shared_app = app.clone();
     let read = move |db: &query::Connection| {
         let room = &access.room;
-        let answers = query::interview::answers(db, room.plan.id)?;
-        let spoken = !query::guest_request::no_delivery(db, room.plan.id)?;
+        let answers = query::interviews::interview::answers(db, room.plan.id)?;
+        let spoken = !query::hiring::guest_request::no_delivery(db, room.plan.id)?;
         let competencies: BTreeMap<QuestionId, Option<String>> =
             room.questions.iter().map(|item| (item.id, item.competency.clone())).collect();
         let items = answers
@@ -187,9 +187,9 @@ pub(crate) async fn kit(
     let shared_app = app.clone();
     let read = move |db: &query::Connection| {
         let kit = kit_of(&shared_app, db, &room)?;
-        let stored = query::appointment::of(db, room.plan.id)?;
+        let stored = query::hiring::appointment::of(db, room.plan.id)?;
         let position = match stored.as_ref().and_then(|item| item.appointment.position) {
-            Some(id) => query::position::by_id(db, id)?,
+            Some(id) => query::hiring::position::by_id(db, id)?,
             None => None,
         };
         let asked = kit.iter().flat_map(|kit| &kit.questions);

@@ -19,7 +19,7 @@ use greenroom_http::write::{WriteOutcome, WriteRequest};
 use greenroom_services::app::SharedApp;
 use greenroom_services::guest_links::LinkAudience;
 use greenroom_services::notify::templates::{InvitationData, invitation_data_for};
-use greenroom_store::query::appointment::StoredDelivery;
+use greenroom_store::query::hiring::appointment::StoredDelivery;
 use greenroom_store::query::{self, Connection};
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -174,13 +174,13 @@ pub(super) async fn view(
     let is_staff = invitation.room.part(viewer.id) != Some(MemberRole::Candidate);
     let read = move |db: &Connection| {
         let position = match appointment.position.filter(|_| is_staff) {
-            Some(id) => query::position::by_id(db, id)?,
+            Some(id) => query::hiring::position::by_id(db, id)?,
             None => None,
         };
         let warnings = slot.map(|slot| double_booking::find(db, viewer_id, slot)).transpose()?;
         Ok((
             position.map(|stored| stored.position),
-            query::appointment::letters(db, interview)?,
+            query::hiring::appointment::letters(db, interview)?,
             warnings,
         ))
     };
@@ -220,7 +220,8 @@ async fn with_phones(
     viewer: PersonId,
 ) -> Result<(InvitationData, BTreeMap<PersonId, String>), ApiError> {
     let mut invitation = of(app, interview).await?;
-    let read = move |db: &Connection| query::appointment::phone::numbers(db, interview, viewer);
+    let read =
+        move |db: &Connection| query::hiring::appointment::phone::numbers(db, interview, viewer);
     let phones = app.replica.read(read).await?;
     if phones.is_empty() {
         invitation.hide_phones();

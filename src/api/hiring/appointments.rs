@@ -138,7 +138,8 @@ pub(crate) async fn replace(
     let room = room_for(&app, interview_id(&id)?, viewer, RoomPermission::Arrange).await?;
     let interview = room.plan.id;
     let AppointmentBody { starts_at, minutes, time_zone, place, interviewers, lead } = &write.body;
-    let existing = app.replica.read(move |db| query::appointment::of(db, interview)).await?;
+    let existing =
+        app.replica.read(move |db| query::hiring::appointment::of(db, interview)).await?;
     let existing = existing.map(|stored| stored.appointment);
     let appointment = checked(AppointmentInput {
         interview,
@@ -251,13 +252,13 @@ async fn check_candidate(
     person: PersonId,
 ) -> Result<Option<FieldError>, ApiError> {
     let read = move |db: &query::Connection| {
-        let Some(application) = query::pipeline::application(db, position, person)? else {
+        let Some(application) = query::hiring::pipeline::application(db, position, person)? else {
             let detail = "is not a candidate for this position; add them first";
             return Ok(Some((detail, ErrorKey::NotACandidate)));
         };
         let status = application.status_for(viewer).map(|stored| stored.status);
         let is_final = status.is_some_and(CandidateStatus::is_decision)
-            && !query::position_access::may_decide(db, viewer, Some(position))?;
+            && !query::hiring::position_access::may_decide(db, viewer, Some(position))?;
         Ok(is_final.then_some(if status == Some(CandidateStatus::Rejected) {
             let detail = "was rejected; ask a decision maker to return them to the pipeline";
             (detail, ErrorKey::CandidateRejected)

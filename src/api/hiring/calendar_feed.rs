@@ -50,7 +50,7 @@ pub(crate) async fn show(
     caller: Caller,
 ) -> Result<Json<CalendarFeedResponse>, ApiError> {
     let person = caller.person()?.id;
-    let id = app.replica.read(move |db| query::appointment::calendar(db, person)).await?;
+    let id = app.replica.read(move |db| query::hiring::appointment::calendar(db, person)).await?;
     Ok(Json(CalendarFeedResponse {
         url: id.map(|id| url(&app, &base_url, id, caller.api_token())),
     }))
@@ -66,7 +66,7 @@ pub(crate) async fn open(
     let calendar = fresh();
     let open = async || Ok(AccountCommand::CreateCalendarFeed { calendar }.into());
     let done = write.run(&app, open).await?;
-    let id = app.replica.read(move |db| query::appointment::calendar(db, person)).await?;
+    let id = app.replica.read(move |db| query::hiring::appointment::calendar(db, person)).await?;
     let id = id.ok_or_else(|| Refusal::not_found("calendar"))?;
     Ok(done.reply(Json(NewCalendarFeedResponse { url: url(&app, &base_url, id, None) })))
 }
@@ -105,17 +105,23 @@ pub(crate) async fn read(
     let now = app.replica.now();
     let after = now.plus_ms(-PAST_MS);
     let read = move |db: &query::Connection| {
-        let Some(person) = query::appointment::calendar_of(db, id)? else { return Ok(None) };
-        let open = query::person::by_id(db, person)?.is_some_and(|person| !person.disabled);
+        let Some(person) = query::hiring::appointment::calendar_of(db, id)? else {
+            return Ok(None);
+        };
+        let open =
+            query::accounts::person::by_id(db, person)?.is_some_and(|person| !person.disabled);
 
-        let ahead = |member| query::appointment::ahead(db, member, after, query::ALL);
+        let ahead = |member| query::hiring::appointment::ahead(db, member, after, query::ALL);
         let mut upcoming = ahead(person)?;
-        upcoming.extend(query::address::record_interviews(db, person, ahead, |(stored, ..)| {
-            stored.appointment.interview
-        })?);
+        upcoming.extend(query::accounts::address::record_interviews(
+            db,
+            person,
+            ahead,
+            |(stored, ..)| stored.appointment.interview,
+        )?);
         upcoming.sort_by_key(|(stored, ..)| stored.appointment.starts_at);
 
-        let hidden = query::position_access::hidden_memberships(db, person)?;
+        let hidden = query::hiring::position_access::hidden_memberships(db, person)?;
         upcoming.retain(|(stored, ..)| !hidden.contains(&stored.appointment.interview));
         Ok(open.then_some((upcoming, query::language::of_person(db, person)?)))
     };

@@ -25,9 +25,9 @@ use greenroom_http::write::WriteRequest;
 use greenroom_services::app::SharedApp;
 use greenroom_store::Fault;
 use greenroom_store::query::Connection;
-use greenroom_store::query::candidate_access::{self, CandidateAccess, Viewer};
-use greenroom_store::query::candidate_profile::StoredCv;
-use greenroom_store::query::screening::mentions;
+use greenroom_store::query::hiring::candidate_access::{self, CandidateAccess, Viewer};
+use greenroom_store::query::hiring::candidate_profile::StoredCv;
+use greenroom_store::query::hiring::screening::mentions;
 use responses::CandidateResponse;
 use serde::Deserialize;
 

@@ -22,12 +22,14 @@ use greenroom_http::router::reply::Reply;
 use greenroom_services::app::{App, SharedApp};
 use greenroom_services::outline;
 use greenroom_store::Fault;
-use greenroom_store::query::chat_and_code::{ChatAndCode, ChatLine, FinalCode, NamedRun};
-use greenroom_store::query::conversation::{ConversationLine, ConversationNote};
-use greenroom_store::query::guest_request::StoredContest;
-use greenroom_store::query::interview::StoredAnswer;
-use greenroom_store::query::position::RoundInterview;
-use greenroom_store::query::scorecard::{StoredCard, StoredDecision};
+use greenroom_store::query::hiring::guest_request::StoredContest;
+use greenroom_store::query::hiring::position::RoundInterview;
+use greenroom_store::query::hiring::scorecard::{StoredCard, StoredDecision};
+use greenroom_store::query::interviews::chat_and_code::{
+    ChatAndCode, ChatLine, FinalCode, NamedRun,
+};
+use greenroom_store::query::interviews::conversation::{ConversationLine, ConversationNote};
+use greenroom_store::query::interviews::interview::StoredAnswer;
 use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -185,12 +187,15 @@ pub(crate) async fn show(
     let shared_app = app.clone();
     let read = move |db: &Connection| {
         let position = &stored.position;
-        let has_applied = query::position::has_applicant(db, position.id, person)?;
-        let Some(candidate) = query::person::by_id(db, person)?.filter(|_| has_applied) else {
+        let has_applied = query::hiring::position::has_applicant(db, position.id, person)?;
+        let Some(candidate) = query::accounts::person::by_id(db, person)?.filter(|_| has_applied)
+        else {
             return Ok(None);
         };
         let mut interviews: Vec<RecordInterview> = Vec::new();
-        for round_interview in query::position::round_interviews_of(db, position.id, person)? {
+        for round_interview in
+            query::hiring::position::round_interviews_of(db, position.id, person)?
+        {
             let round = position.round(round_interview.round.as_deref().unwrap_or_default());
             interviews.extend(interview(
                 &shared_app,
@@ -243,8 +248,8 @@ fn interview(
     round: Option<&String>,
 ) -> Result<Option<RecordInterview>, Fault> {
     let id = round_interview.interview;
-    let Some(room) = query::room::load(db, id)? else { return Ok(None) };
-    let progress = query::scorecard::standing(db, id)?;
+    let Some(room) = query::interviews::room::load(db, id)? else { return Ok(None) };
+    let progress = query::hiring::scorecard::standing(db, id)?;
     let open = may(viewer, AccessRequest::Cards(CardPermission::Read, &room, &progress));
     let mut view = RecordInterview {
         interview_id: id,
@@ -285,8 +290,8 @@ fn with_assessment(
     let id = room.plan.id;
     let kit = kit_of(app, db, room)?;
     let competencies = kit.as_ref().map(|kit| kit.competencies.as_slice()).unwrap_or_default();
-    let cards = query::scorecard::all(db, id)?;
-    let decisions = query::scorecard::decisions(db, id)?;
+    let cards = query::hiring::scorecard::all(db, id)?;
+    let decisions = query::hiring::scorecard::decisions(db, id)?;
     let people = cards.iter().map(|card| card.person).chain(decisions.iter().map(|item| item.by));
     let names = names(db, people)?;
     let unassessed = Card::unassessed(competencies, cards.iter().map(|card| card.counted()));
@@ -315,9 +320,11 @@ fn with_assessment(
     view.unassessed = Some(unassessed.iter().map(|item| item.id.clone()).collect());
     view.scorecards = Some(submitted.map(scorecard).collect::<Result<_, Fault>>()?);
     view.decisions = Some(decisions.into_iter().map(decision).collect());
-    view.answers = Some(query::interview::answers(db, id)?.into_iter().map(answer).collect());
-    view.contested =
-        Some(query::guest_request::contests(db, id, None)?.into_iter().map(contest).collect());
+    view.answers =
+        Some(query::interviews::interview::answers(db, id)?.into_iter().map(answer).collect());
+    view.contested = Some(
+        query::hiring::guest_request::contests(db, id, None)?.into_iter().map(contest).collect(),
+    );
     Ok(view)
 }
 
@@ -328,8 +335,9 @@ fn with_conversation(
     room: &Room,
     view: RecordInterview,
 ) -> Result<RecordInterview, Fault> {
-    let ChatAndCode { chat, code, runs } = query::chat_and_code::of(db, view.interview_id)?;
-    let conversation = query::conversation::of(db, view.interview_id)?;
+    let ChatAndCode { chat, code, runs } =
+        query::interviews::chat_and_code::of(db, view.interview_id)?;
+    let conversation = query::interviews::conversation::of(db, view.interview_id)?;
     let (notes, transcript) = (Some(conversation.notes), Some(conversation.transcript));
     let outline = outline::read(app, db, room)?;
     let spoken_answers = speech::answers(room, &outline);

@@ -233,7 +233,9 @@ async fn store_details(
 ) -> Result<(), ApiError> {
     let emails: Vec<String> = rows.iter().map(|row| row.email.clone()).collect();
     let read = move |db: &query::Connection| {
-        let id = |email: &String| Ok(query::person::by_email(db, email)?.map(|(item, _)| item.id));
+        let id = |email: &String| {
+            Ok(query::accounts::person::by_email(db, email)?.map(|(item, _)| item.id))
+        };
         emails.iter().map(id).collect::<Result<Vec<_>, Fault>>()
     };
     let import = import_details(rows, app.replica.read(read).await?)?;
@@ -266,9 +268,10 @@ async fn find_or_stage(
         let mut found = Vec::with_capacity(people.len());
         let mut names = Vec::new();
         for (name, email) in people {
-            let known = query::person::by_email(db, email.as_str())?.map(|(person, _)| person);
+            let known =
+                query::accounts::person::by_email(db, email.as_str())?.map(|(person, _)| person);
             if let Some(member) = &known
-                && query::applicant_name::follows_staff(db, member)?
+                && query::accounts::applicant_name::follows_staff(db, member)?
             {
                 let name = name[..name.floor_char_boundary(limit::NAME_BYTES_MAX)].to_owned();
                 names.push(ProfileCommand::Introduce { person: member.id, name });

@@ -28,8 +28,8 @@ use greenroom_services::app::SharedApp;
 use greenroom_services::email_content::organisation;
 use greenroom_services::notify::templates::has_address;
 use greenroom_store::Fault;
-use greenroom_store::query::appointment::decision_email;
-use greenroom_store::query::mail::rejections;
+use greenroom_store::query::hiring::appointment::decision_email;
+use greenroom_store::query::hiring::rejection_emails;
 use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -206,7 +206,7 @@ async fn filled(
 ) -> Result<Vec<DecisionEmail>, ApiError> {
     for (n, email) in emails.iter_mut().enumerate() {
         let id = email.person;
-        let person = app.replica.read(move |db| query::person::by_id(db, id)).await?;
+        let person = app.replica.read(move |db| query::accounts::person::by_id(db, id)).await?;
         values.name = person.map(|person| person.display_name).unwrap_or_default();
 
         for (part, text) in [("subject", &mut email.subject), ("text", &mut email.text)] {
@@ -286,9 +286,10 @@ fn recipient(
     position: PositionId,
     id: PersonId,
 ) -> Result<Option<DecisionRecipient>, Fault> {
-    let interviews = query::position::round_interviews_of(db, position, id)?;
-    let is_candidate = !interviews.is_empty() || query::position::has_applicant(db, position, id)?;
-    let Some(person) = query::person::by_id(db, id)?.filter(|_| is_candidate) else {
+    let interviews = query::hiring::position::round_interviews_of(db, position, id)?;
+    let is_candidate =
+        !interviews.is_empty() || query::hiring::position::has_applicant(db, position, id)?;
+    let Some(person) = query::accounts::person::by_id(db, id)?.filter(|_| is_candidate) else {
         return Ok(None);
     };
 
@@ -296,17 +297,17 @@ fn recipient(
     let mut is_rejected = false;
     let mut told = false;
     for item in interviews.iter().filter(|item| item.decision.is_some()) {
-        let Some(room) = query::room::load(db, item.interview)? else { continue };
-        let progress = query::scorecard::standing(db, item.interview)?;
+        let Some(room) = query::interviews::room::load(db, item.interview)? else { continue };
+        let progress = query::hiring::scorecard::standing(db, item.interview)?;
         let visible = decided(db, viewer, &room, &progress)?;
         let last = visible.last().map(|last| (last.at, last.outcome));
         latest = latest.into_iter().chain(last).max_by_key(|(at, _)| *at);
     }
-    if let Some(application) = query::pipeline::application(db, position, id)? {
+    if let Some(application) = query::hiring::pipeline::application(db, position, id)? {
         let placement =
-            application.placement_for(viewer.id, &query::position::rounds(db, position)?);
+            application.placement_for(viewer.id, &query::hiring::position::rounds(db, position)?);
         is_rejected = application.rejection(viewer.id, &placement).is_some();
-        told = query::screening::known(db)?
+        told = query::hiring::screening::known(db)?
             && is_rejected
             && !application.is_not_told(viewer.id, &placement);
         let status = application.status_for(viewer.id);
@@ -314,19 +315,20 @@ fn recipient(
         latest = rejection.map(|stored| (stored.at, HiringDecision::Decline)).or(latest);
     }
     // An email would reveal the decision to a viewer who has yet to rate.
-    let blind_since = query::application_history::blind_since(db, (position, id), viewer.id)?;
+    let blind_since =
+        query::hiring::application_history::blind_since(db, (position, id), viewer.id)?;
     let mut emails = decision_email::to_candidate(db, position, id)?;
     emails.retain(|item| {
         item.by == Some(viewer.id) || blind_since.is_none_or(|since| item.at < since)
     });
     let mut sent = Vec::new();
     for email in emails {
-        let intent = rejections::intent(db, email.id)?;
+        let intent = rejection_emails::intent(db, email.id)?;
         if intent.is_some_and(|intent| intent.is_cancelled) {
             continue;
         }
         let send_at = intent.and_then(|intent| intent.send_at);
-        let delivery = query::appointment::delivery_by_id(db, email.id)?;
+        let delivery = query::hiring::appointment::delivery_by_id(db, email.id)?;
         let (mail, why) = status_of(true, delivery.as_ref());
         let (at, subject, text) = (email.at, email.subject, email.text);
         sent.push(SentDecisionEmail { at, subject, text, mail, send_at, why });

@@ -18,7 +18,7 @@ use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::Reply;
 use greenroom_http::write::WriteRequest;
 use greenroom_services::app::SharedApp;
-use greenroom_store::query::scorecard::{StoredCard, StoredDecision};
+use greenroom_store::query::hiring::scorecard::{StoredCard, StoredDecision};
 use greenroom_store::{Fault, query};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -128,7 +128,7 @@ pub(super) fn decided(
     progress: &CardProgress,
 ) -> Result<Vec<StoredDecision>, Fault> {
     let open = are_decisions_open(viewer, room, progress);
-    let mut decisions = query::scorecard::decisions(db, room.plan.id)?;
+    let mut decisions = query::hiring::scorecard::decisions(db, room.plan.id)?;
     decisions.retain(|decision| open || decision.by == viewer.id);
     Ok(decisions)
 }
@@ -154,11 +154,11 @@ fn without_reason(
     access: &CardAccess,
 ) -> Result<Vec<HiringDecision>, Fault> {
     let interview = access.room.plan.id;
-    let own = query::scorecard::of(db, interview, access.viewer.id)?;
+    let own = query::hiring::scorecard::of(db, interview, access.viewer.id)?;
     let Some(own) = own.filter(|own| own.state == CardState::Submitted) else {
         return Ok(Vec::new());
     };
-    if !rates_alone(access) || !query::scorecard::decisions(db, interview)?.is_empty() {
+    if !rates_alone(access) || !query::hiring::scorecard::decisions(db, interview)?.is_empty() {
         return Ok(Vec::new());
     }
 
@@ -177,12 +177,13 @@ async fn view(app: &SharedApp, access: CardAccess) -> Result<Json<DecisionListRe
     let read = move |db: &query::Connection| {
         let decisions = decided(db, &access.viewer, &access.room, &access.progress)?;
         let names = names(db, decisions.iter().map(|decision| decision.by))?;
-        let cards = query::scorecard::all(db, interview)?;
+        let cards = query::hiring::scorecard::all(db, interview)?;
         let counted = cards.iter().map(StoredCard::counted);
         let gap =
             Card::gap(access.competencies(), counted, access.may(CardPermission::Read).is_ok());
-        let position = query::position_access::position_of(db, interview)?;
-        let is_decider = query::position_access::may_decide(db, access.viewer.id, position)?;
+        let position = query::hiring::position_access::position_of(db, interview)?;
+        let is_decider =
+            query::hiring::position_access::may_decide(db, access.viewer.id, position)?;
         let why = match access.may(CardPermission::Decide) {
             Err(refusal) => refusal.detail,
             Ok(()) if !is_decider => not_a_decider().detail,

@@ -15,8 +15,9 @@ use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_services::app::SharedApp;
 use greenroom_store::Fault;
-use greenroom_store::query::appointment::double_booking::{self, Booking};
-use greenroom_store::query::{self, Connection, position_access};
+use greenroom_store::query::hiring::appointment::double_booking::{self, Booking};
+use greenroom_store::query::hiring::position_access;
+use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -128,8 +129,11 @@ pub(super) fn find(
 
 /// Whether a booking's place is only its round's address. A building holds many interviews at once.
 fn is_round_address(db: &Connection, booking: &Booking) -> Result<bool, Fault> {
-    let Some(stored) = query::appointment::of(db, booking.interview)? else { return Ok(false) };
-    Ok(query::appointment::format::planned(db, &stored.appointment)?.address == booking.place)
+    let Some(stored) = query::hiring::appointment::of(db, booking.interview)? else {
+        return Ok(false);
+    };
+    Ok(query::hiring::appointment::format::planned(db, &stored.appointment)?.address
+        == booking.place)
 }
 
 /// Whether a booking would reveal a hidden interview, or that a colleague is a candidate.
@@ -138,7 +142,7 @@ fn is_hidden_from(db: &Connection, viewer: PersonId, booking: &Booking) -> Resul
     if position_access::hides_interview(db, interview, viewer)? {
         return Ok(true);
     }
-    let part = |person| query::person::visit(db, person, interview);
+    let part = |person| query::accounts::person::visit(db, person, interview);
     Ok(matches!(part(booking.person)?, Some((MemberRole::Candidate, _)))
         && part(viewer)?.is_none()
         && !position_access::manages(db, viewer, position_access::position_of(db, interview)?)?)

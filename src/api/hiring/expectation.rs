@@ -8,7 +8,7 @@ use greenroom_http::error::ApiError;
 use greenroom_http::write::WriteRequest;
 use greenroom_services::app::SharedApp;
 use greenroom_store::query;
-use greenroom_store::query::screening::expectation;
+use greenroom_store::query::hiring::screening::expectation;
 
 /// Validates a body's `expected` against its sorted `people`.
 pub(super) fn of_candidates(

@@ -15,7 +15,7 @@ use greenroom_domain::time::Time;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_services::app::SharedApp;
-use greenroom_store::query::funnel::{
+use greenroom_store::query::hiring::funnel::{
     APPLIED, FunnelRow, HIRED, INTERVIEWED, OFFER, PositionFunnel, StepTotal, round_step,
 };
 use greenroom_store::query::{self, Connection};
@@ -127,12 +127,13 @@ pub(crate) async fn show(
     let read = move |db: &Connection| {
         let mut position = None;
         if let Some(id) = selected {
-            position = query::position::by_id(db, id)?.map(|stored| stored.position);
-            if position.is_none() || !query::position_access::manages(db, viewer, selected)? {
+            position = query::hiring::position::by_id(db, id)?.map(|stored| stored.position);
+            if position.is_none() || !query::hiring::position_access::manages(db, viewer, selected)?
+            {
                 return Ok(Err(Refusal::not_found("position")));
             }
         }
-        Ok(Ok(response(&query::funnel::positions(db, viewer, &since)?, position)))
+        Ok(Ok(response(&query::hiring::funnel::positions(db, viewer, &since)?, position)))
     };
     Ok(Json(app.replica.read(read).await??))
 }

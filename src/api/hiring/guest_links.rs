@@ -43,7 +43,7 @@ pub(crate) async fn reissue(
     let deliveries = notification_log::email_deliveries(&app, interview, "appointment", scheduled);
     let step = InterviewCommand::ReissueLink { interview, person, deliveries };
     let done = write.run(&app, async || Ok(step.into())).await?;
-    let member = app.replica.read(move |db| query::person::by_id(db, person)).await?;
+    let member = app.replica.read(move |db| query::accounts::person::by_id(db, person)).await?;
     let member = (&member.ok_or_else(not_found)?, part);
     let link = link(&app, &write, (interview, done.is_replayed()), member).await?;
     let url = link.map(|link| format!("{}/{link}", base_url.0));

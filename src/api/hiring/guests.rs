@@ -26,9 +26,9 @@ use greenroom_http::router::reply::{Created, Reply};
 use greenroom_http::write::{WriteOutcome, WriteRequest};
 use greenroom_services::app::SharedApp;
 use greenroom_store::Fault;
-use greenroom_store::query::guest_request::StoredContest;
-use greenroom_store::query::position::StoredPosition;
-use greenroom_store::query::tasks::adjustments::planned_minutes;
+use greenroom_store::query::hiring::guest_request::StoredContest;
+use greenroom_store::query::hiring::position::StoredPosition;
+use greenroom_store::query::hiring::tasks::adjustments::planned_minutes;
 use greenroom_store::query::{self, Connection};
 use responses::{
     CandidateGuideResponse, ContestResponse, DemographicsField, DemographicsFormResponse,
@@ -81,11 +81,12 @@ async fn view(
     viewer: PersonId,
 ) -> Result<Json<CandidateGuideResponse>, ApiError> {
     let read = move |db: &Connection| {
-        let Some(room) = query::room::load(db, interview)? else { return Ok(None) };
-        let identity = query::cluster::identity(db)?;
-        let appointment = query::appointment::of(db, interview)?.map(|item| item.appointment);
+        let Some(room) = query::interviews::room::load(db, interview)? else { return Ok(None) };
+        let identity = query::operations::cluster::identity(db)?;
+        let appointment =
+            query::hiring::appointment::of(db, interview)?.map(|item| item.appointment);
         let position = match appointment.as_ref().and_then(|item| item.position) {
-            Some(id) => query::position::by_id(db, id)?,
+            Some(id) => query::hiring::position::by_id(db, id)?,
             None => None,
         };
         // Interviewers can see their candidate's adjustments.
@@ -98,7 +99,7 @@ async fn view(
             _ => candidate.map(|(id, _)| *id),
         };
         let adjustments = match subject {
-            Some(person) => query::guest_request::adjustments(db, interview, person)?,
+            Some(person) => query::hiring::guest_request::adjustments(db, interview, person)?,
             None => Adjustments::default(),
         };
         let names = names(db, room.members.keys().copied())?;
@@ -112,10 +113,10 @@ async fn view(
             })
             .collect();
         let kept_until = kept_until(db, position.as_ref(), subject.unwrap_or(viewer), interview)?;
-        let format = query::appointment::format::of(db, interview)?;
+        let format = query::hiring::appointment::format::of(db, interview)?;
         let caller = names.get(&room.plan.owner).filter(|_| format == InterviewFormat::Phone);
         let asks_demographics = position.is_some_and(|item| item.position.asks_demographics)
-            && !query::position_access::is_unassigned(db, interview, viewer)?;
+            && !query::hiring::position_access::is_unassigned(db, interview, viewer)?;
         let scheduled = appointment.as_ref();
         Ok(Some(CandidateGuideResponse {
             interview_id: interview,
@@ -128,8 +129,8 @@ async fn view(
             time_zone: scheduled.map(|item| item.time_zone.clone()),
             place: scheduled.and_then(|item| item.place.clone()),
             format,
-            phone: query::appointment::phone::number(db, interview, viewer)?,
-            phone_country: query::appointment::phone::country_in(db, interview)?,
+            phone: query::hiring::appointment::phone::number(db, interview, viewer)?,
+            phone_country: query::hiring::appointment::phone::country_in(db, interview)?,
             caller: caller.cloned(),
             people,
             adjustments,
@@ -147,10 +148,12 @@ fn kept_until(
     candidate: PersonId,
     interview: InterviewId,
 ) -> Result<Option<Time>, Fault> {
-    let by_rule = query::privacy::interview_date(db, interview)?;
+    let by_rule = query::operations::privacy::interview_date(db, interview)?;
 
     let with_application = match position {
-        Some(stored) => query::application_retention::date(db, stored.position.id, candidate)?,
+        Some(stored) => {
+            query::hiring::application_retention::date(db, stored.position.id, candidate)?
+        }
         None => None,
     };
     Ok(by_rule.into_iter().chain(with_application).min())
@@ -185,7 +188,8 @@ pub(crate) async fn own_transcript(
     let read = move |db: &Connection| {
         let questions: BTreeMap<_, _> =
             room.questions.iter().map(|item| (item.id, item.text.clone())).collect();
-        let mut lines = query::event::words_after(db, interview, person, after, page_size + 1)?;
+        let mut lines =
+            query::interviews::event::words_after(db, interview, person, after, page_size + 1)?;
         let next = (lines.len() > page_size).then(|| lines[page_size - 1].seq.to_string());
         lines.truncate(page_size);
 
@@ -196,11 +200,11 @@ pub(crate) async fn own_transcript(
                 at: line.at,
                 question: line.question_id.and_then(|id| questions.get(&id)).cloned(),
                 text: line.text,
-                speaker_uncertain: query::event::is_uncertain(db, interview, line.seq)?,
+                speaker_uncertain: query::interviews::event::is_uncertain(db, interview, line.seq)?,
             });
         }
 
-        let contests = query::guest_request::contests(db, interview, Some(person))?;
+        let contests = query::hiring::guest_request::contests(db, interview, Some(person))?;
         let contests = contests.iter().map(contest_view).collect();
         Ok(OwnTranscriptResponse { items, next, contests })
     };
@@ -219,7 +223,7 @@ pub(crate) async fn contest(
     let room = room_for(&app, interview_id(&id)?, person, RoomPermission::SpeakForSelf).await?;
     let (interview, seq) = (room.plan.id, *seq);
     let read = move |db: &Connection| {
-        query::event::words_after(db, interview, person, seq.saturating_sub(1), 1)
+        query::interviews::event::words_after(db, interview, person, seq.saturating_sub(1), 1)
     };
     let own = app.replica.read(read).await?;
     if !own.iter().any(|item| item.seq == seq && item.text.contains(&passage)) {
@@ -230,7 +234,8 @@ pub(crate) async fn contest(
     let step =
         CandidateCommand::Contest { contest, seq, passage: passage.clone(), text: text.clone() };
     let (_, done) = run_candidate_command(&app, &id, &write, step).await?;
-    let read = move |db: &Connection| query::guest_request::contests(db, interview, Some(person));
+    let read =
+        move |db: &Connection| query::hiring::guest_request::contests(db, interview, Some(person));
     let all = app.replica.read(read).await?;
     // Match by content, so that a replayed request finds the original dispute.
     let same =
@@ -247,7 +252,7 @@ pub(crate) async fn contests(
 ) -> Result<Json<Page<ContestResponse>>, ApiError> {
     let interview = interview_id(&id)?;
     card_access(&app, interview, caller.person()?, CardPermission::SeeStates).await?;
-    let read = move |db: &Connection| query::guest_request::contests(db, interview, None);
+    let read = move |db: &Connection| query::hiring::guest_request::contests(db, interview, None);
     let items = app.replica.read(read).await?.iter().map(contest_view).collect();
     Ok(Json(Page::whole(items)))
 }
@@ -316,17 +321,18 @@ async fn form(
 ) -> Result<Json<DemographicsFormResponse>, ApiError> {
     let (person, guest_session) = (caller.person()?.id, survey_reader(caller));
     let read = move |db: &Connection| {
-        let appointment = query::appointment::of(db, interview)?;
+        let appointment = query::hiring::appointment::of(db, interview)?;
         let position = match appointment.and_then(|item| item.appointment.position) {
-            Some(id) => query::position::by_id(db, id)?,
+            Some(id) => query::hiring::position::by_id(db, id)?,
             None => None,
         };
         // Whoever added an unassigned candidate has their link, and could overwrite the answers.
         let asked = position.is_some_and(|item| item.position.asks_demographics)
-            && !query::position_access::is_unassigned(db, interview, person)?;
-        let hidden = asked && query::guest_session::hides_demographics(db, person, guest_session)?;
+            && !query::hiring::position_access::is_unassigned(db, interview, person)?;
+        let hidden = asked
+            && query::interviews::guest_session::hides_demographics(db, person, guest_session)?;
         let answers = if asked && !hidden {
-            query::guest_request::demographics(db, person)?
+            query::hiring::guest_request::demographics(db, person)?
         } else {
             Demographics::default()
         };

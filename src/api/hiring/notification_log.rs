@@ -13,7 +13,7 @@ use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_http::extract::pagination::Paging;
 use greenroom_services::app::{App, SharedApp};
-use greenroom_store::query::appointment::StoredDelivery;
+use greenroom_store::query::hiring::appointment::StoredDelivery;
 use greenroom_store::{Fault, query};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -132,14 +132,16 @@ pub(crate) async fn log(
         // Rows that are left out must not shorten a page. The table's size is bounded.
         let (mut log, mut before) = (Vec::new(), before);
         while log.len() <= page_size {
-            let rows = query::appointment::log_before(db, before, limit::PAGE_ITEMS_MAX + 1)?;
+            let rows =
+                query::hiring::appointment::log_before(db, before, limit::PAGE_ITEMS_MAX + 1)?;
             let Some(last) = rows.last() else { break };
             before = Some(last.id);
             for delivery in rows {
                 if unsent && !can_retry(db, &delivery)? {
                     continue;
                 }
-                let hides = |viewer| query::log_access::hides_delivery(db, &delivery, viewer);
+                let hides =
+                    |viewer| query::operations::log_access::hides_delivery(db, &delivery, viewer);
                 if viewer.map(hides).transpose()? != Some(true) {
                     log.push(delivery);
                 }
@@ -165,7 +167,7 @@ fn describe(
         (None, None) => DeliveryStatus::Sent,
         (None, Some(_)) => DeliveryStatus::Failed,
     };
-    let (interview_title, person_name) = query::outbox::labels(db, delivery.id)?;
+    let (interview_title, person_name) = query::operations::outbox::labels(db, delivery.id)?;
     let fix = match (&delivery.hook, &delivery.error) {
         (Some(_), Some(error)) => Some(webhook_advice(error)),
         (None, Some(error)) if state == DeliveryStatus::Waiting => {
@@ -194,5 +196,6 @@ fn describe(
 /// Whether sending failed, as opposed to an email that was dropped because it was no longer needed.
 fn can_retry(db: &query::Connection, delivery: &StoredDelivery) -> Result<bool, Fault> {
     Ok(delivery.error.is_some()
-        && query::mail::by_id(db, delivery.id)?.is_none_or(|one| one.state != EmailState::Skipped))
+        && query::operations::mail::by_id(db, delivery.id)?
+            .is_none_or(|one| one.state != EmailState::Skipped))
 }

@@ -88,11 +88,12 @@ pub(crate) async fn unfit(
     let people = people.clone();
     let read = move |db: &Connection| {
         for id in people {
-            if !query::person::by_id(db, id)?.as_ref().is_some_and(Person::can_interview) {
+            if !query::accounts::person::by_id(db, id)?.as_ref().is_some_and(Person::can_interview)
+            {
                 let error = wrong("interviewers", format!("{id} is not an interviewer"));
                 return Ok(Some(error.with_key(ErrorKey::NotAnInterviewer)));
             }
-            if query::position_access::role(db, id, position)? == PositionRole::Applicant {
+            if query::hiring::position_access::role(db, id, position)? == PositionRole::Applicant {
                 let detail =
                     format!("{id} is a candidate for this position; choose another interviewer");
                 let error = wrong("interviewers", detail);
@@ -111,6 +112,7 @@ pub(crate) async fn of_round(
     round: &Round,
 ) -> Result<Vec<PersonId>, ApiError> {
     let people = round.interviewers.clone();
-    let read = move |db: &Connection| query::staffing::links::remaining(db, position, &people);
+    let read =
+        move |db: &Connection| query::hiring::staffing::links::remaining(db, position, &people);
     Ok(app.replica.read(read).await?)
 }

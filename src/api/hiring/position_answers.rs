@@ -18,7 +18,7 @@ use greenroom_http::extract::pagination::{Page, Paging, page};
 use greenroom_services::app::{App, SharedApp};
 use greenroom_services::outline;
 use greenroom_store::Fault;
-use greenroom_store::query::position_questions::{self, QuestionUse, SharedQuestion};
+use greenroom_store::query::hiring::position_questions::{self, QuestionUse, SharedQuestion};
 use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -152,8 +152,8 @@ fn answer(
     used: QuestionUse,
     question: &str,
 ) -> Result<Option<CandidateAnswer>, Fault> {
-    let Some(room) = query::room::load(db, used.interview)? else { return Ok(None) };
-    let progress = query::scorecard::standing(db, used.interview)?;
+    let Some(room) = query::interviews::room::load(db, used.interview)? else { return Ok(None) };
+    let progress = query::hiring::scorecard::standing(db, used.interview)?;
     let open = may(viewer, AccessRequest::Cards(CardPermission::Read, &room, &progress));
     let mut view = CandidateAnswer {
         person_id: used.person,

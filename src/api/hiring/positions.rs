@@ -33,7 +33,7 @@ use greenroom_http::router::reply::{Created, Reply, tagged};
 use greenroom_http::write::{EmptyBody, WriteRequest};
 use greenroom_services::app::SharedApp;
 use greenroom_services::jobs::pipeline_backlog;
-use greenroom_store::query::position::StoredPosition;
+use greenroom_store::query::hiring::position::StoredPosition;
 use greenroom_store::query::{self, Connection};
 pub(crate) use plan::PositionBody;
 use responses::{InterviewerResponse, PositionResponse, PositionState, PositionSummary};
@@ -63,8 +63,9 @@ pub(crate) async fn list(
     let is_open = params.state.map(|state| state == PositionState::Open);
     let read = move |db: &Connection| {
         // Nothing of a hidden position shows, not even its id as a cursor.
-        let hidden = query::position_access::hidden_positions(db, viewer)?;
-        let mut found = query::position::list_in_state(db, is_open, before, limit + hidden.len())?;
+        let hidden = query::hiring::position_access::hidden_positions(db, viewer)?;
+        let mut found =
+            query::hiring::position::list_in_state(db, is_open, before, limit + hidden.len())?;
         found.retain(|stored| !hidden.contains(&stored.position.id));
         found.truncate(limit);
         let next = found.last().filter(|_| found.len() == limit).map(|stored| stored.position.id);
@@ -166,7 +167,7 @@ pub(crate) async fn adopt_kit(
 pub(crate) async fn interviewers(
     State(app): State<SharedApp>,
 ) -> Result<Json<Page<InterviewerResponse>>, ApiError> {
-    let read = |db: &Connection| query::person::staff(db);
+    let read = |db: &Connection| query::accounts::person::staff(db);
     let people = app.replica.read(read).await?;
     let to_response = |person: Person| InterviewerResponse {
         id: person.id,
@@ -193,8 +194,8 @@ pub(crate) async fn existing(
 ) -> Result<StoredPosition, ApiError> {
     let viewer = viewer.id;
     let read = move |db: &Connection| {
-        if query::position_access::manages(db, viewer, Some(id))? {
-            query::position::by_id(db, id)
+        if query::hiring::position_access::manages(db, viewer, Some(id))? {
+            query::hiring::position::by_id(db, id)
         } else {
             Ok(None)
         }
@@ -217,7 +218,7 @@ async fn whole(
     let (viewer, with_people) = (viewer.id, params.people.as_deref() != Some("false"));
     let read = move |db: &Connection| {
         // Read again, so that the entity tag belongs to the content that is returned.
-        let stored = query::position::by_id(db, id)?.unwrap_or(stored);
+        let stored = query::hiring::position::by_id(db, id)?.unwrap_or(stored);
         view::whole(db, &stored, updates, viewer, with_people)
     };
     Ok(Json(app.replica.read(read).await?))

@@ -14,7 +14,7 @@ use greenroom_http::router::reply::Reply;
 use greenroom_http::write::{EmptyBody, WriteRequest};
 use greenroom_services::app::SharedApp;
 use greenroom_store::Fault;
-use greenroom_store::query::quote::QuotableLine;
+use greenroom_store::query::hiring::quote::QuotableLine;
 use greenroom_store::query::{self, Connection};
 use serde::Deserialize;
 use utoipa::ToSchema;
@@ -141,17 +141,21 @@ fn selected(
     interview: InterviewId,
     ranges: &[QuoteRange],
 ) -> Result<Option<Vec<SelectedLine>>, Fault> {
-    let corrections = query::quote::corrections(db, interview)?;
+    let corrections = query::hiring::quote::corrections(db, interview)?;
     let mut lines: Vec<SelectedLine> = Vec::new();
     for &range in ranges {
         let version = corrections.get(&range.seq).copied().unwrap_or(range.seq);
-        let original = query::quote::line(db, interview, range.seq)?.filter(|it| !it.is_correction);
-        let Some((original, current)) = original.zip(query::quote::line(db, interview, version)?)
+        let original =
+            query::hiring::quote::line(db, interview, range.seq)?.filter(|it| !it.is_correction);
+        let Some((original, current)) =
+            original.zip(query::hiring::quote::line(db, interview, version)?)
         else {
             return Ok(None);
         };
         let is_next = match lines.last() {
-            Some(previous) => query::quote::follows(db, interview, previous.range.seq, range.seq)?,
+            Some(previous) => {
+                query::hiring::quote::follows(db, interview, previous.range.seq, range.seq)?
+            }
             None => false,
         };
         let line = QuotableLine { text: current.text, ..original };

@@ -62,8 +62,10 @@ pub(super) async fn cancel_upcoming<T>(
 ) -> Result<(), ApiError> {
     let now = app.replica.now();
     let read = move |db: &query::Connection| {
-        if query::position::by_id(db, position)?.is_some_and(|item| item.closed_at.is_none()) {
-            query::appointment::upcoming(db, position, now)
+        if query::hiring::position::by_id(db, position)?
+            .is_some_and(|item| item.closed_at.is_none())
+        {
+            query::hiring::appointment::upcoming(db, position, now)
         } else {
             Ok(Vec::new())
         }
@@ -117,7 +119,7 @@ pub(super) async fn resume<T>(
     interview: InterviewId,
     completion: Vec<Command>,
 ) -> Result<(), ApiError> {
-    if app.replica.read(move |db| query::appointment::of(db, interview)).await?.is_some() {
+    if app.replica.read(move |db| query::hiring::appointment::of(db, interview)).await?.is_some() {
         return Ok(());
     }
     for command in completion {

@@ -22,7 +22,7 @@ use greenroom_http::router::reply::Reply;
 use greenroom_http::write::{EmptyBody, WriteOutcome, WriteRequest};
 use greenroom_services::app::SharedApp;
 use greenroom_store::query;
-use greenroom_store::query::scorecard::StoredCard;
+use greenroom_store::query::hiring::scorecard::StoredCard;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -139,7 +139,10 @@ pub(crate) async fn submit(
         // The store checks this too, but only against a pinned kit, which older interviews lack.
         let by = person.id;
         let read = move |db: &query::Connection| {
-            Ok((query::scorecard::of(db, interview, by)?, query::quote::of(db, interview, by)?))
+            Ok((
+                query::hiring::scorecard::of(db, interview, by)?,
+                query::hiring::quote::of(db, interview, by)?,
+            ))
         };
         let (own, quotes) = app.replica.read(read).await?;
         let card = own.filter(|own| own.state == CardState::Draft).map(|own| own.card);
@@ -224,7 +227,7 @@ pub(crate) async fn open_early(
 async fn all(app: &SharedApp, access: CardAccess) -> Result<Json<ScorecardListResponse>, ApiError> {
     let interview = access.room.plan.id;
     let read = move |db: &query::Connection| {
-        let cards = query::scorecard::all(db, interview)?;
+        let cards = query::hiring::scorecard::all(db, interview)?;
         let parts = access.room.members.iter();
         let rating = parts.filter(|(_, part)| **part == MemberRole::Interviewer).map(|(id, _)| *id);
         // Include people who rated and are no longer members.
@@ -287,8 +290,8 @@ pub(super) async fn own_view(
     person: PersonId,
 ) -> Result<Json<OwnScorecardResponse>, ApiError> {
     let read = move |db: &query::Connection| {
-        let stored = query::scorecard::of(db, interview, person)?;
-        let room = query::room::load(db, interview)?;
+        let stored = query::hiring::scorecard::of(db, interview, person)?;
+        let room = query::interviews::room::load(db, interview)?;
         let quotes = room.map(|room| quotes::of(db, &room, person)).transpose()?;
         Ok(scorecards::own_card(stored.as_ref(), quotes.unwrap_or_default()))
     };

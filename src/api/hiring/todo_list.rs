@@ -17,8 +17,9 @@ use greenroom_http::error::ApiError;
 use greenroom_http::extract::pagination::{Page, Paging};
 use greenroom_services::app::SharedApp;
 use greenroom_store::Fault;
-use greenroom_store::query::hiring_todos::PendingInterview;
-use greenroom_store::query::{self, Connection, position_access};
+use greenroom_store::query::hiring::hiring_todos::PendingInterview;
+use greenroom_store::query::hiring::position_access;
+use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -105,28 +106,30 @@ fn tasks(
             is_next && !position_access::hides_interview(db, cursor.interview, viewer.id)?,
         )
     };
-    let is_obsolete = |interview| query::hiring_todos::is_moot_for(db, interview, Some(viewer.id));
-    let upcoming = query::appointment::ahead(db, viewer.id, now.plus_ms(-HOUR_MS), query::ALL)?;
+    let is_obsolete =
+        |interview| query::hiring::hiring_todos::is_moot_for(db, interview, Some(viewer.id));
+    let upcoming =
+        query::hiring::appointment::ahead(db, viewer.id, now.plus_ms(-HOUR_MS), query::ALL)?;
     for (pending, state, part) in upcoming {
         let (id, at) = (pending.appointment.interview, pending.appointment.starts_at);
         let cursor = TaskCursor { group: 0, at, interview: id };
         let has_passed = pending.appointment.ends_at() <= now
-            && query::appointment::format::of(db, id)? != InterviewFormat::Video;
+            && query::hiring::appointment::format::of(db, id)? != InterviewFormat::Video;
         let soon = at < now.plus_ms(AHEAD_MS) && !state.is_over() && !has_passed;
         if soon
             && part != MemberRole::Candidate
             && is_wanted(cursor, items.len())?
             && !is_obsolete(id)?
         {
-            let title = query::interview::named(db, id)?;
+            let title = query::interviews::interview::named(db, id)?;
             items.push((cursor, task(TaskKind::Interview, (id, &title), at, now, &[])));
         }
     }
     if !viewer.can_interview() {
         return Ok(items);
     }
-    let mut pending = query::hiring_todos::pending(db, viewer.id)?;
-    pending.extend(query::hiring_todos::unstarted(db, viewer.id, now)?);
+    let mut pending = query::hiring::hiring_todos::pending(db, viewer.id)?;
+    pending.extend(query::hiring::hiring_todos::unstarted(db, viewer.id, now)?);
     pending.sort_by_key(|pending| (!pending.rates, pending.at, pending.interview));
     for pending in pending {
         let group = if pending.rates { 1 } else { 2 };
@@ -135,11 +138,11 @@ fn tasks(
             items.extend(of(db, viewer, &pending, now)?.map(|task| (cursor, task)));
         }
     }
-    for pending in query::staffing::vacancies::understaffed(db, viewer.id, now)? {
+    for pending in query::hiring::staffing::vacancies::understaffed(db, viewer.id, now)? {
         let (id, at) = (pending.interview, pending.at);
         let cursor = TaskCursor { group: 3, at, interview: id };
         if is_wanted(cursor, items.len())? {
-            let title = query::interview::named(db, id)?;
+            let title = query::interviews::interview::named(db, id)?;
             let kind = TaskKind::ReplaceInterviewer;
             items.push((cursor, task(kind, (id, &title), at, now, &pending.names)));
         }
@@ -155,10 +158,10 @@ pub(crate) fn of(
     pending: &PendingInterview,
     now: Time,
 ) -> Result<Option<TaskResponse>, Fault> {
-    let Some(room) = query::room::load(db, pending.interview)? else { return Ok(None) };
-    let progress = query::scorecard::standing(db, pending.interview)?;
+    let Some(room) = query::interviews::room::load(db, pending.interview)? else { return Ok(None) };
+    let progress = query::hiring::scorecard::standing(db, pending.interview)?;
     let missing = progress.missing(&room);
-    let title = query::interview::named(db, pending.interview)?;
+    let title = query::interviews::interview::named(db, pending.interview)?;
     let task = |kind: TaskKind, people: &[String]| {
         Some(task(kind, (pending.interview, &title), pending.at, now, people))
     };
@@ -173,7 +176,7 @@ pub(crate) fn of(
         return Ok(None);
     }
     let decided = decided(db, viewer, &room, &progress)?.last().map(|last| last.at);
-    let contests = query::guest_request::contests(db, pending.interview, None)?;
+    let contests = query::hiring::guest_request::contests(db, pending.interview, None)?;
     let open = may(viewer, AccessRequest::Cards(CardPermission::Read, &room, &progress)).is_ok();
     // A dispute matters if it came after the last decision.
     let contested = contests.last().is_some_and(|last| Some(last.at) > decided);
@@ -188,7 +191,7 @@ pub(crate) fn of(
     for person in
         missing.iter().filter(|person| room.part(**person) == Some(MemberRole::Interviewer))
     {
-        let account = query::person::by_id(db, *person)?;
+        let account = query::accounts::person::by_id(db, *person)?;
         awaited.extend(account.filter(|account| !account.disabled).map(|account| account.id));
     }
     if !awaited.is_empty() {
@@ -200,7 +203,7 @@ pub(crate) fn of(
     if !open && missing.is_empty() && position.is_none() {
         return Ok(None);
     }
-    let is_due = decided.is_none() && !query::pipeline::is_left_behind(db, room.plan.id)?;
+    let is_due = decided.is_none() && !query::hiring::pipeline::is_left_behind(db, room.plan.id)?;
     let decides = is_due && position_access::may_decide(db, viewer.id, position)?;
     Ok(decides.then(|| task(TaskKind::Decision, &[])).flatten())
 }

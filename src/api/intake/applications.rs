@@ -32,7 +32,7 @@ use greenroom_http::router::reply::{Created, Reply};
 use greenroom_http::write::{ApplicationForm, SpooledFile, WriteRequest};
 use greenroom_services::app::SharedApp;
 use greenroom_services::notify::sealed_queue::Sending;
-use greenroom_store::query::intake::{ApplicantState, used_links};
+use greenroom_store::query::hiring::intake::{ApplicantState, used_links};
 use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -301,7 +301,8 @@ async fn has_applied(app: &SharedApp, link: ApplicationLink) -> Result<bool, Api
         if used_links::is_spent(db, link.position, &link.email, link.issued_at)? {
             return Ok(None);
         }
-        query::intake::applicant_state(db, link.position, &link.email, link.issued_at).map(Some)
+        query::hiring::intake::applicant_state(db, link.position, &link.email, link.issued_at)
+            .map(Some)
     };
     Ok(app.replica.read(read).await?.ok_or_else(used_link)? == ApplicantState::Applied)
 }

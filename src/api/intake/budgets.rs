@@ -17,7 +17,7 @@ use greenroom_http::write::SpooledFile;
 use greenroom_services::app::{App, SharedApp};
 use greenroom_services::notify::sealed_queue::Sending;
 use greenroom_store::query;
-use greenroom_store::query::intake::Opening;
+use greenroom_store::query::hiring::intake::Opening;
 
 use super::link_email;
 
@@ -82,7 +82,8 @@ pub(super) async fn charge_upload(
     files: &[SpooledFile],
 ) -> Result<(), ApiError> {
     let (position, day) = (link.position, app.replica.now().day());
-    let total = app.replica.read(move |db| query::intake::bytes_on(db, position, day)).await?;
+    let total =
+        app.replica.read(move |db| query::hiring::intake::bytes_on(db, position, day)).await?;
     let bytes: usize = files.iter().map(|file| file.content.size().max(CV_BYTES_COUNTED_MIN)).sum();
     let amount = (bytes as u64).min(UPLOADS.share());
     let total = total + bytes as u64 - amount;

@@ -16,8 +16,8 @@ use greenroom_http::error::ApiError;
 use greenroom_http::extract::pagination::{Page, Paging};
 use greenroom_services::app::SharedApp;
 use greenroom_store::Fault;
-use greenroom_store::query::intake::search::{CandidateSearch, Hit, is_complete};
-use greenroom_store::query::intake::search_word::SearchWord;
+use greenroom_store::query::hiring::intake::search::{CandidateSearch, Hit, is_complete};
+use greenroom_store::query::hiring::intake::search_word::SearchWord;
 use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -68,7 +68,7 @@ pub(crate) async fn list(
     }
     complete_index(&app).await?;
     let read = move |db: &Connection| {
-        let hidden = query::position_access::hidden_positions(db, viewer)?;
+        let hidden = query::hiring::position_access::hidden_positions(db, viewer)?;
         let (position, kept_for) = (filter.position_id, filter.kept.then_some(viewer));
         let search = CandidateSearch {
             words: words.clone(),
@@ -117,7 +117,7 @@ fn item(
     Hit { person, position, .. }: Hit,
     words: &[SearchWord],
 ) -> Result<Option<CandidateListItem>, Fault> {
-    let rounds = query::position::rounds(db, position)?;
+    let rounds = query::hiring::position::rounds(db, position)?;
     let Some(candidate) = row::candidate(db, (position, &rounds), viewer, person, words)? else {
         return Ok(None);
     };
@@ -125,7 +125,7 @@ fn item(
     Ok(Some(CandidateListItem {
         candidate,
         position_id: position,
-        position_title: query::intake::title(db, position)?.unwrap_or_default(),
+        position_title: query::hiring::intake::title(db, position)?.unwrap_or_default(),
         round_title: round.map(|round| round.title),
     }))
 }

@@ -20,7 +20,7 @@ use greenroom_http::router::reply::NoContent;
 use greenroom_http::write::{EmptyBody, Upload, WriteRequest};
 use greenroom_services::app::SharedApp;
 use greenroom_store::Fault;
-use greenroom_store::query::intake::{Opening, careers_page, legal};
+use greenroom_store::query::hiring::intake::{Opening, careers_page, legal};
 use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use tokio::sync::Mutex;
@@ -99,7 +99,7 @@ pub(crate) async fn list(
 ) -> Result<Json<Page<ListedOpening>>, ApiError> {
     let limit = paging.limit()?;
     let after: Option<PositionId> = paging.cursor()?;
-    let read = move |db: &Connection| query::intake::openings(db, after, limit);
+    let read = move |db: &Connection| query::hiring::intake::openings(db, after, limit);
     let item = |opening: Opening| ListedOpening {
         id: opening.id,
         title: opening.title,

@@ -16,7 +16,7 @@ use greenroom_http::extract::base_url::BaseUrl;
 use greenroom_services::app::SharedApp;
 use greenroom_services::email_content::{EmailLink, Sender};
 use greenroom_store::Fault;
-use greenroom_store::query::intake::Opening;
+use greenroom_store::query::hiring::intake::Opening;
 use greenroom_store::query::{self, Connection};
 use serde_json::{Value, json};
 
@@ -133,7 +133,7 @@ async fn head(
             description: message!(language, "page-careers-description", organisation = &name),
         }));
     };
-    let read = move |db: &Connection| query::intake::opening(db, id);
+    let read = move |db: &Connection| query::hiring::intake::opening(db, id);
     let Some(opening) = app.replica.read(read).await? else { return Ok(None) };
     let source = if opening.description.is_empty() { &opening.title } else { &opening.description };
     let description = prose::render(source).await;

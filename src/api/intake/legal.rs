@@ -15,8 +15,9 @@ use greenroom_http::write::WriteRequest;
 use greenroom_services::app::SharedApp;
 use greenroom_services::email_content::Sender;
 use greenroom_store::Fault;
-use greenroom_store::query::intake::legal;
-use greenroom_store::query::{Connection, application_retention};
+use greenroom_store::query::Connection;
+use greenroom_store::query::hiring::application_retention;
+use greenroom_store::query::hiring::intake::legal;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

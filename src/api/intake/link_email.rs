@@ -11,7 +11,7 @@ use greenroom_services::email_content::{EmailContent, TemplateLanguage, base_url
 use greenroom_services::notify::sealed_queue::{self, Sending};
 use greenroom_store::Fault;
 use greenroom_store::query::Connection;
-use greenroom_store::query::intake::Opening;
+use greenroom_store::query::hiring::intake::Opening;
 
 pub(super) async fn send(
     app: &SharedApp,

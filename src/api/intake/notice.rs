@@ -7,7 +7,7 @@ use greenroom_domain::language::{Language, LocaleCommand};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::text_validation::Email;
 use greenroom_export::message;
-use greenroom_store::query::intake::Opening;
+use greenroom_store::query::hiring::intake::Opening;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

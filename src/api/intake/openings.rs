@@ -13,7 +13,7 @@ use greenroom_http::extract::base_url::BaseUrl;
 use greenroom_http::extract::pagination::{Page, Paging, page};
 use greenroom_http::router::reply::Reply;
 use greenroom_services::app::SharedApp;
-use greenroom_store::query::intake::Opening;
+use greenroom_store::query::hiring::intake::Opening;
 use greenroom_store::query::{self, Connection};
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -92,7 +92,7 @@ pub(crate) async fn list(
 ) -> Result<Reply<Page<OpeningResponse>>, ApiError> {
     let limit = paging.limit()?;
     let after: Option<PositionId> = paging.cursor()?;
-    let read = move |db: &Connection| query::intake::openings(db, after, limit);
+    let read = move |db: &Connection| query::hiring::intake::openings(db, after, limit);
     let found = app.replica.read(read).await?;
     let items: Vec<_> = found.into_iter().map(|one| OpeningResponse::of(one, &base_url)).collect();
     let mut reply = Reply::new(page(items, limit, |last| last.id.to_string()));
@@ -119,6 +119,6 @@ pub(crate) async fn show(
 }
 
 pub(super) async fn find(app: &SharedApp, position: PositionId) -> Result<Opening, ApiError> {
-    let read = move |db: &Connection| query::intake::opening(db, position);
+    let read = move |db: &Connection| query::hiring::intake::opening(db, position);
     Ok(app.replica.read(read).await?.ok_or_else(no_page)?)
 }

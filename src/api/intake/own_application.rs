@@ -25,7 +25,8 @@ use greenroom_http::write::{DocumentForm, WriteRequest};
 use greenroom_services::app::SharedApp;
 use greenroom_services::email_content::organisation;
 use greenroom_store::Fault;
-use greenroom_store::query::{self, Connection, documents};
+use greenroom_store::query::hiring::documents;
+use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -151,11 +152,11 @@ impl Own {
     /// expired before that was sent.
     fn read(db: &Connection, link: ApplicationLink) -> Result<Option<Own>, Fault> {
         let position = link.position;
-        let found = query::person::by_email(db, link.email.as_str())?;
+        let found = query::accounts::person::by_email(db, link.email.as_str())?;
         let Some((person, _)) = found.filter(|(person, _)| !person.disabled) else {
             return Ok(None);
         };
-        let form = query::intake::newest_form(db, position, person.id)?;
+        let form = query::hiring::intake::newest_form(db, position, person.id)?;
         let expired_at = link.issued_at.plus_ms(LINK_MS + limit::UPLOAD_FORGOTTEN_MS);
         let Some(form) = form.filter(|form| form.at < expired_at) else { return Ok(None) };
 
@@ -163,9 +164,9 @@ impl Own {
         let files = stored.into_iter().map(|one| one.file);
         let view = OwnApplicationResponse {
             position_id: position,
-            title: query::intake::title(db, position)?.unwrap_or_default(),
+            title: query::hiring::intake::title(db, position)?.unwrap_or_default(),
             organisation: organisation(db)?,
-            is_published: query::intake::opening(db, position)?.is_some(),
+            is_published: query::hiring::intake::opening(db, position)?.is_some(),
             applied_at: form.at,
             state: documents::own_state(db, position, person.id)?,
             documents: files

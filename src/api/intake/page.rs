@@ -25,7 +25,7 @@ use greenroom_http::extract::pagination::Page;
 use greenroom_http::router::reply::Reply;
 use greenroom_http::write::WriteRequest;
 use greenroom_services::app::SharedApp;
-use greenroom_store::query::intake::{StoredForm, StoredPage, careers_page};
+use greenroom_store::query::hiring::intake::{StoredForm, StoredPage, careers_page};
 use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -115,7 +115,7 @@ pub(crate) async fn save(
 ) -> Result<Reply<ApplicationPageResponse>, ApiError> {
     let position = existing(&app, write.caller.person()?, position_id(&id)?).await?.position.id;
     let command = async || {
-        let read = move |db: &Connection| query::intake::page(db, position);
+        let read = move |db: &Connection| query::hiring::intake::page(db, position);
         let page = changed(app.replica.read(read).await?.page, &write.body)?;
         if let Some(text) = &write.body.description {
             let bytes_max = limit::JOB_DESCRIPTION_BYTES_MAX;
@@ -145,16 +145,17 @@ pub(crate) async fn forms(
     let position = existing(&app, caller.person()?, position_id(&id)?).await?.position.id;
     let person: PersonId = person.parse().map_err(|_| Refusal::not_found("candidate"))?;
     let read = move |db: &Connection| {
-        if !query::position::has_applicant(db, position, person)? {
+        if !query::hiring::position::has_applicant(db, position, person)? {
             return Ok(Vec::new());
         }
-        let account_name = query::person::by_id(db, person)?.map(|account| account.display_name);
+        let account_name =
+            query::accounts::person::by_id(db, person)?.map(|account| account.display_name);
         let response = |form: StoredForm| {
             let StoredForm { at, name, answers, notice, agreement, language, .. } = form;
             let other_name = Some(name).filter(|name| Some(name) != account_name.as_ref());
             ApplicationFormResponse { at, other_name, answers, notice, agreement, language }
         };
-        Ok(query::intake::forms(db, position, person)?.into_iter().map(response).collect())
+        Ok(query::hiring::intake::forms(db, position, person)?.into_iter().map(response).collect())
     };
     Ok(Json(Page::whole(app.replica.read(read).await?)))
 }
@@ -228,10 +229,10 @@ async fn view(
     position: PositionId,
 ) -> Result<Json<ApplicationPageResponse>, ApiError> {
     let read = move |db: &Connection| {
-        let description = query::position::description(db, position)?;
+        let description = query::hiring::position::description(db, position)?;
         let listing = careers_page::listing(db, position)?;
-        let is_restricted = query::position_access::settings(db, position)?.restricted;
-        Ok((query::intake::page(db, position)?, description, listing, is_restricted))
+        let is_restricted = query::hiring::position_access::settings(db, position)?.restricted;
+        Ok((query::hiring::intake::page(db, position)?, description, listing, is_restricted))
     };
     let (StoredPage { page, revision, .. }, description, listing, is_restricted) =
         app.replica.read(read).await?;

@@ -30,7 +30,7 @@ pub(super) async fn backup_days(app: &SharedApp) -> Result<Option<u32>, Fault> {
     }
 
     let local = app.backups.keep_rule().lifetime_hours(every_hours);
-    let offsite = app.replica.read(query::offsite::of).await?;
+    let offsite = app.replica.read(query::operations::offsite::of).await?;
     let remote = offsite.map_or(0, |one| one.settings.keep_rule().lifetime_hours(every_hours));
     Ok(u32::try_from(local.max(remote).div_ceil(24)).ok())
 }

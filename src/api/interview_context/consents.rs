@@ -28,7 +28,7 @@ pub(crate) fn records(
     only: Option<PersonId>,
 ) -> Result<Vec<ConsentRecord>, Fault> {
     let mut languages = query::language::of_consents(db, interview, only)?.into_iter();
-    let record = |answer: query::privacy::ConsentRecord| ConsentRecord {
+    let record = |answer: query::operations::privacy::ConsentRecord| ConsentRecord {
         person_id: answer.person,
         given: answer.given,
         at: answer.at,
@@ -36,5 +36,5 @@ pub(crate) fn records(
         sha256: answer.sha256,
         language: languages.next().flatten(),
     };
-    Ok(query::privacy::consents(db, interview, only)?.into_iter().map(record).collect())
+    Ok(query::operations::privacy::consents(db, interview, only)?.into_iter().map(record).collect())
 }

@@ -28,7 +28,7 @@ pub(crate) async fn room_of(
     interview: InterviewId,
     person: impl Into<Actor>,
 ) -> Result<Room, ApiError> {
-    let room = app.replica.read(move |db| query::room::load(db, interview)).await?;
+    let room = app.replica.read(move |db| query::interviews::room::load(db, interview)).await?;
     let room = room.ok_or_else(|| Refusal::not_found("interview"))?;
     may(person, AccessRequest::Room(RoomPermission::See, &room))?;
     Ok(room)

@@ -11,7 +11,7 @@ use greenroom_domain::interviews::speakers::{SpeakerAttribution, UNKNOWN_SPEAKER
 use greenroom_domain::time::Time;
 use greenroom_services::outline;
 use greenroom_store::Fault;
-use greenroom_store::query::guest_request::StoredContest;
+use greenroom_store::query::hiring::guest_request::StoredContest;
 use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -87,7 +87,7 @@ pub(crate) fn of(
     room: &Room,
     author: PersonId,
 ) -> Result<Vec<ScorecardQuote>, Fault> {
-    let quotes = query::quote::of(db, room.plan.id, author)?;
+    let quotes = query::hiring::quote::of(db, room.plan.id, author)?;
     if quotes.is_empty() {
         return Ok(Vec::new());
     }
@@ -95,8 +95,8 @@ pub(crate) fn of(
         db,
         room,
         started_at: outline::started_at(db, room)?,
-        corrections: query::quote::corrections(db, room.plan.id)?,
-        disputes: query::guest_request::contests(db, room.plan.id, None)?,
+        corrections: query::hiring::quote::corrections(db, room.plan.id)?,
+        disputes: query::hiring::guest_request::contests(db, room.plan.id, None)?,
     };
     quotes.iter().map(|quote| reader.read(quote)).collect()
 }
@@ -104,7 +104,7 @@ pub(crate) fn of(
 impl QuoteReader<'_> {
     fn read(&self, quote: &Quote) -> Result<ScorecardQuote, Fault> {
         let interview = self.room.plan.id;
-        let line = |seq| query::quote::line(self.db, interview, seq);
+        let line = |seq| query::hiring::quote::line(self.db, interview, seq);
         let (mut quoted, mut current) = (String::new(), String::new());
         let (mut parts, mut by) = (Vec::new(), None);
         let mut attribution = None;
@@ -132,7 +132,8 @@ impl QuoteReader<'_> {
             append(&mut quoted, part, then.get(range));
             append(&mut current, part, now.get(moved));
         }
-        let Some(speaker) = by.map(|by| query::person::by_id(self.db, by)).transpose()?.flatten()
+        let Some(speaker) =
+            by.map(|by| query::accounts::person::by_id(self.db, by)).transpose()?.flatten()
         else {
             return Ok(self.without_words(quote, QuoteStatus::Erased));
         };

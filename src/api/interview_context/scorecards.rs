@@ -13,7 +13,7 @@ use greenroom_domain::time::Time;
 use greenroom_http::error::ApiError;
 use greenroom_services::app::{App, SharedApp};
 use greenroom_store::query::Connection;
-use greenroom_store::query::scorecard::StoredCard;
+use greenroom_store::query::hiring::scorecard::StoredCard;
 use greenroom_store::{Fault, query};
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -92,15 +92,15 @@ fn read(
     id: InterviewId,
     viewer: Person,
 ) -> Result<Option<CardAccess>, Fault> {
-    let Some(room) = query::room::load(db, id)? else { return Ok(None) };
-    let progress = query::scorecard::standing(db, id)?;
+    let Some(room) = query::interviews::room::load(db, id)? else { return Ok(None) };
+    let progress = query::hiring::scorecard::standing(db, id)?;
     let kit = kit_of(app, db, &room)?;
     Ok(Some(CardAccess { room, progress, kit, viewer }))
 }
 
 /// The interview's pinned kit, or else the built-in kit with its id.
 pub(crate) fn kit_of(app: &App, db: &Connection, room: &Room) -> Result<Option<Kit>, Fault> {
-    let stored = query::scorecard::kit(db, room.plan.id)?;
+    let stored = query::hiring::scorecard::kit(db, room.plan.id)?;
     let built_in =
         || app.built_in_kits().iter().find(|kit| Some(&kit.id) == room.plan.kit_id.as_ref());
     Ok(stored.or_else(|| built_in().cloned()))
@@ -124,7 +124,7 @@ pub(crate) fn names(
     let mut names = BTreeMap::new();
     for id in people {
         if let std::collections::btree_map::Entry::Vacant(entry) = names.entry(id) {
-            let known = query::person::by_id(db, id)?;
+            let known = query::accounts::person::by_id(db, id)?;
             entry.insert(
                 known.map_or_else(|| "Erased person".to_owned(), |person| person.display_name),
             );

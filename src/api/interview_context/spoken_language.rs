@@ -41,7 +41,8 @@ pub(crate) async fn for_position(
         return Ok(None);
     }
     let language = parse(requested)?;
-    let read = move |db: &query::Connection| query::spoken_language::of_position(db, position);
+    let read =
+        move |db: &query::Connection| query::interviews::spoken_language::of_position(db, position);
     let is_new = app.replica.read(read).await? != language;
     Ok(is_new.then(|| LanguageCommand::Position { position, language }.into()))
 }

@@ -15,7 +15,7 @@ pub(crate) async fn view_for(
     interview: InterviewId,
     viewer: impl Into<Actor>,
 ) -> Result<InterviewView, ApiError> {
-    view_with(app, viewer.into(), move |db| query::room::load(db, interview)).await
+    view_with(app, viewer.into(), move |db| query::interviews::room::load(db, interview)).await
 }
 
 /// The interview as it was after the command whose first event is `seq`, or at creation (0). A
@@ -26,7 +26,8 @@ pub(crate) async fn view_after(
     viewer: impl Into<Actor>,
     seq: u64,
 ) -> Result<InterviewView, ApiError> {
-    view_with(app, viewer.into(), move |db| query::room::after_act(db, interview, seq)).await
+    view_with(app, viewer.into(), move |db| query::interviews::room::after_act(db, interview, seq))
+        .await
 }
 
 async fn view_with(
@@ -37,7 +38,7 @@ async fn view_with(
     let read = move |db: &query::Connection| {
         let Some(room) = load(db)? else { return Ok(None) };
         let names = view::names(db, &room)?;
-        let started_questions = query::event::begun(db, &room)?;
+        let started_questions = query::interviews::event::begun(db, &room)?;
         Ok(Some((room, names, started_questions)))
     };
     match app.replica.read(read).await? {

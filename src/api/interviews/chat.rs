@@ -13,7 +13,7 @@ use greenroom_http::write::{WriteOutcome, WriteRequest};
 use greenroom_services::app::SharedApp;
 use greenroom_store::Fault;
 use greenroom_store::query::Connection;
-use greenroom_store::query::tasks::{alerts, messages};
+use greenroom_store::query::hiring::tasks::{alerts, messages};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -151,7 +151,8 @@ async fn consent_view(
             answers.iter().map(|answer| (answer.person_id, answer.given)).collect();
         let mut now = Vec::new();
         for (person, given) in latest {
-            let reversed = query::guest_session::consent_reversed(db, interview, person)?;
+            let reversed =
+                query::interviews::guest_session::consent_reversed(db, interview, person)?;
             now.push(ConsentStatus {
                 person_id: person,
                 given,

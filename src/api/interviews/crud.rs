@@ -27,7 +27,7 @@ use greenroom_http::write::WriteRequest;
 use greenroom_room::view::InterviewView;
 use greenroom_services::app::SharedApp;
 use greenroom_store::query;
-use greenroom_store::query::interview::InterviewSummary as InterviewRow;
+use greenroom_store::query::interviews::interview::InterviewSummary as InterviewRow;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -116,13 +116,23 @@ pub(crate) async fn list(
     // A guest sees one interview, so all are read: it may come after the first page.
     let fetch_limit = if caller.guest_interview().is_some() { query::ALL } else { limit };
     let read = move |db: &query::Connection| {
-        let hidden = query::position_access::hidden_memberships(db, person)?;
-        let mut summaries =
-            query::interview::of_member(db, person, before, fetch_limit + hidden.len())?;
+        let hidden = query::hiring::position_access::hidden_memberships(db, person)?;
+        let mut summaries = query::interviews::interview::of_member(
+            db,
+            person,
+            before,
+            fetch_limit + hidden.len(),
+        )?;
         summaries.retain(|summary| !hidden.contains(&summary.id));
 
-        let of_record = |record| query::interview::of_member(db, record, before, query::ALL);
-        summaries.extend(query::address::record_interviews(db, person, of_record, |one| one.id)?);
+        let of_record =
+            |record| query::interviews::interview::of_member(db, record, before, query::ALL);
+        summaries.extend(query::accounts::address::record_interviews(
+            db,
+            person,
+            of_record,
+            |one| one.id,
+        )?);
         summaries.sort_by_key(|summary| std::cmp::Reverse(summary.id));
         summaries.truncate(fetch_limit);
         Ok(summaries)
@@ -171,8 +181,8 @@ async fn appointment_command(
 ) -> Result<Option<Command>, ApiError> {
     let Some(input) = appointment_input(body, interview) else { return Ok(None) };
     let read = move |db: &query::Connection| {
-        let has_scorecards = query::scorecard::known(db)?;
-        Ok(has_scorecards && query::appointment::of(db, interview)?.is_none())
+        let has_scorecards = query::hiring::scorecard::known(db)?;
+        Ok(has_scorecards && query::hiring::appointment::of(db, interview)?.is_none())
     };
     if app.replica.read(read).await? {
         let (appointment, deliveries) = (checked(input)?, Vec::new());
@@ -276,7 +286,8 @@ async fn plan(
     };
     let members = vec![Member { person: person.id, part }];
     // Pin the kit, so that later edits do not affect the scorecards.
-    let pins_kit = kind == InterviewKind::Live && app.replica.read(query::scorecard::known).await?;
+    let pins_kit =
+        kind == InterviewKind::Live && app.replica.read(query::hiring::scorecard::known).await?;
     let kit = kit.filter(|_| pins_kit).map(|kit| Box::new(pinned(kit)));
     Ok((plan.id, InterviewCommand::Create { plan: Box::new(plan), members, questions, kit }.into()))
 }

@@ -54,6 +54,6 @@ pub(crate) async fn if_past(app: &SharedApp, room: &Room) -> Result<Option<Comma
 
 /// The start and end of the interview's appointment.
 async fn appointed(app: &SharedApp, id: InterviewId) -> Result<Option<(Time, Time)>, ApiError> {
-    let stored = app.replica.read(move |db| query::appointment::of(db, id)).await?;
+    let stored = app.replica.read(move |db| query::hiring::appointment::of(db, id)).await?;
     Ok(stored.map(|stored| (stored.appointment.starts_at, stored.appointment.ends_at())))
 }

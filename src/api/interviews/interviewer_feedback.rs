@@ -26,7 +26,7 @@ use greenroom_insight::interviewer::{
 use greenroom_insight::{Engine, StopSignal};
 use greenroom_services::app::SharedApp;
 use greenroom_services::outline;
-use greenroom_store::query::event::StoredEvent;
+use greenroom_store::query::interviews::event::StoredEvent;
 use greenroom_store::{Fault, query};
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -206,7 +206,7 @@ async fn spoken_turns(
     let mut collector = TurnCollector::of(room);
     loop {
         let read = move |db: &query::Connection| {
-            query::event::after(db, interview, after, limit::EVENTS_PAGE_MAX)
+            query::interviews::event::after(db, interview, after, limit::EVENTS_PAGE_MAX)
         };
         let work = move |page: Vec<StoredEvent>, _: &StopSignal| {
             for event in &page {

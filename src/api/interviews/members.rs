@@ -156,7 +156,7 @@ async fn check_may_add_candidate(
 ) -> Result<(), ApiError> {
     let is_manager =
         |account: &Person| may(account, AccessRequest::In(Permission::ManageHiring)).is_ok();
-    let person = app.replica.read(move |db| query::person::by_id(db, person)).await?;
+    let person = app.replica.read(move |db| query::accounts::person::by_id(db, person)).await?;
     if is_manager(caller) || !person.as_ref().is_some_and(is_manager) {
         return Ok(());
     }
@@ -172,8 +172,8 @@ async fn refuse_applicant(
     person: PersonId,
 ) -> Result<(), ApiError> {
     let read = move |db: &query::Connection| {
-        let position = query::position_access::position_of(db, interview)?;
-        Ok(query::position_access::role(db, person, position)? == PositionRole::Applicant)
+        let position = query::hiring::position_access::position_of(db, interview)?;
+        Ok(query::hiring::position_access::role(db, person, position)? == PositionRole::Applicant)
     };
     let detail = "this person has a conflict of interest in this position; choose another";
     if app.replica.read(read).await? { Err(Refusal::denied(detail).into()) } else { Ok(()) }
@@ -197,7 +197,7 @@ pub(crate) async fn link<T>(
         Some(format!("invite#{token}"))
     } else {
         let read = move |db: &query::Connection| {
-            query::guest_session::offered_generation(db, interview, id)
+            query::interviews::guest_session::offered_generation(db, interview, id)
         };
         let Some(generation) = app.replica.read(read).await? else { return Ok(None) };
         let current = (interview, generation);
@@ -225,7 +225,9 @@ async fn valid_until(
     // The time of the event, so that a replayed request gets the same response.
     let mut since = now;
     if let Some(&CommandOutcome::Acted { seq: Some(seq), .. }) = added {
-        let read = move |db: &query::Connection| query::event::after(db, interview, seq - 1, 1);
+        let read = move |db: &query::Connection| {
+            query::interviews::event::after(db, interview, seq - 1, 1)
+        };
         since = app.replica.read(read).await?.first().map_or(now, |event| event.at);
     }
     Ok(since.plus_ms(limit::VISIT_AFTER_END_SECONDS * 1_000))
@@ -249,9 +251,9 @@ fn parse_member_ref(body: &MemberBody) -> Result<MemberRef, ApiError> {
 
 fn find_person(db: &query::Connection, member_ref: &MemberRef) -> Result<Option<Person>, Fault> {
     match member_ref {
-        MemberRef::Person(id) => query::person::by_id(db, *id),
+        MemberRef::Person(id) => query::accounts::person::by_id(db, *id),
         MemberRef::Address(email) => {
-            Ok(query::person::by_email(db, email.as_str())?.map(|(person, _)| person))
+            Ok(query::accounts::person::by_email(db, email.as_str())?.map(|(person, _)| person))
         }
     }
 }

@@ -17,7 +17,7 @@ use greenroom_http::router::reply::Reply;
 use greenroom_http::write::WriteRequest;
 use greenroom_services::app::SharedApp;
 use greenroom_store::query;
-use greenroom_store::query::notebook::{HeldNotes, NotebookEntry};
+use greenroom_store::query::interviews::notebook::{HeldNotes, NotebookEntry};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -66,9 +66,11 @@ pub(crate) async fn list(
         // Notes contain opinions, so managers and admins can read them only with the scorecards.
         reads_all.clone()?;
     }
-    let mut items = app.replica.read(move |db| query::notebook::entries(db, interview)).await?;
+    let mut items =
+        app.replica.read(move |db| query::interviews::notebook::entries(db, interview)).await?;
     items.retain(|entry| entry.by == reader.id || entry.shared || reads_all.is_ok());
-    let mut held = app.replica.read(move |db| query::notebook::held(db, interview)).await?;
+    let mut held =
+        app.replica.read(move |db| query::interviews::notebook::held(db, interview)).await?;
     held.retain(|notes| notes.by == reader.id || reads_all.is_ok());
     Ok(Json(NotebookResponse { items, held }))
 }
@@ -113,7 +115,8 @@ pub(crate) async fn save(
     let done =
         write.run(&app, async || Ok(InterviewCommand::SaveNotebook(Box::new(save)).into())).await?;
     // Another tab may have saved since. The response is of this write.
-    let stored = app.replica.read(move |db| query::notebook::entries(db, interview)).await?;
+    let stored =
+        app.replica.read(move |db| query::interviews::notebook::entries(db, interview)).await?;
     let key = |one: &NotebookEntry| (one.by, one.question_id, one.revision);
     let stored = stored.into_iter().find(|one| key(one) == key(&entry));
     Ok(done.reply(Json(stored.unwrap_or(entry))))
@@ -144,7 +147,8 @@ async fn own_entry(
         return Err(Refusal::not_found("question").into());
     }
 
-    let entries = app.replica.read(move |db| query::notebook::entries(db, interview)).await?;
+    let entries =
+        app.replica.read(move |db| query::interviews::notebook::entries(db, interview)).await?;
     let stored = entries.into_iter().find(|it| it.by == author.id && it.question_id == question_id);
     Ok(stored.unwrap_or_else(|| NotebookEntry {
         by: author.id,

@@ -47,13 +47,13 @@ pub(crate) struct ReportExport {
     #[serde(flatten)]
     report: Report,
     #[schema(nullable = false)]
-    notes: Option<Vec<query::conversation::ConversationNote>>,
+    notes: Option<Vec<query::interviews::conversation::ConversationNote>>,
     #[schema(nullable = false)]
-    transcript: Option<Vec<query::conversation::ConversationLine>>,
+    transcript: Option<Vec<query::interviews::conversation::ConversationLine>>,
     #[schema(nullable = false)]
     outline: Option<ExportedOutline>,
     #[serde(flatten)]
-    written: query::chat_and_code::ChatAndCode,
+    written: query::interviews::chat_and_code::ChatAndCode,
 }
 
 /// Feedback on whether a report is accurate.
@@ -97,8 +97,10 @@ async fn open(
     let access = card_access(app, interview, person, CardPermission::Read).await?;
     let mut report: Report =
         serde_json::from_str(&stored(app, interview, room).await?).map_err(Fault::from)?;
-    let no_delivery =
-        app.replica.read(move |db| query::guest_request::no_delivery(db, interview)).await?;
+    let no_delivery = app
+        .replica
+        .read(move |db| query::hiring::guest_request::no_delivery(db, interview))
+        .await?;
     report.leave_judgement(!no_delivery);
     let shared_app = app.clone();
     let read = move |db: &query::Connection| {
@@ -130,15 +132,16 @@ pub(crate) async fn download(
     // `open` has checked that the scorecards, and so the notes, are readable.
     let conversation = match room.plan.kind {
         InterviewKind::Practice => None,
-        InterviewKind::Live => {
-            Some(app.replica.read(move |db| query::conversation::of(db, interview)).await?)
-        }
+        InterviewKind::Live => Some(
+            app.replica.read(move |db| query::interviews::conversation::of(db, interview)).await?,
+        ),
     };
     let review = match room.plan.kind {
         InterviewKind::Practice => Some(review::load(&app, interview, Reader::Member).await?),
         InterviewKind::Live => None,
     };
-    let written = app.replica.read(move |db| query::chat_and_code::of(db, interview)).await?;
+    let written =
+        app.replica.read(move |db| query::interviews::chat_and_code::of(db, interview)).await?;
     let render = move |_: &StopSignal| {
         let report: Report = serde_json::from_str(&body)?;
         match (&conversation, &review) {
@@ -189,7 +192,7 @@ pub(crate) async fn stored(
     interview: InterviewId,
     room: &Room,
 ) -> Result<String, ApiError> {
-    let body = app.replica.read(move |db| query::report::body(db, interview)).await?;
+    let body = app.replica.read(move |db| query::interviews::report::body(db, interview)).await?;
     body.ok_or_else(|| {
         Refusal::conflict(match room.state {
             InterviewState::Finished => {

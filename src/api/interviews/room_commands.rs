@@ -187,8 +187,8 @@ pub(crate) async fn ask(
     let words = text.clone();
     let read = move |db: &query::Connection| {
         // Text that matches a planned question asks that question.
-        let room = query::room::load(db, interview)?;
-        let known = query::scorecard::known(db)?;
+        let room = query::interviews::room::load(db, interview)?;
+        let known = query::hiring::scorecard::known(db)?;
         Ok(room.filter(|_| known).and_then(|room| room.planned(&words)))
     };
     let planned = app.replica.read(read).await?;
@@ -262,7 +262,10 @@ pub(crate) async fn events(
         params => params.unwrap_or(limit::EVENTS_PAGE).min(limit::EVENTS_PAGE_MAX),
     };
     let after = params.after;
-    let page = app.replica.read(move |db| query::event::after(db, interview, after, limit)).await?;
+    let page = app
+        .replica
+        .read(move |db| query::interviews::event::after(db, interview, after, limit))
+        .await?;
     let next = page.last().map(|event| event.seq).filter(|seq| *seq < room.last_seq);
     let items = page.iter().map(|event| RawValue::from_string(event.json("")));
     let items: Vec<Box<RawValue>> = items.collect::<Result<_, _>>().map_err(Fault::from)?;
@@ -285,7 +288,8 @@ pub(crate) async fn notes(
         }
         Err(error) => return Err(error),
     }
-    let notes = app.replica.read(move |db| query::interview::notes(db, interview)).await?;
+    let notes =
+        app.replica.read(move |db| query::interviews::interview::notes(db, interview)).await?;
     let items = notes
         .into_iter()
         .map(|note| NoteResponse {
@@ -356,7 +360,7 @@ async fn shown_analysis(
     if may(viewer, AccessRequest::Room(RoomPermission::SeeAnalysis, &room)).is_err() {
         return Ok(None);
     }
-    Ok(app.replica.read(move |db| query::interview::analysis(db, answer)).await?)
+    Ok(app.replica.read(move |db| query::interviews::interview::analysis(db, answer)).await?)
 }
 
 /// The fault of a command whose outcome is of the wrong kind. The caller cannot cause it: another

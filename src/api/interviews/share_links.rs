@@ -30,7 +30,7 @@ use greenroom_http::write::{EmptyBody, WriteRequest};
 use greenroom_insight::reports::report::Report;
 use greenroom_services::app::SharedApp;
 use greenroom_store::query;
-use greenroom_store::query::share::StoredShare;
+use greenroom_store::query::interviews::share::StoredShare;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -99,8 +99,11 @@ pub(crate) async fn list(
     let interview = interview_id(&id)?;
     room_for(&app, interview, caller.person()?.id, RoomPermission::Share).await?;
     let read = move |db: &query::Connection| {
-        let shares = query::share::list(db, interview, query::ALL)?;
-        shares.iter().map(|one| Ok(to_response(one, query::share::scope(db, one.id)?))).collect()
+        let shares = query::interviews::share::list(db, interview, query::ALL)?;
+        shares
+            .iter()
+            .map(|one| Ok(to_response(one, query::interviews::share::scope(db, one.id)?)))
+            .collect()
     };
     let items: Vec<ShareResponse> = app.replica.read(read).await?;
     Ok(Json(paging.paginate(items)?))
@@ -249,9 +252,11 @@ async fn open_link(
 
     let hash = hash_token(&app.secrets.link(TokenPurpose::Share, id, 0));
     let read = move |db: &query::Connection| {
-        let Some(share) = query::share::by_token_hash(db, &hash)? else { return Ok(None) };
-        let body = query::report::body(db, share.interview)?;
-        let scope = query::share::scope(db, share.id)?;
+        let Some(share) = query::interviews::share::by_token_hash(db, &hash)? else {
+            return Ok(None);
+        };
+        let body = query::interviews::report::body(db, share.interview)?;
+        let scope = query::interviews::share::scope(db, share.id)?;
         Ok(body.map(|body| (share, scope, body)))
     };
     let now = app.replica.now();

@@ -90,7 +90,8 @@ async fn describe(
 ) -> Result<Json<InterviewTranscriptionResponse>, ApiError> {
     let interview = room.plan.id;
     let language = SpokenLanguage::of(app, interview).await?;
-    let read = move |db: &query::Connection| query::spoken_language::chosen_for(db, interview);
+    let read =
+        move |db: &query::Connection| query::interviews::spoken_language::chosen_for(db, interview);
     let events_max = match app.replica.read(query::schema_version::current).await? {
         PLAN_CHANGES.. => RoomBudget::Events.budget().total(),
         _ => limit::EVENTS_PER_INTERVIEW_MAX,

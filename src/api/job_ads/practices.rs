@@ -20,7 +20,8 @@ use greenroom_insight::coach::job_questions::{self, Sources, choose_for, unasked
 use greenroom_insight::coach::nearest_kit::Job;
 use greenroom_insight::coach::practice_plan::{Planner, RECENT_PRACTICES};
 use greenroom_services::app::SharedApp;
-use greenroom_store::query::{self, practice_series};
+use greenroom_store::query;
+use greenroom_store::query::practice::practice_series;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -180,17 +181,22 @@ async fn choose_questions(
 ) -> Result<(Vec<JobQuestion>, Option<Kit>), ApiError> {
     let (shared, job_ad, has_style) = (app.clone(), ad.id, series.is_some());
     let read = move |db: &query::Connection| {
-        let cv = query::person::context(db, person)?.unwrap_or_default().cv_text;
+        let cv = query::accounts::person::context(db, person)?.unwrap_or_default().cv_text;
         let earlier = match series {
             Some(series) => {
                 let recent = series.into_iter().take(RECENT_PRACTICES);
-                let recent = recent.filter_map(|id| query::job_ad::practice(db, id).transpose());
+                let recent =
+                    recent.filter_map(|id| query::practice::job_ad::practice(db, id).transpose());
                 recent.collect::<Result<Vec<_>, _>>()?
             }
-            None => query::job_ad::started(db, job_ad, PRACTICES_REMEMBERED)?,
+            None => query::practice::job_ad::started(db, job_ad, PRACTICES_REMEMBERED)?,
         };
         let earlier = earlier.into_iter().flat_map(|practice| practice.questions);
-        Ok((cv, query::person::career(db, person)?, earlier.map(|item| item.quote).collect()))
+        Ok((
+            cv,
+            query::accounts::person::career(db, person)?,
+            earlier.map(|item| item.quote).collect(),
+        ))
     };
     let work = move |(cv, career, earlier): (String, Option<Career>, Vec<String>),
                      stop: &StopSignal| {
@@ -223,7 +229,8 @@ fn assign_id(chosen: &mut JobQuestion) -> Question {
 }
 
 async fn stored(app: &SharedApp, interview: InterviewId) -> Result<JobPracticePlan, ApiError> {
-    let found = app.replica.read(move |db| query::job_ad::practice(db, interview)).await?;
+    let found =
+        app.replica.read(move |db| query::practice::job_ad::practice(db, interview)).await?;
     let detail = "this interview was not created for a job ad";
     let practice = found.ok_or_else(|| Refusal::conflict(detail))?;
     Ok(JobPracticePlan {

@@ -105,7 +105,7 @@ pub(crate) async fn check(
         Admission::open(&app, &request.body.token).await?;
     let id = group.id;
     let read =
-        move |db: &query::Connection| Ok((query::group::member_count(db, id)?, organisation(db)?));
+        move |db: &query::Connection| Ok((query::groups::member_count(db, id)?, organisation(db)?));
     let (members, organisation) = app.replica.read(read).await?;
 
     let state = match (group.archived_at, group.check_seat(members)) {
@@ -213,7 +213,7 @@ async fn own_account(
     let group = Some(admission.group.id);
     let read = move |db: &query::Connection| {
         for account in accounts.iter().rev() {
-            if query::group::access(db, account.id, group)?.role.is_some() {
+            if query::groups::access(db, account.id, group)?.role.is_some() {
                 return Ok(Some(account.id));
             }
         }

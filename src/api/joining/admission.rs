@@ -29,11 +29,14 @@ impl Admission {
 
         let now = app.replica.now();
         let read = move |db: &Connection| {
-            let Some(listed) = query::group_invitation::by_id(db, id)? else { return Ok(None) };
+            let Some(listed) = query::groups::group_invitation::by_id(db, id)? else {
+                return Ok(None);
+            };
             let address = listed.to.email.as_str();
-            let has_account = query::address::owner(db, address)?.is_some()
-                || query::person::by_email(db, address)?.is_some_and(|(it, _)| it.is_invited(now));
-            let group = query::group::with_open_link(db, listed.group)?;
+            let has_account = query::accounts::address::owner(db, address)?.is_some()
+                || query::accounts::person::by_email(db, address)?
+                    .is_some_and(|(it, _)| it.is_invited(now));
+            let group = query::groups::with_open_link(db, listed.group)?;
             Ok(group.map(|group| Admission { group, invitee: Some(listed.to), has_account }))
         };
         Ok(app.replica.read(read).await?.ok_or_else(ended_invitation)?)

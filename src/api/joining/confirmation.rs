@@ -51,8 +51,8 @@ pub(crate) async fn confirm(
     let has_link = |to: &Person| address_link::is_valid(&app.secrets, to, token, app.replica.now());
 
     let email = person.shown_email().clone();
-    let read = move |db: &Connection| match query::address::owner(db, email.as_str())? {
-        Some(main) => Ok((Some(main.id), query::second_account::of(db, &main)?)),
+    let read = move |db: &Connection| match query::accounts::address::owner(db, email.as_str())? {
+        Some(main) => Ok((Some(main.id), query::groups::second_account::of(db, &main)?)),
         None => Ok((None, Vec::new())),
     };
     let (main, others) = app.replica.read(read).await?;

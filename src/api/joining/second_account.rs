@@ -15,10 +15,10 @@ use crate::auth::session::{self, Proof};
 pub(crate) async fn of_invited(app: &App, invited: &Person) -> Result<Option<PersonId>, Fault> {
     let invited = invited.clone();
     let read = move |db: &Connection| {
-        if query::mail::accounts::is_in_use(db, &invited)? {
+        if query::accounts::account_emails::is_in_use(db, &invited)? {
             return Ok(None);
         }
-        let others = query::second_account::of(db, &invited)?;
+        let others = query::groups::second_account::of(db, &invited)?;
         Ok(others.iter().find(|other| !other.is_unconfirmed()).map(|other| other.id))
     };
     app.replica.read(read).await
@@ -41,6 +41,6 @@ pub(crate) async fn stage_combine(
 }
 
 pub(crate) async fn has_second_factor(app: &App, person: PersonId) -> Result<bool, Fault> {
-    let factor = app.replica.read(move |db| query::totp::of(db, person)).await?;
+    let factor = app.replica.read(move |db| query::accounts::totp::of(db, person)).await?;
     Ok(factor.is_some_and(|factor| factor.confirmed))
 }

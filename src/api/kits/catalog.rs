@@ -22,7 +22,7 @@ use greenroom_http::router::reply::{Created, NoContent, Reply};
 use greenroom_http::write::{EmptyBody, WriteRequest};
 use greenroom_services::app::SharedApp;
 use greenroom_store::query;
-use greenroom_store::query::kit::StoredDraft;
+use greenroom_store::query::interviews::kit::StoredDraft;
 pub(crate) use responses::{KitDefinition, KitQuestionDefinition};
 use responses::{KitDraftSummary, KitListResponse, KitResponse, ModeListResponse, ModeMix};
 use serde::Deserialize;
@@ -69,13 +69,17 @@ pub(crate) async fn list(
     let may_edit = may(role, AccessRequest::In(Permission::ManageKits)).is_ok();
     let read = move |db: &query::Connection| {
         let (mut visible, mut taken) = (Vec::new(), Vec::new());
-        for kit in query::kit::list(db)? {
+        for kit in query::interviews::kit::list(db)? {
             taken.push(kit.id.clone());
-            if query::kit::is_seen_by(db, &kit, role)? {
+            if query::interviews::kit::is_seen_by(db, &kit, role)? {
                 visible.push((extras::of(db, &kit)?, kit));
             }
         }
-        Ok((visible, taken, if may_edit { query::kit::drafts(db)? } else { Vec::new() }))
+        Ok((
+            visible,
+            taken,
+            if may_edit { query::interviews::kit::drafts(db)? } else { Vec::new() },
+        ))
     };
     let (own, taken, drafts) = app.replica.read(read).await?;
     let items = app
@@ -115,12 +119,12 @@ pub(crate) async fn show(
     if built_in && !is_reserved(&id) && may(role, AccessRequest::In(Permission::ManageKits)).is_ok()
     {
         let id = id.clone();
-        if app.replica.read(move |db| query::kit::draft(db, &id)).await?.is_some() {
+        if app.replica.read(move |db| query::interviews::kit::draft(db, &id)).await?.is_some() {
             return Err(Refusal::not_found("kit").into());
         }
     }
     let tag = if built_in {
-        Some(query::kit_tag::of_content(&json!(kit).to_string()))
+        Some(query::interviews::kit_tag::of_content(&json!(kit).to_string()))
     } else {
         tag_of(&app, id, kit.version).await?
     };
@@ -128,7 +132,10 @@ pub(crate) async fn show(
 }
 
 async fn tag_of(app: &SharedApp, id: String, version: u32) -> Result<Option<String>, ApiError> {
-    Ok(app.replica.read(move |db| query::kit_tag::of_version(db, &id, Some(version))).await?)
+    Ok(app
+        .replica
+        .read(move |db| query::interviews::kit_tag::of_version(db, &id, Some(version)))
+        .await?)
 }
 
 /// One version of a kit, or the newest, and whether it is a built-in one.
@@ -146,8 +153,10 @@ pub(crate) async fn version(
         Some(version) => {
             let id = id.to_owned();
             // An earlier version of a practice kit may have been for live interviews only.
-            let read = move |db: &query::Connection| match query::kit::version(db, &id, version)? {
-                Some(kit) => Ok(query::kit::is_seen_by(db, &kit, role)?.then_some(kit)),
+            let read = move |db: &query::Connection| match query::interviews::kit::version(
+                db, &id, version,
+            )? {
+                Some(kit) => Ok(query::interviews::kit::is_seen_by(db, &kit, role)?.then_some(kit)),
                 None => Ok(None),
             };
             Ok((app.replica.read(read).await?.ok_or_else(not_found)?, false))
@@ -244,8 +253,10 @@ pub(crate) async fn find(
     let built_in =
         app.built_in_kits().iter().find(|kit| kit.id == id).map(|kit| (kit.clone(), true));
     let id = id.to_owned();
-    let read = move |db: &query::Connection| match query::kit::newest(db, &id)? {
-        Some(kit) => Ok(query::kit::is_seen_by(db, &kit, role)?.then_some((kit, false))),
+    let read = move |db: &query::Connection| match query::interviews::kit::newest(db, &id)? {
+        Some(kit) => {
+            Ok(query::interviews::kit::is_seen_by(db, &kit, role)?.then_some((kit, false)))
+        }
         None => Ok(built_in),
     };
     Ok(app.replica.read(read).await?)
@@ -297,7 +308,10 @@ async fn put(
         return Err(Refusal::field("questions", detail).with_key(ErrorKey::KitTooLarge).into());
     }
     let read = move |db: &query::Connection| {
-        Ok((query::kit::bytes_by(db, author, &id)?, query::kit::bytes_by(db, author, "")?))
+        Ok((
+            query::interviews::kit::bytes_by(db, author, &id)?,
+            query::interviews::kit::bytes_by(db, author, "")?,
+        ))
     };
     let (others, before) = app.replica.read(read).await?;
     // An author who is already over the quota can still shorten their kits.
@@ -329,7 +343,7 @@ async fn stored(
     let CommandOutcome::Kit { id, version } = outcome else { return Err(not_found().into()) };
     let (id, version) = (id.clone(), *version);
     // Read this version and not the newest, so that a replay returns what it created.
-    let kit = app.replica.read(move |db| query::kit::version(db, &id, version)).await?;
+    let kit = app.replica.read(move |db| query::interviews::kit::version(db, &id, version)).await?;
     let kit = kit.ok_or_else(not_found)?;
     let earlier = extras::essential_before(app, &kit.id, Some(version)).await?;
     let (essential, unmatched) = sent.essential(&kit, &earlier);

@@ -6,7 +6,7 @@ use greenroom_store::{Fault, query};
 
 /// The code of this version of a kit. The organisation's kit hides a built-in one with its id.
 pub(crate) fn of(db: &query::Connection, kit: &Kit) -> Result<KitCode, Fault> {
-    Ok(query::kit::code(db, &kit.id, kit.version)?.unwrap_or_else(|| built_in(kit)))
+    Ok(query::interviews::kit::code(db, &kit.id, kit.version)?.unwrap_or_else(|| built_in(kit)))
 }
 
 /// The code of a built-in kit's questions.

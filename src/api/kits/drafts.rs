@@ -19,7 +19,7 @@ use greenroom_http::extract::pagination::Page;
 use greenroom_http::router::reply::{NoContent, Reply};
 use greenroom_http::write::{EmptyBody, WriteRequest};
 use greenroom_services::app::SharedApp;
-use greenroom_store::query::kit::StoredDraft;
+use greenroom_store::query::interviews::kit::StoredDraft;
 use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -105,7 +105,7 @@ pub(crate) async fn versions(
         let only = KitVersionResponse { version: kit.version, at: None, by: None };
         return Ok(Json(Page::whole(vec![only])));
     }
-    let versions = app.replica.read(move |db| query::kit::versions(db, &id)).await?;
+    let versions = app.replica.read(move |db| query::interviews::kit::versions(db, &id)).await?;
     let to_response = |(version, at, by)| KitVersionResponse { version, at: Some(at), by };
     Ok(Json(Page::whole(versions.into_iter().map(to_response).collect())))
 }
@@ -128,7 +128,10 @@ pub(crate) async fn show(
     Path(id): Path<String>,
 ) -> Result<Reply<KitDraftResponse>, ApiError> {
     let read = move |db: &Connection| {
-        Ok((query::kit::draft(db, &id)?, query::kit_tag::of_draft(db, &id)?))
+        Ok((
+            query::interviews::kit::draft(db, &id)?,
+            query::interviews::kit_tag::of_draft(db, &id)?,
+        ))
     };
     let (draft, tag) = app.replica.read(read).await?;
     Ok(tagged(Reply::new(view(&draft.ok_or_else(|| Refusal::not_found("draft"))?)), tag))
@@ -154,7 +157,7 @@ pub(crate) async fn save(
         let detail = "a built-in kit cannot be changed; duplicate it under a new id";
         return Err(Refusal::conflict(detail).into());
     }
-    let tag = query::kit_tag::of_content(&body);
+    let tag = query::interviews::kit_tag::of_content(&body);
     let save = async || {
         require(&app, &write, &headers, (Target::Draft, &id)).await?;
         Ok(KitCommand::SaveDraft { id: id.clone(), body }.into())
@@ -163,7 +166,8 @@ pub(crate) async fn save(
     // A colleague may have saved or published since. The response and its tag are of this write.
     let (kit, by) = (write.body.kit.clone(), write.caller.person()?.display_name.clone());
     let own = StoredDraft { id: id.clone(), kit, by, at: app.replica.now() };
-    let stored = app.replica.read(move |db: &Connection| query::kit::draft(db, &id)).await?;
+    let stored =
+        app.replica.read(move |db: &Connection| query::interviews::kit::draft(db, &id)).await?;
     let draft = stored.filter(|stored| stored.kit == own.kit).unwrap_or(own);
     Ok(tagged(done.reply(Json(view(&draft))), Some(tag)))
 }

@@ -17,7 +17,7 @@ use super::code;
 
 /// The extras of this version of a kit. The organisation's kit hides a built-in one with its id.
 pub(crate) fn of(db: &query::Connection, kit: &Kit) -> Result<KitExtras, Fault> {
-    match query::kit::essential(db, &kit.id, kit.version)? {
+    match query::interviews::kit::essential(db, &kit.id, kit.version)? {
         Some(essential) => Ok(KitExtras { code: code::of(db, kit)?, essential }),
         None => Ok(built_in(kit)),
     }
@@ -44,9 +44,9 @@ pub(super) async fn essential_before(
     let read = move |db: &query::Connection| {
         let version = match next {
             Some(next) => next.saturating_sub(1),
-            None => query::kit::newest_version(db, &id)?.unwrap_or(0),
+            None => query::interviews::kit::newest_version(db, &id)?.unwrap_or(0),
         };
-        query::kit::essential(db, &id, version)
+        query::interviews::kit::essential(db, &id, version)
     };
     Ok(app.replica.read(read).await?.unwrap_or_default())
 }

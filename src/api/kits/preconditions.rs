@@ -33,7 +33,7 @@ pub(super) async fn require<T>(
     let condition =
         KitPrecondition { id: id.to_owned(), of_draft: is_draft, if_match, if_none_match };
     let read = move |db: &query::Connection| {
-        let refusal = query::kit_tag::check(db, &condition)?;
+        let refusal = query::interviews::kit_tag::check(db, &condition)?;
         Ok((refusal, query::schema_version::current(db)?, condition))
     };
     let (refusal, version, condition) = app.replica.read(read).await?;

@@ -17,11 +17,12 @@ use greenroom_http::router::reply::Reply;
 use greenroom_http::write::WriteRequest;
 use greenroom_services::app::{App, SharedApp};
 use greenroom_store::Fault;
-use greenroom_store::query::mail::accounts::{
+use greenroom_store::query::accounts::account_emails::{
     is_meant_to_sign_in, may_request_reset, needs_invitation,
 };
-use greenroom_store::query::mailbox_usage::MailboxLimit;
-use greenroom_store::query::{self, Connection, password_request};
+use greenroom_store::query::accounts::password_request;
+use greenroom_store::query::operations::mailbox_usage::MailboxLimit;
+use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use tokio::sync::Semaphore;
 use utoipa::ToSchema;
@@ -100,7 +101,7 @@ fn commands(
     sends_mail: bool,
     now: Time,
 ) -> Result<Vec<Command>, Fault> {
-    let mut accounts = query::sign_in_method::accounts_with_address(db, email)?;
+    let mut accounts = query::accounts::sign_in_method::accounts_with_address(db, email)?;
     let has_owner = accounts.iter().any(|(one, _)| one.joined && !one.is_unconfirmed());
     // An email must not lead the owner into a stranger's account. An admin can ask whose it is.
     let skips_typed = has_owner && sends_mail;
@@ -128,7 +129,7 @@ fn commands(
         && query::schema_version::current(db)? >= IDENTITY
         && MailboxLimit::Repeats.allows(db, email, now)?
     {
-        for listed in query::group_invitation::to_address(db, email.as_str())? {
+        for listed in query::groups::group_invitation::to_address(db, email.as_str())? {
             if listed.state != EmailState::Waiting {
                 commands.push(JoiningCommand::ResendInvitation { invitation: listed.to.id }.into());
             }

@@ -175,12 +175,12 @@ fn typed_accounts(
     TypedAddressLink(own, email): &TypedAddressLink,
 ) -> Result<Vec<Person>, Fault> {
     // The link would give a second account to a person who has proved the address since.
-    if query::address::owner(db, email.as_str())?.is_some() {
+    if query::accounts::address::owner(db, email.as_str())?.is_some() {
         return Ok(Vec::new());
     }
 
     let mut accounts = Vec::new();
-    for (account, hash) in query::person::by_sign_in_email(db, email.as_str())? {
+    for (account, hash) in query::accounts::person::by_sign_in_email(db, email.as_str())? {
         if !account.disabled && hash.is_some() && may_recover_by_email(db, app, account.id)? {
             accounts.push(account);
         }
@@ -195,8 +195,8 @@ async fn proven_account(app: &App, token: &str) -> Result<Person, ApiError> {
     let (id, _) = opened.ok_or_else(invalid_link)?;
     let now = app.replica.now();
     let read = move |db: &Connection| {
-        let Some(logged) = query::mail::by_id(db, id)? else { return Ok(None) };
-        let person = query::person::by_id(db, logged.email.to)?;
+        let Some(logged) = query::operations::mail::by_id(db, id)? else { return Ok(None) };
+        let person = query::accounts::person::by_id(db, logged.email.to)?;
         Ok(person.filter(|person| is_link_valid(&logged, person, now)))
     };
     Ok(app.replica.read(read).await?.ok_or_else(invalid_link)?)

@@ -150,7 +150,7 @@ pub(crate) async fn test(
 
 async fn view(app: &App) -> Result<MailSetupResponse, ApiError> {
     mail_server::reload(app).await?;
-    let stored = app.replica.read(query::mail::server).await?;
+    let stored = app.replica.read(query::operations::mail::server).await?;
     Ok(MailSetupResponse {
         set_by_operator: app.post.has_operator_server(),
         from: app.post.sender_address(),
@@ -184,7 +184,7 @@ async fn resolve(
         return Err(Refusal::conflict(detail).into());
     }
     let mut settings = validate_server(body, base_url)?;
-    let stored = app.replica.read(query::mail::server).await?;
+    let stored = app.replica.read(query::operations::mail::server).await?;
     settings.certificate_sha256 = validate_certificate(body, &settings, stored.as_ref())?;
     credentials::resolve(body, stored, &mut settings)?;
 

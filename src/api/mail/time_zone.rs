@@ -67,6 +67,6 @@ pub(crate) async fn chosen(
 }
 
 async fn storable(app: &SharedApp, zone: Option<String>) -> Result<Option<String>, ApiError> {
-    let has_table = app.replica.read(query::mail::has_lifecycle).await?;
+    let has_table = app.replica.read(query::operations::mail::has_lifecycle).await?;
     Ok(zone.filter(|zone| has_table && is_zone(zone)))
 }

@@ -134,7 +134,7 @@ pub(crate) async fn show(
 ) -> Result<Json<MeResponse>, ApiError> {
     // The caller was loaded before the entity tag, which must not be newer than the body.
     let id = caller.person()?.id;
-    let stored = app.replica.read(move |db| query::person::by_id(db, id)).await?;
+    let stored = app.replica.read(move |db| query::accounts::person::by_id(db, id)).await?;
     let mut account = caller.person()?.clone();
     if let Some(stored) = stored {
         account.display_name = stored.display_name;
@@ -143,11 +143,17 @@ pub(crate) async fn show(
 
     let person = &account.clone();
     let read = move |db: &query::Connection| {
-        let zone = query::mail::zones::reported(db, id)?.unwrap_or_default();
-        let zone = query::mail::has_lifecycle(db)?.then_some(zone);
-        let totp = query::totp::of(db, id)?;
-        let groups = (query::group::may_coach(db, &account)?, query::group::takes_part(db, id)?);
-        Ok((query::cluster::identity(db)?, query::practice::purpose(db)?, totp, zone, groups))
+        let zone = query::operations::mail::zones::reported(db, id)?.unwrap_or_default();
+        let zone = query::operations::mail::has_lifecycle(db)?.then_some(zone);
+        let totp = query::accounts::totp::of(db, id)?;
+        let groups = (query::groups::may_coach(db, &account)?, query::groups::takes_part(db, id)?);
+        Ok((
+            query::operations::cluster::identity(db)?,
+            query::practice::purpose(db)?,
+            totp,
+            zone,
+            groups,
+        ))
     };
     let (identity, purpose, totp, time_zone, (may_coach, has_groups)) =
         app.replica.read(read).await?;
@@ -158,8 +164,9 @@ pub(crate) async fn show(
     let (language, browser_language) = app.replica.read(read).await?;
     let terms = session_terms::find(&app, caller.session()).await?;
     let compliance = terms.map(|terms| terms.compliance(person));
-    let moves = app.replica.read(move |db| query::sign_in_method::moves(db, id)).await?;
-    let applicant_ids = app.replica.read(move |db| query::address::taken_in(db, id)).await?;
+    let moves = app.replica.read(move |db| query::accounts::sign_in_method::moves(db, id)).await?;
+    let applicant_ids =
+        app.replica.read(move |db| query::accounts::address::taken_in(db, id)).await?;
     let reviewer = app.chat.as_ref().filter(|llm| llm.reads);
     Ok(Json(MeResponse {
         account: sign_in::view(person),
@@ -269,7 +276,7 @@ pub(crate) async fn set_context(
 }
 
 async fn stored_context(app: &SharedApp, person: PersonId) -> Result<CandidateContext, ApiError> {
-    let stored = app.replica.read(move |db| query::person::context(db, person)).await?;
+    let stored = app.replica.read(move |db| query::accounts::person::context(db, person)).await?;
     Ok(stored.unwrap_or_else(CandidateContext::blank))
 }
 

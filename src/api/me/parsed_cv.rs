@@ -87,8 +87,8 @@ pub(crate) async fn correct(
 async fn stored(app: &SharedApp, person: PersonId) -> Result<ProfileResponse, ApiError> {
     let engine = app.engine.clone();
     let read = move |db: &query::Connection| {
-        let context = query::person::context(db, person)?.unwrap_or_default();
-        Ok((context, query::person::career(db, person)?))
+        let context = query::accounts::person::context(db, person)?.unwrap_or_default();
+        Ok((context, query::accounts::person::career(db, person)?))
     };
     let work = move |(context, career): (_, Option<Career>), stop: &StopSignal| {
         let context: greenroom_domain::accounts::person::CandidateContext = context;

@@ -6,7 +6,8 @@ use greenroom_domain::time::Time;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_services::app::SharedApp;
-use greenroom_store::query::{self, sign_in_method};
+use greenroom_store::query;
+use greenroom_store::query::accounts::sign_in_method;
 use serde::Serialize;
 use utoipa::ToSchema;
 

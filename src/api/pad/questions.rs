@@ -11,7 +11,7 @@ use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::NoContent;
 use greenroom_http::write::WriteRequest;
 use greenroom_services::app::SharedApp;
-use greenroom_store::query::pad_history::{self, PadHistory};
+use greenroom_store::query::interviews::pad_history::{self, PadHistory};
 use serde::Deserialize;
 use utoipa::ToSchema;
 

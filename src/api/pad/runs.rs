@@ -13,7 +13,7 @@ use greenroom_http::router::reply::Created;
 use greenroom_http::write::WriteRequest;
 use greenroom_services::app::SharedApp;
 use greenroom_store::query;
-use greenroom_store::query::pad::StoredRun;
+use greenroom_store::query::interviews::pad::StoredRun;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -86,8 +86,9 @@ pub(crate) async fn list(
     let interview = readable(&app, &caller, &id).await?;
     let items_max = page.items_max()?;
     // One more than fits shows whether another page follows.
-    let read =
-        move |db: &query::Connection| query::pad::runs(db, interview, page.after, items_max + 1);
+    let read = move |db: &query::Connection| {
+        query::interviews::pad::runs(db, interview, page.after, items_max + 1)
+    };
     let mut items = app.replica.read(read).await?;
     let next = (items.len() > items_max).then(|| items[items_max - 1].seq);
     items.truncate(items_max);

@@ -77,7 +77,7 @@ fn by_text(
     let mut found = Vec::new();
     // A practice shows solutions, and its kit may have been closed to candidates since.
     if let Some(kit) = kit_of(app, db, room)?
-        && (!is_practice || query::kit::is_seen_by(db, &kit, role)?)
+        && (!is_practice || query::interviews::kit::is_seen_by(db, &kit, role)?)
     {
         found.extend(code::by_text(&kit, code::of(db, &kit)?));
     }

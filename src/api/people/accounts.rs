@@ -134,17 +134,17 @@ pub(crate) async fn list(
     let staff = params.staff;
     let read = move |db: &query::Connection| {
         if let Some(is_staff) = staff {
-            query::person::list_by_kind(db, is_staff, &words, after, limit)
+            query::accounts::person::list_by_kind(db, is_staff, &words, after, limit)
         } else if words.is_empty() {
-            query::person::list(db, after, limit)
+            query::accounts::person::list(db, after, limit)
         } else {
-            query::search::account_page(db, &words, after, limit)
+            query::hiring::search::account_page(db, &words, after, limit)
         }
     };
     let with_errors = move |db: &query::Connection| {
         let mut people: Vec<PersonResponse> = read(db)?.iter().map(view).collect();
         for person in &mut people {
-            person.email_error = query::mail::accounts::link_error(db, person.id)?;
+            person.email_error = query::accounts::account_emails::link_error(db, person.id)?;
         }
         Ok(people)
     };
@@ -156,7 +156,7 @@ pub(crate) async fn show(
     Path(id): Path<String>,
 ) -> Result<Json<PersonResponse>, ApiError> {
     let id = person_id(&id)?;
-    let person = app.replica.read(move |db| query::person::by_id(db, id)).await?;
+    let person = app.replica.read(move |db| query::accounts::person::by_id(db, id)).await?;
     let person = person.ok_or_else(|| Refusal::not_found("person"))?;
     Ok(Json(view(&person)))
 }
@@ -218,7 +218,7 @@ async fn redirects_invitation(
     let Some(email) = write.body.email.as_deref().filter(|_| is_admin) else { return Ok(false) };
     let email = Email::new("email", email)?;
     let now = app.replica.now();
-    let person = app.replica.read(move |db| query::person::by_id(db, id)).await?;
+    let person = app.replica.read(move |db| query::accounts::person::by_id(db, id)).await?;
     Ok(person
         .is_some_and(|person| !person.joined && person.is_invited(now) && person.email != email))
 }
@@ -250,7 +250,8 @@ pub(crate) async fn invite(
 ) -> Result<Reply<PersonResponse>, ApiError> {
     // An invitation for the record would give a second account to a person who has one.
     let id = person_id(&id)?;
-    let accounts = app.replica.read(move |db| query::address::accounts_of(db, id)).await?;
+    let accounts =
+        app.replica.read(move |db| query::accounts::address::accounts_of(db, id)).await?;
     let person = accounts.first().copied().unwrap_or(id);
 
     let expires_at = invite_expiry(&app);
@@ -283,7 +284,7 @@ fn person_reply<const STATUS: u16>(
         let token = app.secrets.link(TokenPurpose::Invite, person.id.0, person.invite_generation);
         body.invite_url = Some(format!("{base_url}/invite#{token}"));
         body.invite_expires_at = Some(end);
-        body.emailed = (emailed && query::mail::is_reachable(person)).then_some(true);
+        body.emailed = (emailed && query::operations::mail::is_reachable(person)).then_some(true);
     }
     Ok(done.reply(Json(body)))
 }

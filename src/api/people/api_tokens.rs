@@ -19,7 +19,7 @@ use greenroom_http::router::reply::{Created, NoContent};
 use greenroom_http::write::{EmptyBody, WriteRequest};
 use greenroom_services::app::{App, SharedApp};
 use greenroom_store::query;
-use greenroom_store::query::tokens_and_keys::ApiToken;
+use greenroom_store::query::accounts::tokens_and_keys::ApiToken;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -75,7 +75,7 @@ pub(crate) async fn list(
     Query(paging): Query<Paging>,
 ) -> Result<Json<Page<ApiTokenResponse>>, ApiError> {
     let person = person_id(&id)?;
-    let known = app.replica.read(move |db| query::person::by_id(db, person)).await?;
+    let known = app.replica.read(move |db| query::accounts::person::by_id(db, person)).await?;
     known.ok_or_else(|| Refusal::not_found("person"))?;
     list_tokens(&app, person, &paging).await
 }
@@ -95,7 +95,7 @@ pub(crate) async fn create(
     write: WriteRequest<TokenBody>,
 ) -> Result<Created<NewApiTokenResponse>, ApiError> {
     let person = person_id(&id)?;
-    let known = app.replica.read(move |db| query::person::by_id(db, person)).await?;
+    let known = app.replica.read(move |db| query::accounts::person::by_id(db, person)).await?;
     if known.ok_or_else(|| Refusal::not_found("person"))?.role != Role::Service {
         let detail = "admins can only create tokens for service accounts; people create their own";
         return Err(Refusal::denied(detail).into());
@@ -127,8 +127,10 @@ async fn list_tokens(
     paging: &Paging,
 ) -> Result<Json<Page<ApiTokenResponse>>, ApiError> {
     let now = app.replica.now();
-    let tokens =
-        app.replica.read(move |db| query::tokens_and_keys::tokens(db, person, now)).await?;
+    let tokens = app
+        .replica
+        .read(move |db| query::accounts::tokens_and_keys::tokens(db, person, now))
+        .await?;
     let items = tokens.iter().map(view).collect();
     Ok(Json(paging.paginate(items)?))
 }
@@ -203,8 +205,10 @@ async fn revoke_token(
     let missing = || Refusal::not_found("token");
     let session: SessionId = token.parse().map_err(|_| missing())?;
     let now = app.replica.now();
-    let tokens =
-        app.replica.read(move |db| query::tokens_and_keys::tokens(db, person, now)).await?;
+    let tokens = app
+        .replica
+        .read(move |db| query::accounts::tokens_and_keys::tokens(db, person, now))
+        .await?;
     if !tokens.iter().any(|tokens| tokens.session == session) {
         return Err(missing().into());
     }

@@ -6,7 +6,7 @@ use greenroom_domain::permission::{AccessRequest, Permission, may};
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_services::app::SharedApp;
-use greenroom_store::query::candidate_access::{self, Viewer};
+use greenroom_store::query::hiring::candidate_access::{self, Viewer};
 use greenroom_store::query::{self, Connection};
 
 /// Authorises a `ChangePerson`. For a candidate, it returns the command that must precede it in
@@ -36,9 +36,9 @@ pub(super) async fn authorize(
 
     let address = email.clone();
     let read = move |db: &Connection| {
-        let Some(before) = query::person::by_id(db, person)? else { return Ok(None) };
+        let Some(before) = query::accounts::person::by_id(db, person)? else { return Ok(None) };
         let is_correction = if is_admin {
-            query::candidate_profile::known(db)?
+            query::hiring::candidate_profile::known(db)?
                 && candidate_access::of(db, &Viewer::load(db, &caller)?, person)?.is_some()
         } else {
             let keeps_email = address.is_none_or(|address| address == before.email);

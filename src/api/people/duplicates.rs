@@ -15,7 +15,7 @@ use greenroom_http::extract::pagination::{Page, Paging};
 use greenroom_http::router::reply::NoContent;
 use greenroom_http::write::WriteRequest;
 use greenroom_services::app::{App, SharedApp};
-use greenroom_store::query::sign_in_method::duplicates::{self, Match};
+use greenroom_store::query::accounts::sign_in_method::duplicates::{self, Match};
 use greenroom_store::{Fault, query};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -87,8 +87,8 @@ pub(crate) async fn list(
     let read = move |db: &query::Connection| {
         let mut items = Vec::new();
         for ([older, newer], reason) in page.items {
-            let Some(older) = query::person::by_id(db, older)? else { continue };
-            let Some(newer) = query::person::by_id(db, newer)? else { continue };
+            let Some(older) = query::accounts::person::by_id(db, older)? else { continue };
+            let Some(newer) = query::accounts::person::by_id(db, newer)? else { continue };
             items.push(DuplicatePairResponse {
                 accounts: vec![
                     describe(db, &shared, &older, &newer, by)?,
@@ -111,7 +111,7 @@ fn describe(
     by: Option<PersonId>,
 ) -> Result<DuplicateAccount, Fault> {
     let holdings = duplicates::holdings(db, account.id)?;
-    let methods = query::sign_in_method::list(db, account.id)?;
+    let methods = query::accounts::sign_in_method::list(db, account.id)?;
     let methods = methods.into_iter().map(|method| DuplicateMethod {
         provider: method.issuer().map(|issuer| provider_name(app, issuer)),
         can_move: method.check_move(account, other, by).is_ok(),

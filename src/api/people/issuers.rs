@@ -42,7 +42,7 @@ pub(crate) async fn list(
     Query(paging): Query<Paging>,
 ) -> Result<Json<Page<IdentityIssuerResponse>>, ApiError> {
     let mut all: BTreeMap<String, (Option<String>, u32)> = BTreeMap::new();
-    for (issuer, accounts) in app.replica.read(query::sign_in_method::issuers).await? {
+    for (issuer, accounts) in app.replica.read(query::accounts::sign_in_method::issuers).await? {
         all.insert(issuer, (None, accounts));
     }
     for (issuer, name) in providers(&app) {

@@ -99,7 +99,7 @@ pub(crate) async fn preview(
     Path(id): Path<String>,
 ) -> Result<Json<ErasurePreviewResponse>, ApiError> {
     let person: PersonId = id.parse().map_err(|_| Refusal::not_found("person"))?;
-    let known = app.replica.read(move |db| query::person::by_id(db, person)).await?;
+    let known = app.replica.read(move |db| query::accounts::person::by_id(db, person)).await?;
     known.ok_or_else(|| Refusal::not_found("person"))?;
 
     let records = records(&app, person).await?;
@@ -108,14 +108,15 @@ pub(crate) async fn preview(
         let mut open_applications = Vec::new();
         let mut uncertain_lines = 0;
         for record in &records {
-            uncertain_lines += query::uncertain_lines::erased_with(db, *record)?;
-            open_applications.extend(query::pipeline::open_applications(db, *record, staff)?);
+            uncertain_lines += query::interviews::uncertain_lines::erased_with(db, *record)?;
+            open_applications
+                .extend(query::hiring::pipeline::open_applications(db, *record, staff)?);
         }
         Ok(ErasurePreviewResponse {
             open_applications,
             uncertain_lines,
-            has_other_record: query::second_account::count_listed(db, &records)? > 1,
-            has_duplicate: query::address::has_duplicate(db, person)?,
+            has_other_record: query::groups::second_account::count_listed(db, &records)? > 1,
+            has_duplicate: query::accounts::address::has_duplicate(db, person)?,
         })
     };
     Ok(Json(app.replica.read(read).await?))
@@ -135,7 +136,9 @@ pub(crate) async fn erase_me(
     let receipt_id = *receipt;
     let erased_at = *at;
     let mut counts = counts.clone();
-    let others = app.replica.read(move |db| query::privacy::erased_with(db, receipt_id, erased_at));
+    let others = app
+        .replica
+        .read(move |db| query::operations::privacy::erased_with(db, receipt_id, erased_at));
     for (kind, count) in others.await?.into_iter().flatten() {
         *counts.entry(kind).or_default() += count;
     }
@@ -164,7 +167,7 @@ pub(crate) async fn erase_person(
 }
 
 async fn records(app: &SharedApp, id: PersonId) -> Result<Vec<PersonId>, Fault> {
-    app.replica.read(move |db| query::address::records(db, id)).await
+    app.replica.read(move |db| query::accounts::address::records(db, id)).await
 }
 
 /// Erases all of a person's records, or none.
@@ -193,7 +196,7 @@ async fn erase(
                 prepare(app, write, record).await?;
             }
             if record != person {
-                let receipt = query::privacy::combined_receipt(main, record);
+                let receipt = query::operations::privacy::combined_receipt(main, record);
                 write.staged.before(PrivacyCommand::Erase { person: record, receipt }.into());
             }
         }
@@ -210,7 +213,8 @@ async fn prepare(
     write: &WriteRequest<EmptyBody>,
     person: PersonId,
 ) -> Result<(), ApiError> {
-    let ended = app.replica.read(move |db| query::staffing::workload::ended_by_erasure(db, person));
+    let ended =
+        app.replica.read(move |db| query::hiring::staffing::workload::ended_by_erasure(db, person));
     for interview in ended.await? {
         // One that cannot be ended is already over.
         for act in [RoomCommand::Cancel {}, RoomCommand::Finish {}] {
@@ -224,7 +228,8 @@ async fn prepare(
     }
 
     // Other writes are applied between these commands. The erasure masks the last group.
-    let groups = app.replica.read(move |db| query::pad_authors::unmasked(db, person)).await?;
+    let groups =
+        app.replica.read(move |db| query::interviews::pad_authors::unmasked(db, person)).await?;
     for _ in 1..groups.len() {
         write.prepare(app, PrivacyCommand::MaskCode(MaskCode { person }).into()).await?;
     }
@@ -232,20 +237,20 @@ async fn prepare(
 }
 
 fn will_be_refused(db: &query::Connection, person: PersonId) -> Result<bool, Fault> {
-    let Some(known) = query::person::by_id(db, person)? else { return Ok(true) };
-    Ok(query::person::is_last_admin(db, &known)?
+    let Some(known) = query::accounts::person::by_id(db, person)? else { return Ok(true) };
+    Ok(query::accounts::person::is_last_admin(db, &known)?
         || query::schema_version::current(db)? < TRUST
-        || query::privacy::is_held(db, person)?)
+        || query::operations::privacy::is_held(db, person)?)
 }
 
 /// Refuses an erasure that would damage hiring records, before any interview is ended for it.
 fn check_records(db: &query::Connection, person: PersonId) -> Result<Result<(), Refusal>, Fault> {
-    if query::legal_hold::blocks_erasure(db, person)? {
+    if query::operations::legal_hold::blocks_erasure(db, person)? {
         return Ok(Err(under_hold()));
     }
     // An older schema version would delete the scorecards together with their author.
     let version = query::schema_version::current(db)?;
-    if version < ACCESS && query::scorecard::has_submitted(db, person)? {
+    if version < ACCESS && query::hiring::scorecard::has_submitted(db, person)? {
         return Ok(Err(Refusal::conflict(schema_version::too_low(ACCESS, version))));
     }
     Ok(Ok(()))

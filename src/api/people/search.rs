@@ -12,7 +12,7 @@ use greenroom_http::error::ApiError;
 use greenroom_http::extract::pagination::Paging;
 use greenroom_services::app::SharedApp;
 use greenroom_store::Fault;
-use greenroom_store::query::candidate_access::Viewer;
+use greenroom_store::query::hiring::candidate_access::Viewer;
 use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -96,7 +96,7 @@ fn find(
     let viewer = Viewer::load(db, caller)?;
     let mut found = SearchResponse::default();
     // One more than the limit shows whether there are more.
-    for (person, access) in query::search::candidates(db, &viewer, words, limit + 1)? {
+    for (person, access) in query::hiring::search::candidates(db, &viewer, words, limit + 1)? {
         found.candidates.push(CandidateMatch {
             id: person.id,
             display_name: person.display_name,
@@ -104,7 +104,7 @@ fn find(
             positions: access.applications.into_iter().map(|item| item.title).collect(),
         });
     }
-    for item in query::search::positions(db, &viewer, words, limit + 1)? {
+    for item in query::hiring::search::positions(db, &viewer, words, limit + 1)? {
         found.positions.push(PositionMatch {
             id: item.id,
             title: item.title,
@@ -112,11 +112,11 @@ fn find(
         });
     }
     if may(caller, AccessRequest::In(Permission::ManagePeople)).is_ok() {
-        for id in query::search::accounts(db, words)? {
+        for id in query::hiring::search::accounts(db, words)? {
             if found.people.len() > limit {
                 break;
             }
-            let Some(person) = query::person::by_id(db, id)? else { continue };
+            let Some(person) = query::accounts::person::by_id(db, id)? else { continue };
             let email = person.shown_email().clone();
             let email_unconfirmed = person.is_unconfirmed();
             let Person { display_name, role, .. } = person;

@@ -22,9 +22,9 @@ use greenroom_room::rubrics::Rubrics;
 use greenroom_services::app::SharedApp;
 use greenroom_services::content::{checker_since, llm, queue_time};
 use greenroom_services::content_state::QueueProgress;
-use greenroom_store::query::coaching::Dismissals;
-use greenroom_store::query::content_check::UncheckedAnswers;
-use greenroom_store::query::interview::StoredAnswer;
+use greenroom_store::query::interviews::content_check::UncheckedAnswers;
+use greenroom_store::query::interviews::interview::StoredAnswer;
+use greenroom_store::query::practice::coaching::Dismissals;
 use greenroom_store::{Fault, query};
 
 /// What reading answers needs from outside the database.
@@ -70,14 +70,16 @@ impl AnswerReader {
         let interview = room.plan.id;
         // First, so that a check that ends between the two reads is still reported as pending.
         let unchecked = match self.checker_since {
-            Some(since) => query::content_check::unchecked(db, interview, self.queue_time, since)?,
+            Some(since) => {
+                query::interviews::content_check::unchecked(db, interview, self.queue_time, since)?
+            }
             None => UncheckedAnswers::default(),
         };
         let attempts = QuestionAttempts::load(db, interview)?;
-        let mut all = query::interview::answers(db, interview)?;
+        let mut all = query::interviews::interview::answers(db, interview)?;
         attempts.credit_follow_ups(&mut all, self.calibrations.in_force(db)?.calibration());
         let dismissals = Dismissals::load(db, [interview])?;
-        let coach_bands = query::group::comment::bands(db, interview)?;
+        let coach_bands = query::groups::comment::bands(db, interview)?;
         Ok(PracticeAnswers {
             room,
             attempts,
@@ -136,7 +138,7 @@ impl PracticeAnswers<'_> {
         reviewed.delayed = reviewed.pending && is_blocked;
         reviewed.wait = last.and_then(|progress| progress.wait).filter(|_| !is_blocked);
         if let Some(own) = own
-            && own.revision == query::coaching::check_revision(self.db, answer.id)?
+            && own.revision == query::practice::coaching::check_revision(self.db, answer.id)?
         {
             for (at, point) in reviewed.points.iter_mut().enumerate() {
                 point.verdict = own.verdicts.get(&at).copied();
@@ -157,14 +159,15 @@ impl PracticeAnswers<'_> {
         let (db, interview) = (self.db, self.room.plan.id);
         let points = content_of(answer).into_iter().flat_map(|content| &content.points);
         let points: Vec<String> = points.map(|point| point.text.clone()).collect();
-        let essential = query::kit::essential_points(db, interview, &answer.question, &points)?;
+        let essential =
+            query::interviews::kit::essential_points(db, interview, &answer.question, &points)?;
         let mut context = AnswerContext {
             answer: answer.text.clone(),
             example: self.example(answer)?,
             dismissed: self.dismissals.of(answer.id),
-            detail: query::coaching::detail(db, answer.id)?,
+            detail: query::practice::coaching::detail(db, answer.id)?,
             claims: query::practice::claims(db, interview, answer.id)?,
-            denials: query::coaching::denials(db, interview, answer.id)?,
+            denials: query::practice::coaching::denials(db, interview, answer.id)?,
             essential: essential.unwrap_or_else(|| essential_points(&points)),
             red_flags: rubric.red_flags.clone(),
             tests_fail: self.tests_fail(answer)?,
@@ -175,7 +178,7 @@ impl PracticeAnswers<'_> {
             *own = unsure;
             // A No to the answer's words says nothing about those of the reply.
             context.denials.retain(|denied| *denied != point);
-            if !query::coaching::denials(db, interview, reply)?.is_empty() {
+            if !query::practice::coaching::denials(db, interview, reply)?.is_empty() {
                 context.denials.push(point);
             }
             return Ok((context, Some(point)));
@@ -220,7 +223,7 @@ impl PracticeAnswers<'_> {
             counts.then_some((reply.id, point))
         });
         let Some((reply, point)) = found else { return Ok(None) };
-        let detail = query::coaching::detail(self.db, reply)?.unwrap_or_default();
+        let detail = query::practice::coaching::detail(self.db, reply)?.unwrap_or_default();
         let unsure = detail.points.first().filter(|only| only.maybe.is_some());
         Ok(unsure.map(|unsure| (reply, point, *unsure)))
     }
@@ -229,7 +232,8 @@ impl PracticeAnswers<'_> {
     fn tests_fail(&self, answer: &StoredAnswer) -> Result<bool, Fault> {
         for attempt in self.attempts_until(answer) {
             let (interview, question) = (self.room.plan.id, attempt.question_id);
-            let run = query::coaching::last_test_run(self.db, interview, question, answer.seq)?;
+            let run =
+                query::practice::coaching::last_test_run(self.db, interview, question, answer.seq)?;
             if let Some(run) = run {
                 let has_failure = run.tests.is_some_and(|tests| tests.passed < tests.total);
                 return Ok(has_failure || run.status != RunStatus::Ok);

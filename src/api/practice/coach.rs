@@ -64,7 +64,8 @@ pub(crate) async fn next(
     // Read the text back, so that a replay gets the same one. It is always the built-in wording,
     // because scoring must not depend on an LLM's (`rephrase`).
     let room = room_of(&app, interview, person).await?;
-    let mut reasons = app.replica.read(move |db| query::event::chosen(db, interview)).await?;
+    let mut reasons =
+        app.replica.read(move |db| query::interviews::event::chosen(db, interview)).await?;
     let text = room.question(question).map(|question| question.text.clone());
     let because = reasons.remove(&question);
     let body = NextQuestionResponse { question_id: question, seq, text, because, source: "local" };
@@ -104,8 +105,8 @@ async fn chosen(app: &SharedApp, room: Room, person: PersonId) -> Result<NextQue
 
 /// The questions that were asked, in order, with their answers.
 fn turns(db: &query::Connection, room: &Room) -> Result<Vec<PracticeTurn>, Fault> {
-    let reasons = query::event::chosen(db, room.plan.id)?;
-    let answers = query::interview::answers(db, room.plan.id)?;
+    let reasons = query::interviews::event::chosen(db, room.plan.id)?;
+    let answers = query::interviews::interview::answers(db, room.plan.id)?;
     let mut asked: Vec<_> = room.questions.iter().filter(|q| q.asked_seq.is_some()).collect();
     asked.sort_by_key(|question| question.asked_seq);
     let turn = |question: &&greenroom_domain::interviews::interview::Question| PracticeTurn {

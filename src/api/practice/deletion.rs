@@ -44,7 +44,7 @@ async fn delete(
 ) -> Result<NoContent, ApiError> {
     let (person, mut turn) = (write.caller.person()?.id, None);
     let command = async || {
-        let room = app.replica.read(move |db| query::room::load(db, interview)).await?;
+        let room = app.replica.read(move |db| query::interviews::room::load(db, interview)).await?;
         if !room.is_some_and(|room| may_delete(Some(person), &room.plan)) {
             return Err(Refusal::not_found("interview").into());
         }
@@ -54,7 +54,8 @@ async fn delete(
     };
     let done = write.run(app, command).await?;
     drop(turn);
-    let read = move |db: &query::Connection| query::report::missing(db, person, REBUILT_MAX);
+    let read =
+        move |db: &query::Connection| query::interviews::report::missing(db, person, REBUILT_MAX);
     for changed in app.replica.read(read).await? {
         report::rebuild(&app.replica, app.report_builder(), changed).await;
     }

@@ -75,7 +75,7 @@ pub(crate) async fn model_answer(
     let person = write.caller.person()?.id;
     room_for(&app, interview, person, RoomPermission::Coach).await?;
     let found = answer_in(&app, interview, &answer).await?;
-    let context = app.replica.read(move |db| query::person::context(db, person)).await?;
+    let context = app.replica.read(move |db| query::accounts::person::context(db, person)).await?;
     let cv = context.unwrap_or_default().cv_text;
     let Some(llm) = &app.chat else {
         let detail =

@@ -67,7 +67,7 @@ pub(crate) async fn ask(
         // A request with an idempotency key continues, because it may replay the one that asked.
         Some(asked) if write.has_key() && question_id != answer.question_id => {
             let mut reasons =
-                app.replica.read(move |db| query::event::chosen(db, interview)).await?;
+                app.replica.read(move |db| query::interviews::event::chosen(db, interview)).await?;
             reasons.remove(&question_id).map(|because| (asked.text.clone(), because))
         }
         Some(_) => None,
@@ -147,7 +147,7 @@ async fn ask_question<T>(
     let CommandOutcome::Acted { seq, question_id: Some(question), .. } = done.outcome else {
         return Err(Refusal::not_found("question").into());
     };
-    let room = app.replica.read(move |db| query::room::load(db, interview)).await?;
+    let room = app.replica.read(move |db| query::interviews::room::load(db, interview)).await?;
     let text =
         room.as_ref().and_then(|room| room.question(question)).map(|asked| asked.text.clone());
     let body = FollowUpResponse { question_id: question, seq, text };

@@ -17,7 +17,7 @@ use greenroom_insight::coach::{DECLINED, probe_after};
 use greenroom_room::attempts::{DETAIL, POINT};
 use greenroom_services::app::SharedApp;
 use greenroom_store::query;
-use greenroom_store::query::interview::StoredAnswer;
+use greenroom_store::query::interviews::interview::StoredAnswer;
 
 use super::answers::{AnswerReader, content_of};
 use super::llm_follow_up;

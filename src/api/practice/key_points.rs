@@ -25,7 +25,7 @@ use greenroom_services::app::SharedApp;
 use greenroom_services::content::local_model;
 use greenroom_services::jobs::report;
 use greenroom_store::query;
-use greenroom_store::query::interview::StoredAnswer;
+use greenroom_store::query::interviews::interview::StoredAnswer;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -203,8 +203,8 @@ async fn load(
             let detail = "this is a follow-up; choose key points for the question before it";
             return Ok(Err(Refusal::conflict(detail)));
         }
-        let chosen = query::coaching::chosen_rubric(db, interview, question.id)?;
-        let mut answers = query::interview::answers(db, interview)?.into_iter();
+        let chosen = query::practice::coaching::chosen_rubric(db, interview, question.id)?;
+        let mut answers = query::interviews::interview::answers(db, interview)?.into_iter();
         let latest = answers.rfind(|one| attempts.original(one.question_id) == question.id);
         let content = latest.as_ref().and_then(content_of);
         let had_points = content.is_some_and(|content| !content.points.is_empty());

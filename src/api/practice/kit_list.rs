@@ -55,9 +55,11 @@ pub(crate) async fn list(
 ) -> Result<Json<PracticeKitList>, ApiError> {
     let role = caller.person()?.role;
     let read = move |db: &query::Connection| {
-        let kits = query::kit::list(db)?.into_iter();
-        kits.map(|kit| Ok((query::kit::is_seen_by(db, &kit, role)?, code::of(db, &kit)?, kit)))
-            .collect()
+        let kits = query::interviews::kit::list(db)?.into_iter();
+        kits.map(|kit| {
+            Ok((query::interviews::kit::is_seen_by(db, &kit, role)?, code::of(db, &kit)?, kit))
+        })
+        .collect()
     };
     let own: Vec<(bool, KitCode, Kit)> = app.replica.read(read).await?;
     // A kit of the organisation hides a built-in one with its id.

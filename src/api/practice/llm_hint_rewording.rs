@@ -118,9 +118,9 @@ pub(crate) async fn question(
     let asked = room.question(id).filter(|question| question.asked_seq.is_some());
     let asked = asked.ok_or_else(|| Refusal::not_found("question"))?;
     let read = move |db: &query::Connection| {
-        let about = query::event::chosen(db, interview)?.remove(&id);
+        let about = query::interviews::event::chosen(db, interview)?.remove(&id);
         let Some(about) = about.and_then(|because| because.about) else { return Ok(None) };
-        let answers = query::interview::answers(db, interview)?;
+        let answers = query::interviews::interview::answers(db, interview)?;
         Ok(answers.into_iter().find(|answer| answer.question_id == about))
     };
     let originals = vec![asked.text.clone()];

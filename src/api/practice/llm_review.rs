@@ -105,7 +105,9 @@ pub(crate) async fn read(
     let found = answer_in(&app, interview, &answer).await?;
     let answer = found.id;
     let known = move |db: &query::Connection| {
-        Ok(query::llm_review::of(db, interview)?.into_iter().find(|read| read.answer == answer))
+        Ok(query::practice::llm_review::of(db, interview)?
+            .into_iter()
+            .find(|read| read.answer == answer))
     };
     let none = |reason| {
         Json(AnswerReviewResponse { answer_id: answer, reading: None, reason: Some(reason) })
@@ -144,7 +146,7 @@ pub(crate) async fn list(
 ) -> Result<Json<Page<AnswerReviewResponse>>, ApiError> {
     let interview = interview_id(&id)?;
     room_for(&app, interview, caller.person()?.id, RoomPermission::SeeAnalysis).await?;
-    let found = app.replica.read(move |db| query::llm_review::of(db, interview)).await?;
+    let found = app.replica.read(move |db| query::practice::llm_review::of(db, interview)).await?;
     let items = found.iter().map(|read| review_response(read).0).collect();
     Ok(Json(paging.paginate(items)?))
 }

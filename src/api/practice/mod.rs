@@ -27,7 +27,7 @@ use greenroom_domain::refusal::Refusal;
 use greenroom_http::error::ApiError;
 use greenroom_services::app::SharedApp;
 use greenroom_store::query;
-use greenroom_store::query::interview::StoredAnswer;
+use greenroom_store::query::interviews::interview::StoredAnswer;
 
 /// Loads an interview's answer by the id in a path.
 async fn answer_in(
@@ -36,7 +36,8 @@ async fn answer_in(
     answer: &str,
 ) -> Result<StoredAnswer, ApiError> {
     let id: AnswerId = answer.parse().map_err(|_| Refusal::not_found("answer"))?;
-    let answers = app.replica.read(move |db| query::interview::answers(db, interview)).await?;
+    let answers =
+        app.replica.read(move |db| query::interviews::interview::answers(db, interview)).await?;
     let found = answers.into_iter().find(|stored| stored.id == id);
     Ok(found.ok_or_else(|| Refusal::not_found("answer"))?)
 }

@@ -22,8 +22,8 @@ use greenroom_insight::reports::readiness::{self, PracticeSummary, Readiness, le
 use greenroom_insight::reports::report::Report;
 use greenroom_insight::{LedgerEntry, StopSignal};
 use greenroom_services::app::SharedApp;
-use greenroom_store::query::coaching::Dismissals;
-use greenroom_store::query::interview::OwnAnswer;
+use greenroom_store::query::interviews::interview::OwnAnswer;
+use greenroom_store::query::practice::coaching::Dismissals;
 use greenroom_store::{Fault, query};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -159,7 +159,7 @@ pub(crate) async fn progress(
 ) -> Result<Json<ProgressResponse>, ApiError> {
     let person = caller.person()?.id;
     let list = move |db: &query::Connection| {
-        query::interview::reported_practices(db, person, limit::PAGE_ITEMS_MAX + 1)
+        query::interviews::interview::reported_practices(db, person, limit::PAGE_ITEMS_MAX + 1)
     };
     let mut practices = app.replica.read(list).await?;
     let complete = practices.len() <= limit::PAGE_ITEMS_MAX;
@@ -196,7 +196,7 @@ pub(super) async fn report<T: DeserializeOwned + Send + 'static>(
     person: PersonId,
     practice: InterviewId,
 ) -> Result<Option<T>, Fault> {
-    let read = move |db: &query::Connection| query::report::body(db, practice);
+    let read = move |db: &query::Connection| query::interviews::report::body(db, practice);
     let parse = |body: Option<String>, _: &StopSignal| {
         body.map(|body| serde_json::from_str(&body)).transpose().map_err(Fault::from)
     };
@@ -209,7 +209,9 @@ pub(super) async fn newest<T: DeserializeOwned + Send + 'static>(
     person: PersonId,
     items_max: usize,
 ) -> Result<Vec<T>, Fault> {
-    let list = move |db: &query::Connection| query::report::of_practices(db, person, items_max);
+    let list = move |db: &query::Connection| {
+        query::interviews::report::of_practices(db, person, items_max)
+    };
     let mut found = Vec::new();
     for practice in app.replica.read(list).await? {
         found.extend(report(app, person, practice).await?);
@@ -221,7 +223,10 @@ const ABOUT: &str = "Your finished practices, oldest first, with the trend of ea
      the latest sixteen. A trend needs at least three practices, and two thirds of their pairs \
      must agree on its direction. You are only compared with your own earlier practices.";
 
-fn point(summary: &query::interview::InterviewSummary, fields: &ProgressFields) -> ProgressPoint {
+fn point(
+    summary: &query::interviews::interview::InterviewSummary,
+    fields: &ProgressFields,
+) -> ProgressPoint {
     ProgressPoint {
         interview_id: summary.id,
         title: summary.title.clone(),
@@ -258,7 +263,7 @@ pub(crate) async fn readiness(
             Ok(Json(ReadinessResponse::Core(readiness::readiness(&practices))))
         }
         Some(legacy::NAME) => {
-            let read = move |db: &query::Connection| query::person::context(db, person);
+            let read = move |db: &query::Connection| query::accounts::person::context(db, person);
             let context = app.replica.read(read).await?.unwrap_or_default();
             let sessions: Vec<LegacyPractice> =
                 newest(&app, person, limit::PAGE_ITEMS_MAX + 1).await?;
@@ -285,17 +290,27 @@ pub(crate) async fn ledger(
     let person = caller.person()?.id;
     let engine = app.active_engine().await?;
     let read = move |db: &query::Connection| {
-        let context = query::person::context(db, person)?.unwrap_or_default();
+        let context = query::accounts::person::context(db, person)?.unwrap_or_default();
         let answers_max = limit::EARLIER_ANSWERS_MAX;
-        let mut answers =
-            query::interview::own_answers(db, person, InterviewKind::Practice, answers_max + 1)?;
+        let mut answers = query::interviews::interview::own_answers(
+            db,
+            person,
+            InterviewKind::Practice,
+            answers_max + 1,
+        )?;
         let all = answers.len() <= answers_max;
         answers.truncate(answers_max);
         // The query returns newest first, so that the limit keeps the newest answers.
         answers.reverse();
         let practices: BTreeSet<_> = answers.iter().map(|answer| answer.interview).collect();
         let dismissals = Dismissals::load(db, practices)?;
-        Ok((context.cv_text, query::person::career(db, person)?, answers, dismissals, all))
+        Ok((
+            context.cv_text,
+            query::accounts::person::career(db, person)?,
+            answers,
+            dismissals,
+            all,
+        ))
     };
     type Read = (String, Option<Career>, Vec<OwnAnswer>, Dismissals, bool);
     let work = move |(cv, career, answers, dismissals, all): Read, stop: &StopSignal| {
@@ -345,8 +360,10 @@ pub(crate) async fn feedback(
     Query(paging): Query<Paging>,
 ) -> Result<Json<FeedbackListResponse>, ApiError> {
     let person = caller.person()?.id;
-    let given =
-        app.replica.read(move |db| query::feedback::of_person(db, person, query::ALL)).await?;
+    let given = app
+        .replica
+        .read(move |db| query::interviews::feedback::of_person(db, person, query::ALL))
+        .await?;
     let accurate = given.iter().filter(|item| item.accurate).count();
     let share = (!given.is_empty()).then(|| Milli((accurate * 1000 / given.len()) as i64));
     let total = given.len();

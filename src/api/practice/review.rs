@@ -19,8 +19,8 @@ use greenroom_http::error::ApiError;
 use greenroom_insight::reports::report::QuestionText;
 use greenroom_room::rubrics::Rubrics;
 use greenroom_services::app::SharedApp;
-use greenroom_store::query::group::assignment;
-use greenroom_store::query::interview::StoredAnswer;
+use greenroom_store::query::groups::assignment;
+use greenroom_store::query::interviews::interview::StoredAnswer;
 use greenroom_store::{Fault, query};
 
 use super::answers::{AnswerReader, PracticeAnswers, content_of};
@@ -60,7 +60,7 @@ pub(crate) async fn load(
     let read = move |db: &query::Connection| {
         let Some(mut review) = reviewer.read(db, interview, reader)? else { return Ok(None) };
         if reader == Reader::Link {
-            hide_private(&mut review, query::room::load(db, interview)?);
+            hide_private(&mut review, query::interviews::room::load(db, interview)?);
         } else if let Some(previous) = query::practice::previous(db, interview)? {
             let previous = reviewer.read(db, previous, Reader::Link)?;
             review.previous = previous.and_then(|previous| previous.summary.totals);
@@ -101,7 +101,7 @@ impl Reviewer {
         interview: InterviewId,
         reader: Reader,
     ) -> Result<Option<PracticeReview>, Fault> {
-        let room = query::room::load(db, interview)?;
+        let room = query::interviews::room::load(db, interview)?;
         let Some(room) = room.filter(|room| room.plan.kind == InterviewKind::Practice) else {
             return Ok(None);
         };
@@ -129,7 +129,8 @@ impl Reviewer {
             style: query::practice::style(db, interview)?,
             state: room.state,
             kit_id: room.plan.kit_id.clone(),
-            job_ad_id: query::job_ad::practice(db, interview)?.map(|job| job.job_ad.to_string()),
+            job_ad_id: query::practice::job_ad::practice(db, interview)?
+                .map(|job| job.job_ad.to_string()),
             started_at: room.started_at,
             finished_at: room.finished_at,
             unanswered: unanswered.collect(),
@@ -153,7 +154,7 @@ impl Reviewer {
     ) -> Result<Option<ReviewedAnswer>, Fault> {
         let PracticeAnswers { room, attempts, .. } = practice;
         let first = attempts.original(answer.question_id);
-        let chosen = query::coaching::chosen_rubric(db, room.plan.id, first)?;
+        let chosen = query::practice::coaching::chosen_rubric(db, room.plan.id, first)?;
         let rubric = match reader {
             Reader::Member => self.rubrics.find(db, room, answer.question_id)?,
             Reader::Link => self.public_rubric(answer, chosen.as_ref()),
@@ -203,10 +204,10 @@ impl Reviewer {
             return practice.review(last, KitQuestion::default());
         }
         let id = practice.room.plan.id;
-        let chosen = query::saved_question::retried_answer(db, id, &answer.question)?;
-        let retried = chosen.or(query::coaching::retried_answer(db, id)?);
+        let chosen = query::practice::saved_question::retried_answer(db, id, &answer.question)?;
+        let retried = chosen.or(query::practice::coaching::retried_answer(db, id)?);
         let Some((interview, last)) = retried else { return Ok(None) };
-        let Some(room) = query::room::load(db, interview)? else { return Ok(None) };
+        let Some(room) = query::interviews::room::load(db, interview)? else { return Ok(None) };
         let earlier = self.answers.read(db, room)?;
         let last = earlier.find(last).filter(|last| last.question == answer.question);
         last.map_or(Ok(None), |last| earlier.review(last, KitQuestion::default()))

@@ -9,7 +9,8 @@ use greenroom_formats::kits::for_practice;
 use greenroom_http::error::ApiError;
 use greenroom_insight::coach::practice_plan::Planner;
 use greenroom_services::app::SharedApp;
-use greenroom_store::query::{self, practice_series};
+use greenroom_store::query;
+use greenroom_store::query::practice::practice_series;
 
 use crate::kits::{catalog, code};
 

@@ -159,9 +159,12 @@ async fn to_retry(
     let answer = answer_in(app, from, &retry.answer_id).await?;
     let read = move |db: &query::Connection| {
         let attempts = QuestionAttempts::load(db, from)?;
-        let chosen =
-            query::coaching::chosen_rubric(db, from, attempts.original(answer.question_id))?;
-        Ok((attempts, chosen, query::job_ad::practice(db, from)?))
+        let chosen = query::practice::coaching::chosen_rubric(
+            db,
+            from,
+            attempts.original(answer.question_id),
+        )?;
+        Ok((attempts, chosen, query::practice::job_ad::practice(db, from)?))
     };
     let (attempts, chosen, job) = app.replica.read(read).await?;
     let original = room.question(attempts.original(answer.question_id));

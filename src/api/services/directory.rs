@@ -64,7 +64,7 @@ async fn enabled_names(app: &App, people: Vec<PersonId>) -> Result<String, ApiEr
     let read = app.replica.read(move |db| {
         let mut names = Vec::new();
         for id in people {
-            let person = query::person::by_id(db, id)?.filter(|person| !person.disabled);
+            let person = query::accounts::person::by_id(db, id)?.filter(|person| !person.disabled);
             names.extend(person.map(|person| person.display_name));
         }
         Ok(names)

@@ -6,7 +6,9 @@ use greenroom_services::app::App;
 use greenroom_services::app::system_tasks::SystemTask;
 use greenroom_services::notify::sealed_queue;
 use greenroom_store::Fault;
-use greenroom_store::query::{Connection, group_invitation, outbox};
+use greenroom_store::query::Connection;
+use greenroom_store::query::groups::group_invitation;
+use greenroom_store::query::operations::outbox;
 
 /// What is waiting and why, and the next step.
 type Description = Option<(String, &'static str)>;

@@ -28,10 +28,10 @@ pub(crate) async fn run(
     let delivery: Uuid = id.parse().map_err(|_| Refusal::not_found("delivery"))?;
     let viewer = write.caller.person_id();
     let is_visible = move |db: &query::Connection| {
-        let Some(found) = query::appointment::delivery_by_id(db, delivery)? else {
+        let Some(found) = query::hiring::appointment::delivery_by_id(db, delivery)? else {
             return Ok(false);
         };
-        let hides = |viewer| query::log_access::hides_delivery(db, &found, viewer);
+        let hides = |viewer| query::operations::log_access::hides_delivery(db, &found, viewer);
         Ok(viewer.map(hides).transpose()? != Some(true))
     };
     let command = async || {

@@ -17,9 +17,10 @@ use greenroom_http::write::WriteRequest;
 use greenroom_services::app::SharedApp;
 use greenroom_services::notify::reminders;
 use greenroom_store::Fault;
-use greenroom_store::query::staffing::vacancies::Panel;
-use greenroom_store::query::staffing::{self, substitutes, workload};
-use greenroom_store::query::{self, Connection, position_access, position_access::owner};
+use greenroom_store::query::hiring::position_access::{self, owner};
+use greenroom_store::query::hiring::staffing::vacancies::Panel;
+use greenroom_store::query::hiring::staffing::{self, substitutes, workload};
+use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -128,13 +129,17 @@ impl Scope {
     async fn of(app: &SharedApp, caller: &Caller, id: &str) -> Result<Scope, ApiError> {
         let absent = || Refusal::not_found("person");
         let person: PersonId = id.parse().map_err(|_| absent())?;
-        app.replica.read(move |db| query::person::by_id(db, person)).await?.ok_or_else(absent)?;
+        app.replica
+            .read(move |db| query::accounts::person::by_id(db, person))
+            .await?
+            .ok_or_else(absent)?;
         Ok(Scope { person, viewer: caller.person()?.id, now: app.replica.now() })
     }
 
     fn check(self, db: &Connection, body: HandoverBody) -> Result<Result<(), Refusal>, Fault> {
         let is_colleague = |id| {
-            let is_active = query::person::by_id(db, id)?.is_some_and(|one| one.can_interview());
+            let is_active =
+                query::accounts::person::by_id(db, id)?.is_some_and(|one| one.can_interview());
             Ok::<_, Fault>(is_active && id != self.person)
         };
         if let Some(id) = body.manager
@@ -224,7 +229,8 @@ impl Scope {
             let manager = body.manager.filter(|_| duties.needs_manager());
             let interviewer = body.interviewer.filter(|_| duties.needs_interviewer());
             if manager.map_or(Ok(false), |to| owner::could_own(db, id, to))?
-                || interviewer.map_or(Ok(false), |to| query::booking::can_interview(db, id, to))?
+                || interviewer
+                    .map_or(Ok(false), |to| query::hiring::booking::can_interview(db, id, to))?
             {
                 part.position = Some(id);
                 break;

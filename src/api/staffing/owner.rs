@@ -10,7 +10,9 @@ use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::Reply;
 use greenroom_http::write::WriteRequest;
 use greenroom_services::app::SharedApp;
-use greenroom_store::query::{Connection, position_access, position_access::owner, staffing};
+use greenroom_store::query::Connection;
+use greenroom_store::query::hiring::position_access::{self, owner};
+use greenroom_store::query::hiring::staffing;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

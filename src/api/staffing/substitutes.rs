@@ -15,9 +15,10 @@ use greenroom_http::write::WriteRequest;
 use greenroom_services::app::SharedApp;
 use greenroom_services::notify::reminders;
 use greenroom_store::Fault;
-use greenroom_store::query::staffing::substitutes;
-use greenroom_store::query::staffing::vacancies::{Panel, has_declined};
-use greenroom_store::query::{self, Connection, position_access};
+use greenroom_store::query::hiring::position_access;
+use greenroom_store::query::hiring::staffing::substitutes;
+use greenroom_store::query::hiring::staffing::vacancies::{Panel, has_declined};
+use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -132,10 +133,10 @@ fn describe(
     now: Time,
 ) -> Result<SubstitutesResponse, Fault> {
     let position = panel.appointment.position;
-    let rounds = position.map_or(Ok(Vec::new()), |id| query::position::rounds(db, id))?;
+    let rounds = position.map_or(Ok(Vec::new()), |id| query::hiring::position::rounds(db, id))?;
     let is_named = |id| rounds.iter().any(|round| round.interviewers.contains(&id));
     let manages = position_access::manages(db, viewer, position)?;
-    let mut staff = if manages { query::person::staff(db)? } else { Vec::new() };
+    let mut staff = if manages { query::accounts::person::staff(db)? } else { Vec::new() };
     staff.retain(|one| panel.room.part(one.id) != Some(MemberRole::Interviewer));
     staff.sort_by_key(|one| !is_named(one.id));
     let mut found = Vec::new();

@@ -15,11 +15,12 @@ use greenroom_http::router::reply::Reply;
 use greenroom_http::write::WriteRequest;
 use greenroom_services::app::SharedApp;
 use greenroom_store::Fault;
-use greenroom_store::query::appointment::double_booking;
-use greenroom_store::query::tasks::adjustments;
-use greenroom_store::query::tasks::alerts::{self, Alert};
-use greenroom_store::query::tasks::positions::OwnPosition;
-use greenroom_store::query::{self, Connection, position_access};
+use greenroom_store::query::hiring::appointment::double_booking;
+use greenroom_store::query::hiring::position_access;
+use greenroom_store::query::hiring::tasks::adjustments;
+use greenroom_store::query::hiring::tasks::alerts::{self, Alert};
+use greenroom_store::query::hiring::tasks::positions::OwnPosition;
+use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -144,10 +145,10 @@ async fn visible(app: &SharedApp, viewer: &Person, id: String) -> Result<AlertRe
 fn describe(db: &Connection, viewer: PersonId, alert: Alert) -> Result<AlertResponse, Fault> {
     let (mut person, mut round_title, mut others) = (alert.person, None, None);
     if let (AlertKind::Unstaffed, Some(position)) = (alert.kind, alert.position) {
-        let stranded = query::tasks::alerts::stranded(db, &alert, viewer, OTHERS_MAX + 1)?;
+        let stranded = query::hiring::tasks::alerts::stranded(db, &alert, viewer, OTHERS_MAX + 1)?;
         person = stranded.first().copied().unwrap_or(person);
         others = stranded.len().checked_sub(1);
-        let mut rounds = query::position::rounds(db, position)?.into_iter();
+        let mut rounds = query::hiring::position::rounds(db, position)?.into_iter();
         round_title = rounds.find(|one| alert.round.as_ref() == Some(&one.id)).map(|one| one.title);
     }
     let mut interviews = Vec::from_iter(alert.interview);
@@ -157,7 +158,7 @@ fn describe(db: &Connection, viewer: PersonId, alert: Alert) -> Result<AlertResp
             adjustments::of_application(db, position, person)?.map(|found| found.adjustments)
         }
         (AlertKind::Adjustment, None, Some(interview)) => {
-            Some(query::guest_request::adjustments(db, interview, person)?)
+            Some(query::hiring::guest_request::adjustments(db, interview, person)?)
         }
         _ => None,
     };
@@ -165,13 +166,13 @@ fn describe(db: &Connection, viewer: PersonId, alert: Alert) -> Result<AlertResp
     for interview in interviews {
         appointments.extend(appointment(db, viewer, interview)?);
     }
-    let applies = alert.position.map(|id| query::position::has_applicant(db, id, person));
-    let account = query::person::by_id(db, person)?;
+    let applies = alert.position.map(|id| query::hiring::position::has_applicant(db, id, person));
+    let account = query::accounts::person::by_id(db, person)?;
     Ok(AlertResponse {
         display_name: account.map(|one| one.display_name).unwrap_or_default(),
         is_candidate: applies.transpose()?.unwrap_or(false),
         title: alerts::title(db, &alert)?,
-        queued: query::mail::is_queued(db, &alert.id)?,
+        queued: query::operations::mail::is_queued(db, &alert.id)?,
         note: alerts::note(db, &alert)?,
         id: alert.id,
         kind: alert.kind,
@@ -194,11 +195,11 @@ fn appointment(
     viewer: PersonId,
     id: InterviewId,
 ) -> Result<Option<AlertAppointment>, Fault> {
-    let Some(stored) = query::appointment::of(db, id)? else { return Ok(None) };
+    let Some(stored) = query::hiring::appointment::of(db, id)? else { return Ok(None) };
     let own = stored.appointment;
     let planned_minutes = adjustments::planned_minutes(db, id)?;
     let interviews_in = |person, interview| {
-        let part = query::person::visit(db, person, interview)?.map(|(part, _)| part);
+        let part = query::accounts::person::visit(db, person, interview)?.map(|(part, _)| part);
         Ok::<_, Fault>(part == Some(MemberRole::Interviewer))
     };
     let mut double_booked = Vec::new();

@@ -6,9 +6,9 @@ use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::interviews::interview::{InterviewState, MemberRole};
 use greenroom_domain::time::Time;
 use greenroom_store::Fault;
-use greenroom_store::query::staffing::{self, vacancies};
-use greenroom_store::query::tasks::interviews;
-use greenroom_store::query::tasks::positions::OwnPosition;
+use greenroom_store::query::hiring::staffing::{self, vacancies};
+use greenroom_store::query::hiring::tasks::interviews;
+use greenroom_store::query::hiring::tasks::positions::OwnPosition;
 use greenroom_store::query::{self, Connection};
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -77,13 +77,15 @@ pub(super) fn upcoming(
         let mut item = describe(db, next.interview, next.at)?;
         match next.part {
             MemberRole::Interviewer => {
-                item.phone = query::appointment::phone::number(db, next.interview, viewer)?;
-                item.phone_country = query::appointment::phone::country_in(db, next.interview)?;
+                item.phone = query::hiring::appointment::phone::number(db, next.interview, viewer)?;
+                item.phone_country =
+                    query::hiring::appointment::phone::country_in(db, next.interview)?;
                 if next.is_ahead && item.minutes.is_some() && staffing::known(db)? {
                     item.declined = Some(vacancies::has_declined(db, next.interview, viewer)?);
                 }
-                for person in query::interview::candidates(db, next.interview)? {
-                    let wanted = query::guest_request::adjustments(db, next.interview, person)?;
+                for person in query::interviews::interview::candidates(db, next.interview)? {
+                    let wanted =
+                        query::hiring::guest_request::adjustments(db, next.interview, person)?;
                     item.has_adjustments |= !wanted.is_empty();
                 }
             }
@@ -138,20 +140,23 @@ pub(crate) fn describe(
     id: InterviewId,
     at: Option<Time>,
 ) -> Result<TodayInterview, Fault> {
-    let appointment = query::appointment::of(db, id)?.map(|stored| stored.appointment);
+    let appointment = query::hiring::appointment::of(db, id)?.map(|stored| stored.appointment);
     let minutes = appointment.as_ref().map(|one| one.minutes);
     let mut round = None;
     if let Some((position, wanted)) = appointment.and_then(|one| one.position.zip(one.round)) {
-        round = query::position::rounds(db, position)?.into_iter().find(|one| one.id == wanted);
+        round =
+            query::hiring::position::rounds(db, position)?.into_iter().find(|one| one.id == wanted);
     }
     Ok(TodayInterview {
         interview_id: id,
         title: interviews::title(db, id)?,
         round: round.map(|round| round.title),
-        candidates: names(db, query::interview::candidates(db, id)?)?.into_values().collect(),
+        candidates: names(db, query::interviews::interview::candidates(db, id)?)?
+            .into_values()
+            .collect(),
         at,
         minutes,
-        format: query::appointment::format::of(db, id)?,
+        format: query::hiring::appointment::format::of(db, id)?,
         phone: None,
         phone_country: String::new(),
         has_adjustments: false,
@@ -167,7 +172,9 @@ fn upcoming_as_applicant(
 ) -> Result<Vec<interviews::UpcomingInterview>, Fault> {
     let of_record = |record: PersonId| -> Result<Vec<interviews::UpcomingInterview>, Fault> {
         let mut found = Vec::new();
-        for (stored, state, part) in query::appointment::ahead(db, record, Time(0), query::ALL)? {
+        for (stored, state, part) in
+            query::hiring::appointment::ahead(db, record, Time(0), query::ALL)?
+        {
             let is_ahead = state != InterviewState::Live;
             if !state.is_over() && (!is_ahead || stored.appointment.ends_at() > now) {
                 let interview = stored.appointment.interview;
@@ -177,5 +184,5 @@ fn upcoming_as_applicant(
         }
         Ok(found)
     };
-    query::address::record_interviews(db, viewer, of_record, |next| next.interview)
+    query::accounts::address::record_interviews(db, viewer, of_record, |next| next.interview)
 }

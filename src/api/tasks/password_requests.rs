@@ -11,7 +11,7 @@ use greenroom_http::router::reply::NoContent;
 use greenroom_http::write::{EmptyBody, WriteRequest};
 use greenroom_services::app::SharedApp;
 use greenroom_store::Fault;
-use greenroom_store::query::mail::accounts::{has_password, is_in_use};
+use greenroom_store::query::accounts::account_emails::{has_password, is_in_use};
 use greenroom_store::query::{self, Connection};
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -51,8 +51,8 @@ pub(super) fn list(
         return Ok(requests);
     }
 
-    for (id, at) in query::password_request::open(db, now, items_max)? {
-        let Some(person) = query::person::by_id(db, id)? else { continue };
+    for (id, at) in query::accounts::password_request::open(db, now, items_max)? {
+        let Some(person) = query::accounts::person::by_id(db, id)? else { continue };
         let needs = match (is_in_use(db, &person)?, has_password(db, id)?) {
             (false, _) => SignInHelp::Invitation,
             (true, true) => SignInHelp::ResetLink,

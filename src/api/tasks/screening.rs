@@ -4,9 +4,9 @@ use greenroom_domain::hiring::screening::Opinion;
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::time::Time;
 use greenroom_store::Fault;
-use greenroom_store::query::closing::UnfinishedClosing;
-use greenroom_store::query::pipeline_index::PipelineView;
-use greenroom_store::query::tasks::positions::OwnPosition;
+use greenroom_store::query::hiring::closing::UnfinishedClosing;
+use greenroom_store::query::hiring::pipeline_index::PipelineView;
+use greenroom_store::query::hiring::tasks::positions::OwnPosition;
 use greenroom_store::query::{self, Connection};
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -64,9 +64,10 @@ pub(super) fn not_told(
         tasks.extend(task(position.id, &position.title, count));
     }
     tasks.extend(closed.iter().filter_map(|one| task(one.position, &one.title, one.not_told)));
-    for same in query::screening::told::left_to_author(db, viewer)?.chunk_by(PartialEq::eq) {
+    for same in query::hiring::screening::told::left_to_author(db, viewer)?.chunk_by(PartialEq::eq)
+    {
         if tasks.iter().all(|task| task.position_id != same[0]) {
-            let title = query::intake::title(db, same[0])?.unwrap_or_default();
+            let title = query::hiring::intake::title(db, same[0])?.unwrap_or_default();
             tasks.extend(task(same[0], &title, same.len()));
         }
     }
@@ -79,10 +80,10 @@ pub(super) fn mentions(
     items_max: usize,
 ) -> Result<Vec<MentionTask>, Fault> {
     let mut tasks = Vec::new();
-    for mention in query::screening::mentions::tasks(db, viewer, items_max)? {
+    for mention in query::hiring::screening::mentions::tasks(db, viewer, items_max)? {
         tasks.push(MentionTask {
             position_id: mention.position,
-            title: query::intake::title(db, mention.position)?.unwrap_or_default(),
+            title: query::hiring::intake::title(db, mention.position)?.unwrap_or_default(),
             person_id: mention.person,
             display_name: name(db, mention.person)?,
             asked_by: name(db, mention.by)?,
@@ -99,10 +100,10 @@ pub(super) fn replies(
     items_max: usize,
 ) -> Result<Vec<ReplyTask>, Fault> {
     let mut tasks = Vec::new();
-    for reply in query::screening::replies::tasks(db, viewer, items_max)? {
+    for reply in query::hiring::screening::replies::tasks(db, viewer, items_max)? {
         tasks.push(ReplyTask {
             position_id: reply.position,
-            title: query::intake::title(db, reply.position)?.unwrap_or_default(),
+            title: query::hiring::intake::title(db, reply.position)?.unwrap_or_default(),
             person_id: reply.person,
             display_name: name(db, reply.person)?,
             replied_by: name(db, reply.by)?,
@@ -116,5 +117,5 @@ pub(super) fn replies(
 }
 
 fn name(db: &Connection, person: PersonId) -> Result<String, Fault> {
-    Ok(query::person::by_id(db, person)?.map(|one| one.display_name).unwrap_or_default())
+    Ok(query::accounts::person::by_id(db, person)?.map(|one| one.display_name).unwrap_or_default())
 }

@@ -4,9 +4,9 @@ use greenroom_domain::hiring::pipeline::PipelineStage;
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::time::Time;
 use greenroom_store::Fault;
-use greenroom_store::query::closing::UnfinishedClosing;
-use greenroom_store::query::pipeline_index::PipelineView;
-use greenroom_store::query::tasks::positions::{self, OwnPosition};
+use greenroom_store::query::hiring::closing::UnfinishedClosing;
+use greenroom_store::query::hiring::pipeline_index::PipelineView;
+use greenroom_store::query::hiring::tasks::positions::{self, OwnPosition};
 use greenroom_store::query::{self, Connection};
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -91,7 +91,9 @@ pub(super) fn list(
             }
             let mut names = Vec::new();
             for (person, _) in longest.iter().take(NAMES_MAX) {
-                names.extend(query::person::by_id(db, *person)?.map(|one| one.display_name));
+                names.extend(
+                    query::accounts::person::by_id(db, *person)?.map(|one| one.display_name),
+                );
             }
             groups.push(WaitingGroup {
                 position_id: position.id,

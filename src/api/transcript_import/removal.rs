@@ -46,7 +46,10 @@ pub(crate) async fn list(
 ) -> Result<Json<ImportedTranscriptListResponse>, ApiError> {
     let interview = interview_id(&id)?;
     room_for(&app, interview, caller.person()?, RoomPermission::Note).await?;
-    let imports = app.replica.read(move |db| query::transcript_import::all(db, interview)).await?;
+    let imports = app
+        .replica
+        .read(move |db| query::interviews::transcript_import::all(db, interview))
+        .await?;
     let items = imports.into_iter().map(|import| ImportedTranscript {
         id: import.first_seq,
         at: import.at,

@@ -9,7 +9,7 @@ use greenroom_services::app::SharedApp;
 pub(crate) async fn is_barred(app: &SharedApp, holder: &TicketHolder) -> bool {
     let TicketHolder { interview, person, .. } = *holder;
     let read = move |db: &_| {
-        greenroom_store::query::position_access::hides_interview(db, interview, person)
+        greenroom_store::query::hiring::position_access::hides_interview(db, interview, person)
     };
     app.replica.read(read).await.unwrap_or_else(|fault| {
         tracing::error!(%fault, "cannot check the access to a room");

@@ -3,7 +3,7 @@
 use greenroom_domain::time::Time;
 use greenroom_store::Fault;
 use greenroom_store::data_dir::DataDir;
-use greenroom_store::query::ended_links;
+use greenroom_store::query::operations::ended_links;
 use greenroom_store::state::StateDb;
 use serde_json::{Value, json};
 

@@ -4,7 +4,7 @@ use greenroom_cluster::reinitialize::{self, RecoverableData};
 use greenroom_config::settings::Settings;
 use greenroom_store::Fault;
 use greenroom_store::data_dir::DataDir;
-use greenroom_store::query::cluster::CredentialCounts;
+use greenroom_store::query::operations::cluster::CredentialCounts;
 use serde_json::json;
 
 use super::super::exit::CliError;

@@ -29,7 +29,8 @@ struct SampleCheck {
 pub(super) async fn store(app: &App, interview: &str) -> Result<(), CliError> {
     let samples: Vec<SampleCheck> = serde_json::from_str(BUILT_IN).map_err(failed)?;
     let interview = InterviewId(interview.parse().map_err(failed)?);
-    let answers = app.replica.read(move |db| query::interview::answers(db, interview)).await;
+    let answers =
+        app.replica.read(move |db| query::interviews::interview::answers(db, interview)).await;
     let engine = Engine::built_in();
     for answer in answers.map_err(failed)? {
         let is_its =

@@ -16,9 +16,8 @@ use greenroom_domain::command::{
 use greenroom_domain::id::ClusterId;
 use greenroom_domain::schema_version::LOCKS;
 use greenroom_http::connection::local_addresses::primary_address;
-use greenroom_store::Fault;
 use greenroom_store::data_dir::DataDir;
-use greenroom_store::query;
+use greenroom_store::{Fault, query};
 use tokio::net::TcpListener;
 
 use super::listeners::{bind_error, first_scheme};
@@ -107,14 +106,14 @@ pub(super) async fn bind(address: SocketAddr) -> Result<TcpListener, CliError> {
 pub(super) async fn init_or_join(
     replica: &Replica,
     directory: &DataDir,
-) -> Result<query::cluster::ClusterIdentity, CliError> {
+) -> Result<query::operations::cluster::ClusterIdentity, CliError> {
     let identity = NodeIdentity::load(directory)?;
     if replica.is_removed().await {
         return Err(super::removed());
     }
     check_not_fenced(directory.root())?;
     let is_guest = identity.as_ref().is_some_and(|identity| !identity.peers.is_empty());
-    let known = replica.read(query::cluster::identity).await?;
+    let known = replica.read(query::operations::cluster::identity).await?;
     if is_guest {
         if known.is_some() {
             replica.upgrade_schema_if_alone().await?;
@@ -148,7 +147,7 @@ pub(super) async fn init_or_join(
             .await?;
     }
     replica.certify_founder().await?;
-    let founded = replica.read(query::cluster::identity).await?;
+    let founded = replica.read(query::operations::cluster::identity).await?;
     founded.ok_or_else(|| Fault::plain("the cluster is not initialised").into())
 }
 
@@ -175,7 +174,9 @@ pub(super) fn check_has_database(directory: &DataDir) -> Result<(), CliError> {
 /// Rotates all keys, because a restored copy has no record of later revocations.
 async fn rotate_keys(replica: &Replica) -> Result<(), CliError> {
     let (before, level) = replica
-        .read(|db| Ok((query::cluster::identity(db)?, query::schema_version::current(db)?)))
+        .read(|db| {
+            Ok((query::operations::cluster::identity(db)?, query::schema_version::current(db)?))
+        })
         .await?;
     let before = before.ok_or_else(|| Fault::plain("the cluster is not initialised"))?;
     if level < LOCKS {
@@ -227,10 +228,10 @@ async fn wait_to_lead(replica: &Replica) -> Result<(), CliError> {
 /// recovery, and have other keys.
 async fn wait_for_admission(
     replica: &Replica,
-) -> Result<query::cluster::ClusterIdentity, CliError> {
+) -> Result<query::operations::cluster::ClusterIdentity, CliError> {
     let node = replica.node();
-    let lookup = move |db: &query::Connection| match query::node::by_id(db, node)? {
-        Some(_) => query::cluster::identity(db),
+    let lookup = move |db: &query::Connection| match query::operations::node::by_id(db, node)? {
+        Some(_) => query::operations::cluster::identity(db),
         None => Ok(None),
     };
     let mut since = tokio::time::Instant::now();

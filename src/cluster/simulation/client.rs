@@ -94,7 +94,8 @@ async fn read_register(world: &Arc<SimWorld>) {
     let register = world.rng.between(0, REGISTERS as u64 - 1) as usize;
     let began = lock(&world.history).tick();
     let name = move |db: &query::Connection| {
-        Ok(query::person::by_id(db, person(register + 1))?.map(|person| person.display_name))
+        Ok(query::accounts::person::by_id(db, person(register + 1))?
+            .map(|person| person.display_name))
     };
     let Some(name) = read(world, name).await else { return };
     let value = name.as_deref().unwrap_or_default().parse().unwrap_or(0);
@@ -141,7 +142,7 @@ async fn read_room(world: &Arc<SimWorld>) {
 
 /// The texts said in the room, in order.
 pub(super) fn texts(db: &query::Connection) -> Result<Vec<String>, Fault> {
-    let events = query::event::after(db, ROOM, 1, 10_000)?;
+    let events = query::interviews::event::after(db, ROOM, 1, 10_000)?;
     let text = |data: &str| -> Option<String> {
         let data: serde_json::Value = serde_json::from_str(data).ok()?;
         Some(data.get("text")?.as_str()?.to_owned())

@@ -23,10 +23,8 @@ use super::world::SimWorld;
 use super::{InjectedBug, SimRaft, SimTypes};
 use crate::log_storage::LogAdapter;
 use crate::raft_types::{LogId, decode};
-use crate::startup_check;
-use crate::state_machine::MachineAdapter;
-use crate::state_machine::OnApplied;
-use crate::timing;
+use crate::state_machine::{MachineAdapter, OnApplied};
+use crate::{startup_check, timing};
 
 /// A node, running or not.
 pub(super) struct SimNode {
@@ -185,7 +183,8 @@ impl SimProcess {
             let (journal, committer) =
                 Journal::open_stepped(&journal).map_err(|e| e.to_string())?;
             let _disk = on.spawn(disk.clone().run(committer));
-            let newest = state.read(query::cluster::newest_time).map_err(|e| e.to_string())?;
+            let newest =
+                state.read(query::operations::cluster::newest_time).map_err(|e| e.to_string())?;
             let clock = Arc::new(AtomicI64::new(newest.0));
             let last = startup_check::last_index(&state, &journal).map_err(|e| e.to_string())?;
             let run = world.node(id, |node| {

@@ -221,11 +221,11 @@ async fn check_invariants(world: &Arc<SimWorld>) -> Result<(), String> {
     }
     world.verdict()?;
     let read = |db: &query::Connection| {
-        let names = (1..=REGISTERS).map(|n| query::person::by_id(db, person(n)));
+        let names = (1..=REGISTERS).map(|n| query::accounts::person::by_id(db, person(n)));
         let names: Vec<String> = names
             .map(|found| Ok(found?.map(|person| person.display_name).unwrap_or_default()))
             .collect::<Result<_, greenroom_store::Fault>>()?;
-        let events = query::event::after(db, ROOM, 0, 10_000)?;
+        let events = query::interviews::event::after(db, ROOM, 0, 10_000)?;
         Ok((names, events, client::texts(db)?))
     };
     let (names, events, texts) = leader.state.read(read).map_err(|e| e.to_string())?;

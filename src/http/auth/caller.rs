@@ -13,7 +13,7 @@ use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_domain::time::Time;
 use greenroom_runtime::pool::{ClientNetwork, RequesterId};
 use greenroom_services::app::{App, SharedApp};
-use greenroom_store::query::tokens_and_keys::ApiToken;
+use greenroom_store::query::accounts::tokens_and_keys::ApiToken;
 use greenroom_store::{Fault, query};
 
 use super::credentials::{bearer, cookie, is_json_content};
@@ -320,7 +320,7 @@ async fn api_token_caller(app: &SharedApp, link: &str) -> Result<Option<Caller>,
     let session = SessionId(id);
     let Some((person, session)) = login(app, session).await? else { return Ok(None) };
     let id = session.id;
-    let token = app.replica.read(move |db| query::tokens_and_keys::token(db, id)).await?;
+    let token = app.replica.read(move |db| query::accounts::tokens_and_keys::token(db, id)).await?;
     if let Some(token) = &token {
         app.uses.note(token, app.replica.now());
     }

@@ -129,13 +129,13 @@ pub async fn identified(
     let (name, subject, said_at) = (issuer.clone(), user.subject.clone(), user.said_at);
     let read = move |db: &query::Connection| {
         // A token issued before its account was removed is invalid, even if a new one exists.
-        if query::access_policy::is_outdated(db, &name, &subject, said_at)? {
+        if query::accounts::access_policy::is_outdated(db, &name, &subject, said_at)? {
             return Ok(Err(ExternalSubject::stale_token()));
         }
-        let Some(known) = query::access_policy::identity(db, &name, &subject)? else {
+        let Some(known) = query::accounts::access_policy::identity(db, &name, &subject)? else {
             return Ok(Ok(None));
         };
-        let person = query::person::by_id(db, known.person)?;
+        let person = query::accounts::person::by_id(db, known.person)?;
         Ok(Ok(person.map(|person| (known, person))))
     };
     let (mut person, last_claimed) = match app.replica.read(read).await?? {
@@ -182,10 +182,10 @@ async fn provision(app: &SharedApp, identity: &ClaimedIdentity) -> Result<Person
     let placeholder = subject.own_address.clone();
     let read = move |db: &query::Connection| {
         let email = match email {
-            Some(email) if query::sign_in_method::is_address_taken(db, &email)? => None,
+            Some(email) if query::accounts::sign_in_method::is_address_taken(db, &email)? => None,
             free => free,
         };
-        Ok((email, query::person::by_email(db, placeholder.as_str())?.is_some()))
+        Ok((email, query::accounts::person::by_email(db, placeholder.as_str())?.is_some()))
     };
     let (email, is_placeholder_taken) = app.replica.read(read).await?;
 
@@ -223,7 +223,7 @@ async fn prove_address(
     // A bearer token comes here with every request, so only a change may cost a write.
     let choose = move |db: &query::Connection| {
         let command: Option<Command> = if query::schema_version::current(db)? < IDENTITY {
-            let is_free = query::person::by_email(db, address.as_str())?.is_none();
+            let is_free = query::accounts::person::by_email(db, address.as_str())?.is_none();
             let update = AccountCommand::Update {
                 person,
                 display_name: None,
@@ -232,9 +232,9 @@ async fn prove_address(
                 disabled: None,
             };
             is_free.then(|| update.into())
-        } else if !query::sign_in_method::is_address_taken(db, &address)? {
+        } else if !query::accounts::sign_in_method::is_address_taken(db, &address)? {
             Some(JoiningCommand::ProveAddress { person, address, proof: Proof::Account }.into())
-        } else if query::sign_in_method::has_claimed(db, person, &address)? {
+        } else if query::accounts::sign_in_method::has_claimed(db, person, &address)? {
             None
         } else {
             Some(SignInMethodCommand::RecordClaimedEmail { issuer, subject, email: address }.into())
@@ -245,7 +245,7 @@ async fn prove_address(
         app.replica.propose_command(Envelope::own(app.replica.now(), command)).await?;
     }
 
-    let account = app.replica.read(move |db| query::person::by_id(db, person)).await?;
+    let account = app.replica.read(move |db| query::accounts::person::by_id(db, person)).await?;
     Ok(account.filter(|account| account.shown_email() == email && !account.is_unconfirmed()))
 }
 

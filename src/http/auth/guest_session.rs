@@ -23,7 +23,8 @@ pub(crate) async fn is_valid(
         return Ok(false);
     }
     let id = person.id;
-    let found = app.replica.read(move |db| query::person::visit(db, id, interview)).await?;
+    let found =
+        app.replica.read(move |db| query::accounts::person::visit(db, id, interview)).await?;
     Ok(found.is_none_or(|found| is_open(found, app.replica.now())))
 }
 
@@ -39,7 +40,8 @@ pub async fn valid_until(
     person: PersonId,
     interview: InterviewId,
 ) -> Result<Time, Fault> {
-    let found = app.replica.read(move |db| query::person::visit(db, person, interview)).await?;
+    let found =
+        app.replica.read(move |db| query::accounts::person::visit(db, person, interview)).await?;
     let end = found.and_then(|(_, ended)| ended).unwrap_or_else(|| app.replica.now());
     Ok(end.plus_ms(limit::VISIT_AFTER_END_SECONDS * 1_000))
 }

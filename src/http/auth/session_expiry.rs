@@ -38,7 +38,9 @@ impl RoomPresence {
     /// listening and waiting count too.
     async fn overtime_ms(&self, app: &SharedApp) -> Result<Option<i64>, Fault> {
         let interview = self.interview;
-        let read = move |db: &query::Connection| query::sign_in_policy::live_state(db, interview);
+        let read = move |db: &query::Connection| {
+            query::accounts::sign_in_policy::live_state(db, interview)
+        };
         let state = app.replica.read(read).await?;
         let is_running = state == Some(InterviewState::Live);
         let overtime_ms = if is_running { INTERVIEW_OVERTIME_MS } else { ROOM_OVERTIME_MS };
@@ -65,7 +67,9 @@ async fn account_is_disabled(app: &SharedApp, member: PersonId) {
     let mut changes = app.hub.watch_session_terms();
     let mut expected = 1;
     loop {
-        let read = move |db: &query::Connection| query::address::count_enabled_accounts(db, member);
+        let read = move |db: &query::Connection| {
+            query::accounts::address::count_enabled_accounts(db, member)
+        };
         match Box::pin(app.replica.read(read)).await {
             Ok(count) if count < expected => return,
             Ok(count) => expected = count,

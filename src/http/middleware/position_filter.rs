@@ -3,7 +3,9 @@
 use greenroom_domain::accounts::person::Role;
 use greenroom_domain::refusal::Refusal;
 use greenroom_services::app::App;
-use greenroom_store::query::{Connection, address, position_access};
+use greenroom_store::query::Connection;
+use greenroom_store::query::accounts::address;
+use greenroom_store::query::hiring::position_access;
 
 use crate::auth::caller::Caller;
 use crate::auth::guest_session::interview_segment;

@@ -98,7 +98,7 @@ async fn refresh_if_due(app: &SharedApp) {
 
 /// Reloads the policies that admins have set.
 pub async fn refresh(app: &SharedApp) -> Result<(), ApiError> {
-    let rules = app.replica.read(query::access_policy::rules).await?;
+    let rules = app.replica.read(query::accounts::access_policy::rules).await?;
     app.limiter.set_rules(rules);
     Ok(())
 }

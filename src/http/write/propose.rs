@@ -188,8 +188,9 @@ impl<'a> Writer<'a> {
         once: Option<IdempotencyKey>,
         batch: Batch,
     ) -> Result<CommandOutcome, ApiError> {
-        let check =
-            move |db: &query::Connection| Ok((query::quota_checks::of_batch(db, &batch)?, batch));
+        let check = move |db: &query::Connection| {
+            Ok((query::hiring::quota_checks::of_batch(db, &batch)?, batch))
+        };
         let (refusal, Batch { before, main, after }) = app.replica.read(check).await?;
         refusal.map_or(Ok(()), Err)?;
         for command in before {

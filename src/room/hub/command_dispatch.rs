@@ -15,7 +15,7 @@ use greenroom_domain::operations::mail::MailCommand;
 use greenroom_domain::practice::practice_privacy::PracticePrivacyCommand;
 use greenroom_runtime::telemetry::metrics::ShareLink;
 use greenroom_store::query;
-use greenroom_store::query::pad::StoredEdit;
+use greenroom_store::query::interviews::pad::StoredEdit;
 use greenroom_store::state::Applied;
 
 use super::super::task_messages::{RoomCommit, RoomInput};
@@ -201,7 +201,8 @@ impl Hub {
                 if let Some(person) = erased {
                     let _ = inputs.send(RoomInput::PersonGone(person, None)).await;
                 }
-                let read = move |db: &query::Connection| query::room::load(db, interview);
+                let read =
+                    move |db: &query::Connection| query::interviews::room::load(db, interview);
                 match replica.read(read).await {
                     Ok(now) => {
                         let _ = inputs.send(RoomInput::Erased(now.map(Box::new))).await;
@@ -240,7 +241,7 @@ impl Hub {
             let replica = self.replica().clone();
             tokio::spawn(async move {
                 match replica
-                    .read(move |db| query::position_access::barred_members(db, interview))
+                    .read(move |db| query::hiring::position_access::barred_members(db, interview))
                     .await
                 {
                     Ok(members) => {

@@ -10,7 +10,7 @@ use greenroom_domain::interviews::room;
 use greenroom_domain::limit;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_runtime::pool::Requester;
-use greenroom_store::query::event::StoredEvent;
+use greenroom_store::query::interviews::event::StoredEvent;
 use greenroom_store::{Fault, query};
 use tokio::time::Instant;
 
@@ -147,7 +147,7 @@ impl RoomLoop {
     async fn fill_gap(&mut self) -> Result<(), Fault> {
         let (interview, from) = (self.room.plan.id, self.room.last_seq);
         let read = move |db: &query::Connection| {
-            let Some(room) = query::room::load(db, interview)? else {
+            let Some(room) = query::interviews::room::load(db, interview)? else {
                 return Err(Fault::plain("the interview no longer exists"));
             };
             let names = view::names(db, &room)?;
@@ -155,7 +155,8 @@ impl RoomLoop {
             // Bounded by the events that an interview can have.
             loop {
                 let cursor = events.last().map_or(from, |event| event.seq);
-                let page = query::event::after(db, interview, cursor, limit::EVENTS_PAGE)?;
+                let page =
+                    query::interviews::event::after(db, interview, cursor, limit::EVENTS_PAGE)?;
                 if page.is_empty() {
                     return Ok((room, names, events));
                 }

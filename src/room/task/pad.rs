@@ -9,7 +9,7 @@ use greenroom_domain::interviews::pad::{PadCommand, PadEdit, may_edit};
 use greenroom_domain::limit;
 use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
 use greenroom_domain::refusal::{Refusal, RefusalCode};
-use greenroom_store::query::pad::StoredEdit;
+use greenroom_store::query::interviews::pad::StoredEdit;
 use serde_json::json;
 use tokio::time::Instant;
 

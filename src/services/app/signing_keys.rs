@@ -1,6 +1,6 @@
 //! Keeps the signing keys in memory in step with the state.
 
-use greenroom_store::query::tokens_and_keys::StoredKeys;
+use greenroom_store::query::accounts::tokens_and_keys::StoredKeys;
 use greenroom_store::{Fault, query};
 
 use super::App;
@@ -18,7 +18,7 @@ impl App {
     pub async fn reload_keys(&self) -> Result<Option<StoredKeys>, Fault> {
         let mut seen = self.key_changes_seen.lock().await;
         let changes = self.replica.key_changes();
-        let keys = self.replica.read(query::tokens_and_keys::keys).await?;
+        let keys = self.replica.read(query::accounts::tokens_and_keys::keys).await?;
         keys.as_ref().map(|keys| self.install_keys(keys)).transpose()?;
         *seen = Some(changes);
         Ok(keys)

@@ -49,10 +49,10 @@ impl ContentJob {
     ) -> Result<Option<ContentJob>, Fault> {
         let analyser = app.analyst.clone();
         let read = move |db: &query::Connection| {
-            let Some(room) = query::room::load(db, interview)? else { return Ok(None) };
+            let Some(room) = query::interviews::room::load(db, interview)? else { return Ok(None) };
             // First, so that a choice of key points between the reads makes the result stale.
-            let revision = query::coaching::check_revision(db, id)?;
-            let answers = query::interview::answers(db, interview)?;
+            let revision = query::practice::coaching::check_revision(db, id)?;
+            let answers = query::interviews::interview::answers(db, interview)?;
             let Some(answer) = answers.iter().find(|item| item.id == id).cloned() else {
                 return Ok(None);
             };

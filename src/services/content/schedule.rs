@@ -10,7 +10,7 @@ use std::time::{Duration, Instant};
 use greenroom_domain::id::{AnswerId, PersonId};
 use greenroom_feedback::PausedCheck;
 use greenroom_feedback::review::CheckWait;
-use greenroom_store::query::content_check::PendingCheck;
+use greenroom_store::query::interviews::content_check::PendingCheck;
 
 use super::job::Fingerprint;
 

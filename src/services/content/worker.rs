@@ -15,7 +15,7 @@ use greenroom_domain::schema_version::GROUPS;
 use greenroom_feedback::{CheckStage, ContentModels, PausedCheck, nearest_questions};
 use greenroom_runtime::pool::Requester;
 use greenroom_store::Fault;
-use greenroom_store::query::content_check::PendingCheck;
+use greenroom_store::query::interviews::content_check::PendingCheck;
 use tokio::task::{self, JoinSet};
 
 use super::job::ContentJob;

@@ -20,7 +20,7 @@ pub struct Sender {
 impl Sender {
     /// Reads the current name and details.
     pub fn read(db: &Connection) -> Result<Sender, Fault> {
-        let legal = query::intake::legal::details(db)?.unwrap_or_default();
+        let legal = query::hiring::intake::legal::details(db)?.unwrap_or_default();
         Ok(Sender { name: organisation(db)?, legal })
     }
 

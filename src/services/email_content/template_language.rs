@@ -48,8 +48,8 @@ impl TemplateLanguage {
         template: EmailTemplate,
     ) -> Result<Option<TemplateText>, Fault> {
         match self.language() {
-            Language::English => query::mail::template(db, template),
-            other => query::mail::translation(db, template, other.code()),
+            Language::English => query::operations::mail::template(db, template),
+            other => query::operations::mail::translation(db, template, other.code()),
         }
     }
 
@@ -57,7 +57,7 @@ impl TemplateLanguage {
     pub fn unedited(self, db: &Connection, template: EmailTemplate) -> Result<TemplateText, Fault> {
         let general = match self {
             Self::OfPosition(_) | Self::OfReader(Language::English) => None,
-            Self::OfReader(_) => query::mail::template(db, template)?,
+            Self::OfReader(_) => query::operations::mail::template(db, template)?,
         };
         Ok(general.unwrap_or_else(|| default_template(self.language(), template)))
     }

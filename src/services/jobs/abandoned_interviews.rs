@@ -12,7 +12,7 @@ use greenroom_domain::command::{Command, CommandOutcome, Envelope};
 use greenroom_domain::interviews::room::RoomCommand;
 use greenroom_domain::refusal::RefusalCode;
 use greenroom_domain::{limit, schema_version};
-use greenroom_store::query::interview::AbandonedInterview;
+use greenroom_store::query::interviews::interview::AbandonedInterview;
 use greenroom_store::{Fault, query};
 
 /// The timeouts after which an interview counts as abandoned.
@@ -67,7 +67,12 @@ async fn end_all(replica: &Replica, timeouts: AbandonTimeouts) -> Result<(), Fau
         if query::schema_version::current(db)? < schema_version::TURNS {
             return Ok(Vec::new());
         }
-        query::interview::forgotten(db, quiet_since, created_before, limit::PAGE_ITEMS_MAX)
+        query::interviews::interview::forgotten(
+            db,
+            quiet_since,
+            created_before,
+            limit::PAGE_ITEMS_MAX,
+        )
     };
     for abandoned in replica.read(read).await? {
         let interview = abandoned.interview;

@@ -15,7 +15,7 @@ use greenroom_domain::limit::{self, http as limit_http};
 use greenroom_domain::schema_version::{KEYS, SUCCESSORS};
 use greenroom_domain::time::Time;
 use greenroom_store::query;
-use greenroom_store::query::tokens_and_keys::StoredKeys;
+use greenroom_store::query::accounts::tokens_and_keys::StoredKeys;
 
 const DAY_MS: i64 = 24 * 60 * 60 * 1_000;
 
@@ -83,7 +83,7 @@ pub async fn run(replica: Replica) {
 
 async fn rotate_if_due(replica: &Replica) -> Result<(), String> {
     let read = |db: &query::Connection| {
-        Ok((query::tokens_and_keys::keys(db)?, query::schema_version::current(db)?))
+        Ok((query::accounts::tokens_and_keys::keys(db)?, query::schema_version::current(db)?))
     };
     let read: Result<_, greenroom_store::Fault> = replica.read(read).await;
     let (Some(keys), version) = read.map_err(|error| error.to_string())? else {
@@ -132,7 +132,7 @@ fn due(keys: &StoredKeys, version: u32, now: Time) -> RotationStep {
 
 #[cfg(test)]
 mod tests {
-    use greenroom_store::query::tokens_and_keys::PreparedKey;
+    use greenroom_store::query::accounts::tokens_and_keys::PreparedKey;
 
     use super::*;
 

@@ -6,7 +6,7 @@ use greenroom_cluster::{LeaderLocation, Replica};
 use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::operations::OperationsCommand;
 use greenroom_store::Fault;
-use greenroom_store::query::pipeline_index::has_backlog;
+use greenroom_store::query::hiring::pipeline_index::has_backlog;
 
 /// The interval between looks for what an interrupted request has left.
 const POLL_INTERVAL: Duration = Duration::from_secs(2);

@@ -25,8 +25,8 @@ use greenroom_room::analysis_pool::AnalysisPool;
 use greenroom_room::attempts::QuestionAttempts;
 use greenroom_room::calibrations::Calibrations;
 use greenroom_runtime::pool::Requester;
-use greenroom_store::query::coaching::Dismissals;
-use greenroom_store::query::interview::StoredAnswer;
+use greenroom_store::query::interviews::interview::StoredAnswer;
+use greenroom_store::query::practice::coaching::Dismissals;
 use greenroom_store::{Fault, query};
 use tokio::sync::mpsc;
 
@@ -97,8 +97,8 @@ pub async fn rebuild(replica: &Replica, builder: ReportBuilder, interview: Inter
 
 async fn make_missing(replica: &Replica, builder: &ReportBuilder) {
     let read = |db: &query::Connection| {
-        let mut missing = query::interview::unreported(db, limit::PAGE_ITEMS_MAX)?;
-        missing.extend(query::content_check::stale_reports(db, limit::PAGE_ITEMS_MAX)?);
+        let mut missing = query::interviews::interview::unreported(db, limit::PAGE_ITEMS_MAX)?;
+        missing.extend(query::interviews::content_check::stale_reports(db, limit::PAGE_ITEMS_MAX)?);
         Ok(missing)
     };
     match replica.read(read).await {
@@ -142,19 +142,19 @@ async fn try_to_make(
     let (kits, engine) = (builder.kits.clone(), builder.engine.clone());
     let calibrations = Calibrations::new(engine.clone());
     let read = move |db: &query::Connection| {
-        let Some(room) = query::room::load(db, interview)? else { return Ok(None) };
+        let Some(room) = query::interviews::room::load(db, interview)? else { return Ok(None) };
         let is_current = room.report_ready
-            && !query::content_check::has_results(db, interview)?
-            && !query::coaching::has_dismissals(db, interview)?;
+            && !query::interviews::content_check::has_results(db, interview)?
+            && !query::practice::coaching::has_dismissals(db, interview)?;
         if is_current || room.state != InterviewState::Finished {
             return Ok(None);
         }
         let attempts = QuestionAttempts::load(db, interview)?;
-        let mut answers = attempts.latest(query::interview::answers(db, interview)?);
+        let mut answers = attempts.latest(query::interviews::interview::answers(db, interview)?);
         attempts.credit_follow_ups(&mut answers, calibrations.in_force(db)?.calibration());
         Dismissals::load(db, [interview])?.remove_from(&mut answers);
         let (kit, job) = (kit(db, &kits, &room)?, job(db, &room)?);
-        let job_practice = query::job_ad::practice(db, interview)?;
+        let job_practice = query::practice::job_ad::practice(db, interview)?;
         Ok(Some(ReportSources { room, answers, attempts, kit, job, job_practice }))
     };
     let work = move |rows: Option<ReportSources>, stop: &StopSignal| {
@@ -195,18 +195,21 @@ struct ReportSources {
 fn kit(db: &query::Connection, kits: &[Kit], room: &Room) -> Result<Option<Kit>, Fault> {
     let Some(id) = &room.plan.kit_id else { return Ok(None) };
     match greenroom_formats::kits::or_embedded(kits).iter().find(|kit| kit.id == *id) {
-        Some(kit) if query::kit::newest_version(db, id)?.is_none() => Ok(Some(kit.clone())),
+        Some(kit) if query::interviews::kit::newest_version(db, id)?.is_none() => {
+            Ok(Some(kit.clone()))
+        }
         _ => own_kit(db, id, room.plan.owner),
     }
 }
 
 /// A kit of the organisation, unless the interview's owner may no longer see it.
 fn own_kit(db: &query::Connection, id: &str, owner: PersonId) -> Result<Option<Kit>, Fault> {
-    let (Some(kit), Some(owner)) = (query::kit::newest(db, id)?, query::person::by_id(db, owner)?)
+    let (Some(kit), Some(owner)) =
+        (query::interviews::kit::newest(db, id)?, query::accounts::person::by_id(db, owner)?)
     else {
         return Ok(None);
     };
-    Ok(query::kit::is_seen_by(db, &kit, owner.role)?.then_some(kit))
+    Ok(query::interviews::kit::is_seen_by(db, &kit, owner.role)?.then_some(kit))
 }
 
 fn job(db: &query::Connection, room: &Room) -> Result<String, Fault> {
@@ -214,10 +217,10 @@ fn job(db: &query::Connection, room: &Room) -> Result<String, Fault> {
     if room.plan.kind != InterviewKind::Practice {
         return Ok(String::new());
     }
-    if let Some(ad) = query::job_ad::ad_text(db, room.plan.id)? {
+    if let Some(ad) = query::practice::job_ad::ad_text(db, room.plan.id)? {
         return Ok(ad);
     }
-    Ok(query::person::context(db, room.plan.owner)?.unwrap_or_default().job_description)
+    Ok(query::accounts::person::context(db, room.plan.owner)?.unwrap_or_default().job_description)
 }
 
 /// What the answers should show: the kit's competencies, and in a practice the job description.

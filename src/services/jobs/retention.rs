@@ -10,7 +10,7 @@ use greenroom_domain::command::{CommandOutcome, Envelope, PrivacyCommand};
 use greenroom_domain::limit;
 use greenroom_domain::operations::privacy;
 use greenroom_domain::time::Time;
-use greenroom_store::query::privacy::RetentionDue;
+use greenroom_store::query::operations::privacy::RetentionDue;
 use greenroom_store::{Fault, query};
 
 /// Deletes expired data when the node becomes leader or expiry resumes, and then periodically.
@@ -50,9 +50,9 @@ pub async fn expire(replica: &Replica) -> Result<usize, Fault> {
         }
 
         let read = move |db: &query::Connection| {
-            let due = query::privacy::due(db, now, limit::EXPIRED_PER_COMMAND_MAX)?;
-            let questions = query::saved_question::due(db, now)?;
-            Ok((due, query::candidate_retention::orphans(db, now)?, questions))
+            let due = query::operations::privacy::due(db, now, limit::EXPIRED_PER_COMMAND_MAX)?;
+            let questions = query::practice::saved_question::due(db, now)?;
+            Ok((due, query::hiring::candidate_retention::orphans(db, now)?, questions))
         };
         let (due, orphans, questions) = replica.read(read).await?;
         let RetentionDue { interviews, contexts, mut positions, imported, job_ads, profiles } = due;

@@ -15,7 +15,7 @@ use greenroom_domain::command::{Command, CommandOutcome, Envelope, SessionComman
 use greenroom_domain::id::SessionId;
 use greenroom_domain::limit::http as limit;
 use greenroom_domain::time::{Day, Time};
-use greenroom_store::query::tokens_and_keys::ApiToken;
+use greenroom_store::query::accounts::tokens_and_keys::ApiToken;
 use tokio::sync::Notify;
 
 /// One node's unwritten token uses.

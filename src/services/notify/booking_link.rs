@@ -13,7 +13,7 @@ use crate::email_content::{EmailContext, Rendered, base_url, format_name};
 use crate::guest_links::LinkAudience;
 
 pub(super) fn render(db: &Connection, app: &App, email: &EmailContext) -> Result<Rendered, Fault> {
-    let link = email.queued.reference.parse().ok().map(|id| query::booking::active(db, id));
+    let link = email.queued.reference.parse().ok().map(|id| query::hiring::booking::active(db, id));
     let Some(Ok(active)) = link.transpose()? else {
         return Ok(Err("the booking link ended before the email could be sent"));
     };
@@ -29,7 +29,7 @@ pub(super) fn render(db: &Connection, app: &App, email: &EmailContext) -> Result
         message!(language, "email-booking-choose")
     };
     let link = &active.link;
-    let note = query::mail::notes::of_link(db, link.person, link.id, link.sent_at)?;
+    let note = query::hiring::email_notes::of_link(db, link.person, link.id, link.sent_at)?;
     let RoundFormat { format, address } = active.format(db)?;
     let place = active.offer().place.or(address);
     let name = format_name(language, format, place.as_deref());

@@ -4,7 +4,7 @@
 use greenroom_domain::command::{Command, CommandOutcome, Envelope};
 use greenroom_domain::interviews::room::RoomCommand;
 use greenroom_store::Fault;
-use greenroom_store::query::application_history::{DueCancellation, due_cancellations};
+use greenroom_store::query::hiring::application_history::{DueCancellation, due_cancellations};
 
 use crate::app::App;
 

@@ -22,7 +22,7 @@ use greenroom_domain::interviews::interview::InterviewState;
 use greenroom_domain::operations::mail::{EmailTemplate, PASSWORD_FORGOT, TemplateValues};
 use greenroom_export::message;
 use greenroom_store::Fault;
-use greenroom_store::query::appointment::{StoredDelivery, decision_email, invitation};
+use greenroom_store::query::hiring::appointment::{StoredDelivery, decision_email, invitation};
 use greenroom_store::query::{self, Connection};
 
 use super::templates::{InvitationData, Purpose, has_address, invitation_data_for, notices};
@@ -54,7 +54,7 @@ pub(super) async fn prepare(
     let read = move |db: &Connection| {
         let mut rendered = render(db, &shared, to, &queued)?;
         if let Ok(email) = &mut rendered
-            && query::ended_links::is_replacement(db, to, queued.at)?
+            && query::operations::ended_links::is_replacement(db, to, queued.at)?
         {
             let notice = message!(email.content.language, "email-new-link");
             email.content.body.extend(["\n\n", notice.as_str()]);
@@ -70,7 +70,7 @@ fn render(
     to: PersonId,
     delivery: &StoredDelivery,
 ) -> Result<Rendered, Fault> {
-    let Some(mut to) = query::person::by_id(db, to)? else {
+    let Some(mut to) = query::accounts::person::by_id(db, to)? else {
         return Ok(Err(Obsolete("this person was erased")));
     };
     if to.disabled {
@@ -90,9 +90,10 @@ fn render(
         return Ok(Err(Unsent::Error(DeliveryError::permanent(why))));
     }
     // A former member of a restricted position's panel is still told what was cancelled.
-    let position = query::position_access::position_of(db, delivery.interview)?;
-    let is_hidden = query::position_access::role(db, to.id, position)? == PositionRole::Applicant
-        && query::position_access::hides_interview(db, delivery.interview, to.id)?;
+    let position = query::hiring::position_access::position_of(db, delivery.interview)?;
+    let is_hidden = query::hiring::position_access::role(db, to.id, position)?
+        == PositionRole::Applicant
+        && query::hiring::position_access::hides_interview(db, delivery.interview, to.id)?;
     let Some(kind) = EmailKind::parse(&delivery.event) else {
         return if is_hidden { Ok(Err(Obsolete(CONFLICT))) } else { other(db, app, to, delivery) };
     };
@@ -120,16 +121,18 @@ fn other(
     to: Person,
     delivery: &StoredDelivery,
 ) -> Result<Rendered, Fault> {
-    let Some(logged) = query::mail::by_id(db, delivery.id)? else {
+    let Some(logged) = query::operations::mail::by_id(db, delivery.id)? else {
         return Ok(Err(Obsolete("the subject of this email was deleted")));
     };
     if groups::EVENTS.contains(&delivery.event.as_str()) {
         return groups::render(db, app, to, &logged.email);
     }
     let queued = logged.email.clone();
-    let contact = queued.by.map(|by| query::mail::contact(db, Some(by), queued.position));
+    let contact =
+        queued.by.map(|by| query::operations::mail::contact(db, Some(by), queued.position));
     let reply_to = contact.transpose()?.flatten().filter(|person| person.id != to.id);
-    let candidate = queued.candidate.map(|id| query::person::by_id(db, id)).transpose()?.flatten();
+    let candidate =
+        queued.candidate.map(|id| query::accounts::person::by_id(db, id)).transpose()?.flatten();
     let topic = delivery.event.split('.').next().unwrap_or_default();
     let language = match topic {
         "application" | "booking" => query::language::of_candidate(db, to.id, queued.position)?,
@@ -164,12 +167,12 @@ fn other(
 fn receipt(db: &Connection, app: &App, email: &EmailContext) -> Result<EmailContent, Fault> {
     let receipt = email.template(db, EmailTemplate::ApplicationReceipt)?;
     let Some(position) = email.queued.position else { return Ok(receipt) };
-    let Some(form) = query::intake::newest_form(db, position, email.to.id)? else {
+    let Some(form) = query::hiring::intake::newest_form(db, position, email.to.id)? else {
         return Ok(receipt);
     };
 
     // The email may go to their sign-in address, but the link names the application's.
-    let Some(stored) = query::person::by_id(db, email.to.id)? else { return Ok(receipt) };
+    let Some(stored) = query::accounts::person::by_id(db, email.to.id)? else { return Ok(receipt) };
 
     // A link that is as old as the form cannot send another one.
     let link = ApplicationLink {
@@ -194,7 +197,7 @@ fn calendar_emails(
     to: PersonId,
     delivery: &StoredDelivery,
 ) -> Result<Vec<StoredDelivery>, Fault> {
-    let mut all = query::appointment::letters(db, delivery.interview)?;
+    let mut all = query::hiring::appointment::letters(db, delivery.interview)?;
     all.retain(|earlier| earlier.person == Some(to));
     Ok(all)
 }
@@ -319,7 +322,7 @@ fn cancellation(
     )?;
     let reply_to = match &data {
         Some(data) => data.contact().cloned(),
-        None => query::mail::contact(db, None, None)?,
+        None => query::operations::mail::contact(db, None, None)?,
     };
     let reply_to = reply_to.filter(|contact| contact.id != to.id);
     Ok(Ok(PreparedEmail { calendar, ..plain(db, to, reply_to, content)? }))
@@ -332,12 +335,12 @@ fn scorecard_reminder(
     delivery: &StoredDelivery,
 ) -> Result<Rendered, Fault> {
     let interview = delivery.interview;
-    if !query::hiring_todos::owes_card(db, interview, to.id)? {
+    if !query::hiring::hiring_todos::owes_card(db, interview, to.id)? {
         return Ok(Err(Obsolete("the scorecard is no longer outstanding")));
     }
     let url = format!("{}/scorecards/{interview}", base_url(app));
     let language = query::language::of_person(db, to.id)?;
-    let title = query::interview::named(db, interview)?;
+    let title = query::interviews::interview::named(db, interview)?;
     let email = notices::overdue_scorecard(language, &to, &title, &url);
     let round = invitation_data_for(db, interview)?.map(|data| data.round).unwrap_or_default();
     Ok(Ok(plain(db, to, None, email.detail(message!(language, "email-round"), round))?))
@@ -347,12 +350,13 @@ fn decision(db: &Connection, to: Person, delivery: &StoredDelivery) -> Result<Re
     let Some(email) = decision_email::by_id(db, delivery.id)? else {
         return Ok(Err(Obsolete("the text of this email was deleted")));
     };
-    if query::mail::rejections::is_void(db, delivery.id)? {
+    if query::hiring::rejection_emails::is_void(db, delivery.id)? {
         return Ok(Err(Obsolete("cancelled before it was sent")));
     }
 
-    let position = query::mail::by_id(db, delivery.id)?.and_then(|logged| logged.email.position);
-    let reply_to = query::mail::contact(db, email.by, position)?;
+    let position =
+        query::operations::mail::by_id(db, delivery.id)?.and_then(|logged| logged.email.position);
+    let reply_to = query::operations::mail::contact(db, email.by, position)?;
     let language = query::language::of_candidate(db, to.id, position)?;
     let content = EmailContent::new(language, email.subject, email.text);
     Ok(Ok(plain(db, to, reply_to, content)?))

@@ -15,7 +15,7 @@ use greenroom_domain::operations::mail::EmailState;
 use greenroom_domain::schema_version::IDENTITY;
 use greenroom_export::message;
 use greenroom_store::Fault;
-use greenroom_store::query::group_invitation::{self, GroupInvitation};
+use greenroom_store::query::groups::group_invitation::{self, GroupInvitation};
 use greenroom_store::query::{self, Connection};
 
 use super::emails::send_to;
@@ -85,12 +85,12 @@ async fn send(
 ) -> Result<Option<EmailState>, Fault> {
     let (group, by, to) = (invitation.group, invitation.by, &invitation.to);
     let read = move |db: &Connection| {
-        let coach = by.map(|id| query::person::by_id(db, id)).transpose()?.flatten();
+        let coach = by.map(|id| query::accounts::person::by_id(db, id)).transpose()?.flatten();
         let coach = match coach {
-            Some(coach) if query::group::may_coach(db, &coach)? => Some(coach),
+            Some(coach) if query::groups::may_coach(db, &coach)? => Some(coach),
             _ => None,
         };
-        Ok((query::group::with_open_link(db, group)?, coach, organisation(db)?))
+        Ok((query::groups::with_open_link(db, group)?, coach, organisation(db)?))
     };
     let (group, coach, organisation) = app.replica.read(read).await?;
     let group = group.filter(|group| group.check_link(group.link_generation).is_ok());

@@ -6,7 +6,9 @@ use crate::app::App;
 
 /// Loads the stored settings. Followers do so too, so that they can take over at once.
 pub async fn reload(app: &App) -> Result<(), Fault> {
-    let read = async { app.replica.read(query::mail::server).await.map_err(|e| e.to_string()) };
+    let read = async {
+        app.replica.read(query::operations::mail::server).await.map_err(|e| e.to_string())
+    };
     let reloaded = app.post.reload(read).await;
     reloaded.map_err(|why| Fault::plain(format!("cannot load the email settings: {why}")))
 }

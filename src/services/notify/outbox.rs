@@ -19,7 +19,7 @@ use greenroom_domain::limit;
 use greenroom_domain::operations::mail::lifecycle::Attempt;
 use greenroom_domain::operations::mail::{DeliveryCommand, URGENT_EVENTS};
 use greenroom_domain::time::Time;
-use greenroom_store::query::appointment::StoredDelivery;
+use greenroom_store::query::hiring::appointment::StoredDelivery;
 use greenroom_store::{Fault, query};
 
 use super::unsent::Unsent;
@@ -106,7 +106,8 @@ async fn dispatch_due(
     let is_outage = app.post.mail_delay().is_some_and(|delay| delay.is_outage);
     let until = if is_outage { now } else { early.until().max(now) };
     let sizes = (email_batch(app), limit::DELIVERIES_A_LOOK);
-    let read = move |db: &query::Connection| query::outbox::next_due(db, (now, until), sizes);
+    let read =
+        move |db: &query::Connection| query::operations::outbox::next_due(db, (now, until), sizes);
 
     let mut queues: BTreeMap<DeliveryTarget, Vec<StoredDelivery>> = BTreeMap::new();
     for queued in app.replica.read(read).await? {
@@ -172,7 +173,8 @@ async fn send_in_turn(
     let id = queued.id;
     loop {
         let turn = app.post.mail_turn(priority).await;
-        let stored = app.replica.read(move |db| query::appointment::delivery_by_id(db, id)).await;
+        let stored =
+            app.replica.read(move |db| query::hiring::appointment::delivery_by_id(db, id)).await;
         let is_withdrawn = stored.is_ok_and(|found| found.is_none_or(|one| one.again_at.is_none()));
         if is_withdrawn || !is_leader(app) || app.post.has_no_targets() {
             return None;
@@ -243,7 +245,7 @@ async fn record_result(app: &App, queued: &StoredDelivery, attempt: Attempt) {
     }
     loop {
         let is_typed = queued.hook.is_none()
-            && app.replica.read(query::mail::has_lifecycle).await.unwrap_or(true);
+            && app.replica.read(query::operations::mail::has_lifecycle).await.unwrap_or(true);
         let command = if is_typed {
             DeliveryCommand::Record { delivery, attempt: attempt.clone() }.into()
         } else {

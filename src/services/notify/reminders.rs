@@ -10,8 +10,10 @@ use greenroom_cluster::LeaderLocation;
 use greenroom_config::reminders::Reminders;
 use greenroom_domain::command::{Envelope, ScheduleCommand};
 use greenroom_store::Fault;
-use greenroom_store::query::appointment::invitation;
-use greenroom_store::query::{Connection, mail, reminders};
+use greenroom_store::query::Connection;
+use greenroom_store::query::hiring::appointment::invitation;
+use greenroom_store::query::hiring::reminders;
+use greenroom_store::query::operations::mail;
 
 use crate::app::{App, SharedApp};
 

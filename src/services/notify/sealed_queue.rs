@@ -22,7 +22,7 @@ use greenroom_domain::limit;
 use greenroom_domain::operations::mail::DeliveryCommand;
 use greenroom_domain::schema_version::DELETION_DATES;
 use greenroom_store::Fault;
-use greenroom_store::query::mail::sealed;
+use greenroom_store::query::operations::mail::sealed;
 use slots::{EMAILS, Slot};
 pub use slots::{unclear_refusal, waiting};
 use tokio::sync::oneshot;

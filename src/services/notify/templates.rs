@@ -23,8 +23,8 @@ use greenroom_domain::operations::mail::{EmailTemplate, TemplateText};
 use greenroom_domain::time::Time;
 use greenroom_export::icalendar::{self, CalendarInvite};
 use greenroom_store::Fault;
-use greenroom_store::query::appointment::StoredAppointment;
-pub use greenroom_store::query::mail::has_address;
+use greenroom_store::query::hiring::appointment::StoredAppointment;
+pub use greenroom_store::query::operations::mail::has_address;
 use greenroom_store::query::{self, Connection};
 use uuid::{Builder, Uuid};
 
@@ -105,16 +105,18 @@ pub fn invitation_data_for(
     db: &Connection,
     interview: InterviewId,
 ) -> Result<Option<InvitationData>, Fault> {
-    let Some(room) = query::room::load(db, interview)? else { return Ok(None) };
-    let Some(appointed) = query::appointment::of(db, interview)? else { return Ok(None) };
+    let Some(room) = query::interviews::room::load(db, interview)? else { return Ok(None) };
+    let Some(appointed) = query::hiring::appointment::of(db, interview)? else { return Ok(None) };
     let (mut people, mut link_generations) = (Vec::new(), BTreeMap::new());
     let (mut zones, mut phones) = (BTreeMap::new(), BTreeMap::new());
     for (id, part) in &room.members {
-        zones.extend(query::mail::zones::of(db, *id, *part)?.map(|zone| (*id, zone)));
-        phones.extend(query::appointment::phone::number(db, interview, *id)?.map(|to| (*id, to)));
-        let generation = query::guest_session::offered_generation(db, interview, *id)?;
+        zones.extend(query::operations::mail::zones::of(db, *id, *part)?.map(|zone| (*id, zone)));
+        phones.extend(
+            query::hiring::appointment::phone::number(db, interview, *id)?.map(|to| (*id, to)),
+        );
+        let generation = query::interviews::guest_session::offered_generation(db, interview, *id)?;
         link_generations.extend(generation.map(|generation| (*id, generation)));
-        people.extend(query::person::by_id(db, *id)?.map(|person| (person, *part)));
+        people.extend(query::accounts::person::by_id(db, *id)?.map(|person| (person, *part)));
     }
     let position = appointed.appointment.position;
     let titles = titles(db, position, appointed.appointment.round.as_deref())?;
@@ -129,11 +131,11 @@ pub fn invitation_data_for(
             }
         }
     }
-    let mut scheduler = reachable(db, query::mail::scheduler(db, interview)?)?;
+    let mut scheduler = reachable(db, query::operations::mail::scheduler(db, interview)?)?;
     // A reply quotes the candidate's link, so it must not reach a person who has lost access.
     if let Some(id) = scheduler.as_ref().map(|person| person.id)
         && room.part(id) != Some(MemberRole::Interviewer)
-        && !query::position_access::manages(db, id, position)?
+        && !query::hiring::position_access::manages(db, id, position)?
     {
         scheduler = None;
     }
@@ -142,24 +144,24 @@ pub fn invitation_data_for(
         room,
         stored: appointed,
         people,
-        format: query::appointment::format::of(db, interview)?,
+        format: query::hiring::appointment::format::of(db, interview)?,
         phones,
-        cancellation_note: query::mail::notes::of_cancellation(db, interview)?,
+        cancellation_note: query::hiring::email_notes::of_cancellation(db, interview)?,
         organisation: titles.organisation,
         sender: Sender::read(db)?,
         round: titles.round,
         scheduler,
         stand_in: None,
-        can_decline: query::staffing::known(db)?,
+        can_decline: query::hiring::staffing::known(db)?,
         zones,
         templates,
         languages,
         outsider_language: Language::default(),
         link_generations,
-        sent_invitations: query::appointment::invitation::of(db, interview)?,
+        sent_invitations: query::hiring::appointment::invitation::of(db, interview)?,
     };
     if data.scheduler.is_none() && data.room.plan.kind == InterviewKind::Live {
-        data.stand_in = query::mail::contact(db, None, position)?;
+        data.stand_in = query::operations::mail::contact(db, None, position)?;
     }
     Ok(Some(data))
 }
@@ -168,16 +170,16 @@ fn is_outdated(db: &Connection, room: &Room) -> Result<bool, Fault> {
     if !room.state.is_over() {
         return Ok(false);
     }
-    let position = query::position_access::position_of(db, room.plan.id)?;
+    let position = query::hiring::position_access::position_of(db, room.plan.id)?;
     let candidate = room.members.iter().find(|(_, part)| **part == MemberRole::Candidate);
     let Some((position, (person, _))) = position.zip(candidate) else { return Ok(false) };
-    let application = query::pipeline::application(db, position, *person)?;
+    let application = query::hiring::pipeline::application(db, position, *person)?;
     Ok(application.is_some_and(|one| one.outdates(room.plan.id)))
 }
 
 /// This person, if they can receive replies.
 fn reachable(db: &Connection, id: Option<PersonId>) -> Result<Option<Person>, Fault> {
-    let person = id.map(|id| query::person::by_id(db, id)).transpose()?.flatten();
+    let person = id.map(|id| query::accounts::person::by_id(db, id)).transpose()?.flatten();
     let is_person = |person: &Person| !person.disabled && person.role != Role::Service;
     Ok(person.filter(|person| is_person(person) && has_address(person)))
 }
@@ -190,7 +192,7 @@ pub async fn cancellation_deliveries(
     interview: InterviewId,
 ) -> Result<Vec<Delivery>, Fault> {
     if !app.post.sends_mail()
-        || app.replica.read(query::appointment::invitation::is_tracked).await?
+        || app.replica.read(query::hiring::appointment::invitation::is_tracked).await?
     {
         return Ok(Vec::new());
     }

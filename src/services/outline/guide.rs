@@ -27,7 +27,7 @@ pub struct PlannedQuestion {
 }
 
 pub(super) fn load(app: &App, db: &Connection, room: &Room) -> Result<Vec<PlannedQuestion>, Fault> {
-    let kit = query::scorecard::kit(db, room.plan.id)?;
+    let kit = query::hiring::scorecard::kit(db, room.plan.id)?;
     let planned = |question: &Question| {
         let mut in_kit = kit.iter().flat_map(|kit| &kit.questions);
         let rubric = in_kit.find(|other| other.text.trim() == question.text.trim()).cloned();
@@ -41,7 +41,8 @@ pub(super) fn load(app: &App, db: &Connection, room: &Room) -> Result<Vec<Planne
             is_visible: true,
         }
     };
-    let questions = room.questions.iter().filter(|it| query::room::was_planned(it, &room.plan));
+    let questions =
+        room.questions.iter().filter(|it| query::interviews::room::was_planned(it, &room.plan));
     Ok(questions.map(planned).collect())
 }
 

@@ -58,8 +58,8 @@ impl OutlineInput {
     pub fn load(app: &App, db: &Connection, room: &Room) -> Result<OutlineInput, Fault> {
         let interview = room.plan.id;
         let (questions, transcript) = (guide::load(app, db, room)?, Transcript::load(db, room)?);
-        let language = query::spoken_language::of_interview(db, interview)?;
-        let declined = query::privacy::declined(db, interview)?;
+        let language = query::interviews::spoken_language::of_interview(db, interview)?;
+        let declined = query::operations::privacy::declined(db, interview)?;
         let mut input = OutlineInput {
             interview,
             lane: Lane::of(room),
@@ -70,7 +70,7 @@ impl OutlineInput {
                 .filter_map(|line| line.by)
                 .any(|by| declined.contains(&by)),
             guide: questions.iter().map(PlannedQuestion::for_matcher).collect(),
-            corrections: query::outline::corrections(db, interview)?,
+            corrections: query::interviews::outline::corrections(db, interview)?,
             transcript,
             questions,
             lines: Vec::new(),
@@ -82,7 +82,7 @@ impl OutlineInput {
         input.add_lines();
         input.fingerprint = fingerprint(&(MATCHER_VERSION, &input.guide, &input.lines))?;
         // One that a newer release wrote may not parse, and is then made again.
-        input.stored = query::outline::stored(db, interview)?
+        input.stored = query::interviews::outline::stored(db, interview)?
             .filter(|stored| stored.fingerprint == input.fingerprint)
             .and_then(|stored| serde_json::from_str(&stored.exchanges).ok());
         Ok(input)

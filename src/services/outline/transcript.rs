@@ -11,7 +11,7 @@ use greenroom_domain::limit;
 use greenroom_domain::operations::privacy::ERASED_TEXT;
 use greenroom_domain::time::Time;
 use greenroom_store::Fault;
-use greenroom_store::query::event::StoredEvent;
+use greenroom_store::query::interviews::event::StoredEvent;
 use greenroom_store::query::{self, Connection};
 use serde::Deserialize;
 
@@ -84,7 +84,8 @@ impl Transcript {
         // A clock correction moves the room's start, but not the events that offsets refer to.
         let mut start = room.started_at;
         loop {
-            let page = query::event::after(db, room.plan.id, after, limit::EVENTS_PAGE_MAX)?;
+            let page =
+                query::interviews::event::after(db, room.plan.id, after, limit::EVENTS_PAGE_MAX)?;
             let Some(last) = page.last() else { break };
             after = last.seq;
             if let Some(event) = page.iter().rfind(|event| &*event.kind == "interview.started") {

@@ -78,12 +78,12 @@ impl Worker {
     /// Returns when its memory must go: after an erasure, a change of encoder, or a long pause.
     async fn run(&mut self) -> Result<(), Fault> {
         let app = self.app.clone();
-        let erasures = app.replica.read(query::privacy::newest_receipt).await?;
+        let erasures = app.replica.read(query::operations::privacy::newest_receipt).await?;
         let mut used_at = Instant::now();
         while !app.is_stopping()
             && used_at.elapsed() < UNLOAD_AFTER
             && encoder::folder(&app).as_ref() == Some(&self.encoder.folder)
-            && app.replica.read(query::privacy::newest_receipt).await? == erasures
+            && app.replica.read(query::operations::privacy::newest_receipt).await? == erasures
         {
             let has_admitted = self.admit().await?;
             if let Some(job) = self.jobs.pop_front() {
@@ -154,7 +154,7 @@ async fn load(
 ) -> Result<Option<(OutlineInput, BTreeSet<String>)>, Fault> {
     let shared = app.clone();
     let read = move |db: &query::Connection| {
-        let room = query::room::load(db, interview)?;
+        let room = query::interviews::room::load(db, interview)?;
         let room = room.filter(|room| room.plan.kind == InterviewKind::Live);
         let input = room.map(|room| OutlineInput::load(&shared, db, &room)).transpose()?;
         Ok(input.filter(|input| input.stored.is_none() && input.suits_encoder()).map(|input| {

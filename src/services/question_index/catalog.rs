@@ -56,11 +56,12 @@ impl OrganisationKit {
     /// All of them by id, as someone with this role sees them now.
     pub fn load(db: &query::Connection, role: Role) -> Result<BTreeMap<String, Self>, Fault> {
         let mut found = BTreeMap::new();
-        for kit in query::kit::list(db)? {
+        for kit in query::interviews::kit::list(db)? {
             let (id, version) = (kit.id.clone(), kit.version);
-            let essential = query::kit::essential(db, &id, version)?;
-            let code = query::kit::code(db, &id, version)?.unwrap_or_default();
-            let content = query::kit::is_seen_by(db, &kit, role)?.then_some((kit, code));
+            let essential = query::interviews::kit::essential(db, &id, version)?;
+            let code = query::interviews::kit::code(db, &id, version)?.unwrap_or_default();
+            let content =
+                query::interviews::kit::is_seen_by(db, &kit, role)?.then_some((kit, code));
             found.insert(id, OrganisationKit { content, essential, version });
         }
         Ok(found)

@@ -9,7 +9,7 @@ use greenroom_domain::search::fold;
 use greenroom_domain::time::Time;
 use greenroom_feedback::Band;
 use greenroom_feedback::review::ReviewedAnswer;
-use greenroom_store::query::interview::StoredAnswer;
+use greenroom_store::query::interviews::interview::StoredAnswer;
 use serde::Serialize;
 use utoipa::ToSchema;
 

@@ -10,7 +10,7 @@ use greenroom_domain::language::Language;
 use greenroom_domain::operations::SYSTEM_ALERT_PREFIX;
 use greenroom_export::{message, messages};
 use greenroom_store::Fault;
-use greenroom_store::query::tasks::alerts;
+use greenroom_store::query::hiring::tasks::alerts;
 use greenroom_store::query::{self, Connection};
 
 use crate::app::App;
@@ -24,7 +24,7 @@ pub(crate) fn render(db: &Connection, app: &App, email: &EmailContext) -> Result
         Some(alert) if alerts::needs(db, &alert, &email.to)? => alert,
         _ => return Ok(Err("the task is no longer open")),
     };
-    let person = query::person::by_id(db, alert.person)?;
+    let person = query::accounts::person::by_id(db, alert.person)?;
     let name = person.map(|person| person.display_name).unwrap_or_default();
     let language = email.language;
     let (subject, text) = wording(language, alert.kind, &name);
@@ -54,22 +54,25 @@ fn with_staffing_details(
         return Ok(content);
     }
     let language = content.language;
-    let stored = alert.interview.map_or(Ok(None), |id| query::appointment::of(db, id))?;
+    let stored = alert.interview.map_or(Ok(None), |id| query::hiring::appointment::of(db, id))?;
     let appointment = stored.map(|stored| stored.appointment);
     let round = appointment.as_ref().map_or(&alert.round, |one| &one.round).as_ref();
-    let rounds = alert.position.map_or(Ok(Vec::new()), |id| query::position::rounds(db, id))?;
+    let rounds =
+        alert.position.map_or(Ok(Vec::new()), |id| query::hiring::position::rounds(db, id))?;
     if let Some(round) = rounds.into_iter().find(|one| round == Some(&one.id)) {
         content = content.detail(message!(language, "email-round"), round.title);
     }
-    if let Some(absent) = query::person::by_id(db, alert.person)?.filter(|one| !one.id.0.is_nil()) {
+    if let Some(absent) =
+        query::accounts::person::by_id(db, alert.person)?.filter(|one| !one.id.0.is_nil())
+    {
         content = content.detail(message!(language, "email-to-replace"), absent.display_name);
     }
     let Some(appointment) = appointment else { return Ok(content) };
-    for candidate in query::interview::candidates(db, appointment.interview)? {
-        let name = query::person::by_id(db, candidate)?.map(|one| one.display_name);
+    for candidate in query::interviews::interview::candidates(db, appointment.interview)? {
+        let name = query::accounts::person::by_id(db, candidate)?.map(|one| one.display_name);
         content = content.detail(message!(language, "email-candidate"), name.unwrap_or_default());
     }
-    let zone = query::mail::zones::of(
+    let zone = query::operations::mail::zones::of(
         db,
         reader,
         greenroom_domain::interviews::interview::MemberRole::Interviewer,
@@ -85,7 +88,8 @@ fn about_system(
     email: &EmailContext,
     key: &str,
 ) -> Result<Rendered, Fault> {
-    let alert = query::system_alerts::all(db)?.into_iter().find(|alert| alert.key == key);
+    let alert =
+        query::operations::system_alerts::all(db)?.into_iter().find(|alert| alert.key == key);
     let Some(alert) = alert.filter(|_| email.to.role == Role::Admin) else {
         return Ok(Err("the task is no longer open"));
     };

@@ -30,7 +30,7 @@ impl SpokenLanguage {
     pub async fn of(app: &App, interview: InterviewId) -> Result<SpokenLanguage, Fault> {
         let read = move |db: &query::Connection| {
             let written = query::language::of_interview(db, interview)?;
-            Ok((query::spoken_language::of_interview(db, interview)?, written))
+            Ok((query::interviews::spoken_language::of_interview(db, interview)?, written))
         };
         let (chosen, written) = app.replica.read(read).await?;
         let has = |code: &str| supported(app).is_none_or(|codes| codes.contains(&code));

@@ -30,7 +30,7 @@ use greenroom_room::speech_channel::{SpeakingPermit, SpeechHandle};
 use greenroom_runtime::pool::{Requester, RequesterId};
 use greenroom_runtime::telemetry::metrics::GaugeGuard;
 use greenroom_store::query;
-use greenroom_store::query::event::Utterance;
+use greenroom_store::query::interviews::event::Utterance;
 use task::{SpeechLoop, SpeechMessage};
 use tokio::sync::{Semaphore, mpsc};
 use tokio::task::JoinHandle;
@@ -209,13 +209,15 @@ impl SocketSpeech {
         let (interview, person, since) = (permit.interview, permit.person, permit.asked_seq);
         let (listen, question) = (request.id.clone(), request.question_id);
         let read = move |db: &query::Connection| {
-            let utterances = query::event::heard(db, interview, person, &listen)?;
+            let utterances = query::interviews::event::heard(db, interview, person, &listen)?;
             let before = match question.zip(since) {
-                Some((on, since)) => query::event::said(db, interview, person, on, since)?.text,
+                Some((on, since)) => {
+                    query::interviews::event::said(db, interview, person, on, since)?.text
+                }
                 None => String::new(),
             };
             let terms = speaker_terms::of(db, interview, person)?;
-            let room = query::room::load(db, interview)?;
+            let room = query::interviews::room::load(db, interview)?;
             let is_practice = room.is_some_and(|room| room.plan.kind == InterviewKind::Practice);
             let stored = StoredSpeech { utterances, before, terms, is_practice };
             Ok((query::schema_version::current(db)?, stored))

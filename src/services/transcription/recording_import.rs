@@ -24,9 +24,8 @@ use crate::app::SharedApp;
 use crate::app::recording_imports::{
     DraftTranscript, ImportKey, ImportPhase, PartialUpload, RecordingImport,
 };
-use crate::transcription;
 use crate::transcription::language::SpokenLanguage;
-use crate::transcription::speaker_terms;
+use crate::transcription::{self, speaker_terms};
 
 /// How often consent and membership are checked again.
 const CHECK_EVERY: Duration = Duration::from_secs(10);
@@ -77,14 +76,14 @@ pub async fn check(
 ) -> Result<Result<(), Refusal>, Fault> {
     let speakers = speakers.to_vec();
     let read = move |db: &query::Connection| {
-        let Some(room) = query::room::load(db, interview)? else {
+        let Some(room) = query::interviews::room::load(db, interview)? else {
             return Ok(Err(Refusal::not_found("interview")));
         };
         if speakers.iter().any(|speaker| room.part(*speaker).is_none()) {
             let detail = "a participant was removed after the upload, so it was discarded";
             return Ok(Err(Refusal::new(RefusalCode::NotFound, detail)));
         }
-        query::speech::may_import(db, &room)
+        query::interviews::speech::may_import(db, &room)
     };
     app.replica.read(read).await
 }
@@ -110,7 +109,7 @@ async fn transcribe(
     let imported = source.clone();
     let read = move |db: &query::Connection| {
         let terms = speaker_terms::of(db, interview, uploader)?;
-        Ok((query::speech::has_source(db, interview, &imported)?, terms))
+        Ok((query::interviews::speech::has_source(db, interview, &imported)?, terms))
     };
     let (is_repeated, terms) = app.replica.read(read).await.map_err(failed)?;
     if is_repeated {

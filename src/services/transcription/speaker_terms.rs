@@ -13,22 +13,27 @@ pub(crate) fn of(
     interview: InterviewId,
     speaker: PersonId,
 ) -> Result<String, Fault> {
-    let Some(room) = query::room::load(db, interview)? else { return Ok(String::new()) };
+    let Some(room) = query::interviews::room::load(db, interview)? else {
+        return Ok(String::new());
+    };
     let mut sources = Vec::new();
     // A candidate's practice CV is private, and never used in a live interview.
     if room.plan.kind == InterviewKind::Practice {
-        let context = query::person::context(db, speaker)?.unwrap_or_default();
-        let job = query::job_ad::ad_text(db, interview)?.unwrap_or(context.job_description);
+        let context = query::accounts::person::context(db, speaker)?.unwrap_or_default();
+        let job =
+            query::practice::job_ad::ad_text(db, interview)?.unwrap_or(context.job_description);
         sources.extend([context.cv_text, job]);
     } else {
         sources.extend(application_cv(db, &room, speaker)?);
     }
-    let appointment = query::appointment::of(db, interview)?;
+    let appointment = query::hiring::appointment::of(db, interview)?;
     if let Some(position) = appointment.and_then(|stored| stored.appointment.position) {
-        sources.extend(query::position::by_id(db, position)?.map(|stored| stored.position.title));
+        sources.extend(
+            query::hiring::position::by_id(db, position)?.map(|stored| stored.position.title),
+        );
     }
-    if query::scorecard::known(db)?
-        && let Some(kit) = query::scorecard::kit(db, interview)?
+    if query::hiring::scorecard::known(db)?
+        && let Some(kit) = query::hiring::scorecard::kit(db, interview)?
     {
         sources.extend([kit.title, kit.description]);
     }
@@ -45,12 +50,12 @@ fn application_cv(
 ) -> Result<Option<String>, Fault> {
     let members = room.members.iter().filter(|(_, role)| **role == MemberRole::Candidate);
     let candidate = match members.map(|(id, _)| *id).collect::<Vec<_>>()[..] {
-        _ if !query::candidate_profile::known(db)? => return Ok(None),
+        _ if !query::hiring::candidate_profile::known(db)? => return Ok(None),
         [only] => only,
         ref several if several.contains(&speaker) => speaker,
         _ => return Ok(None),
     };
-    let interviews = query::candidate_access::candidacies(db, candidate, speaker)?;
+    let interviews = query::hiring::candidate_access::candidacies(db, candidate, speaker)?;
     match interviews.iter().find(|item| item.interview == room.plan.id) {
         Some(candidacy) if candidacy.opens_cv(db, speaker)? => {
             Ok(candidacy.cv(db, candidate)?.map(|cv| cv.text))

@@ -44,10 +44,10 @@ pub(super) fn sign_in_external(
     new: &NewPerson,
 ) -> ApplyResult<CommandOutcome> {
     let (issuer, subject) = (external.issuer.as_str(), external.subject.as_str());
-    if query::access_policy::is_outdated(db, issuer, subject, external.said_at)? {
+    if query::accounts::access_policy::is_outdated(db, issuer, subject, external.said_at)? {
         return Err(ExternalSubject::stale_token().into());
     }
-    let known = query::access_policy::identity(db, issuer, subject)?;
+    let known = query::accounts::access_policy::identity(db, issuer, subject)?;
     let person = match known {
         None => create_account(db, envelope, external, new)?,
         Some(known) if known.role == new.role || known.said_at > external.said_at => {
@@ -81,7 +81,7 @@ fn create_account(
 ) -> ApplyResult<Person> {
     let mut new = new.clone();
     // An email address proves nothing, so an existing account keeps it.
-    if query::person::by_email(db, new.email.as_str())?.is_some() {
+    if query::accounts::person::by_email(db, new.email.as_str())?.is_some() {
         new.email = external.own_address.clone();
     }
     let person = people::insert(db, envelope, &new)?;
@@ -115,7 +115,7 @@ pub(super) fn change_role(
     role: Role,
 ) -> ApplyResult<Person> {
     // Never demote the last admin: no one could restore the role.
-    if person.role == role || query::person::is_last_admin(db, &person)? {
+    if person.role == role || query::accounts::person::is_last_admin(db, &person)? {
         return Ok(person);
     }
     db.prepare_cached("UPDATE person SET role = ?2 WHERE id = ?1")?
@@ -235,7 +235,7 @@ mod tests {
         for rules in [vec![rule(5)], vec![rule(7)], Vec::new()] {
             let set = ClusterCommand::SetRateLimits { rules: rules.clone() }.into();
             assert_eq!(fixture.apply(set), CommandOutcome::Done);
-            assert_eq!(fixture.state.read(query::access_policy::rules).unwrap(), rules);
+            assert_eq!(fixture.state.read(query::accounts::access_policy::rules).unwrap(), rules);
         }
         let twice = ClusterCommand::SetRateLimits { rules: vec![rule(1), rule(2)] }.into();
         assert!(matches!(fixture.apply(twice), CommandOutcome::Refused { .. }));

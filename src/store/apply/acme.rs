@@ -12,7 +12,7 @@ pub(super) fn apply(
     envelope: &Envelope,
     command: &AcmeCommand,
 ) -> ApplyResult<CommandOutcome> {
-    let mut state = query::acme::state(db)?.unwrap_or_default();
+    let mut state = query::operations::acme::state(db)?.unwrap_or_default();
     state.apply(command, envelope.at);
     store(db, &state)?;
     if let AcmeCommand::StoreCertificate { certificate, .. } = command {
@@ -23,7 +23,7 @@ pub(super) fn apply(
 
 /// Makes the leader order with new keys, because the old ones are in a backup.
 pub(super) fn after_restore(db: &Connection) -> ApplyResult<()> {
-    match query::acme::state(db)? {
+    match query::operations::acme::state(db)? {
         Some(state) if state != AcmeState::default() => store(db, &state.restored()),
         _ => Ok(()),
     }

@@ -13,7 +13,7 @@ use super::{ApplyResult, joining, people};
 use crate::{Fault, audit, query};
 
 /// Gives an account the address, unless it already has a proven one. If another row has the
-/// address, both stay, and `query::address` says whether they are one person.
+/// address, both stay, and `query::accounts::address` says whether they are one person.
 pub(super) fn prove(
     db: &Connection,
     envelope: &Envelope,
@@ -22,7 +22,7 @@ pub(super) fn prove(
     proof: &Proof,
 ) -> ApplyResult<()> {
     let person = people::existing(db, id)?;
-    if query::mail::is_reachable(&person) {
+    if query::operations::mail::is_reachable(&person) {
         return Ok(());
     }
     if person.is_unconfirmed() && person.shown_email() != address {
@@ -40,7 +40,7 @@ pub(super) fn prove(
         people::revoke_all(db, id, envelope.at)?;
     }
 
-    if query::person::by_email(db, address.as_str())?.is_none() {
+    if query::accounts::person::by_email(db, address.as_str())?.is_none() {
         people::change(db, envelope, id, None, Some(address), None, None)?;
     } else {
         db.execute(
@@ -77,7 +77,7 @@ pub(super) fn change_with_record(
     account: &mut Person,
     address: &Email,
 ) -> ApplyResult<bool> {
-    let Some(record) = query::address::record_with_address(db, account.id)? else {
+    let Some(record) = query::accounts::address::record_with_address(db, account.id)? else {
         return Ok(false);
     };
     if query::schema_version::current(db)? < IDENTITY {
@@ -97,7 +97,7 @@ pub(super) fn change_with_record(
 /// application form, which proved the old address: one that staff typed may be another person's.
 pub(super) fn keep_owner(db: &Connection, record: PersonId) -> Result<(), Fault> {
     if query::schema_version::current(db)? >= IDENTITY
-        && let Some(account) = query::address::accounts_of(db, record)?.first()
+        && let Some(account) = query::accounts::address::accounts_of(db, record)?.first()
     {
         let sql = "UPDATE person SET owner_account = ?2
                    WHERE id = ?1 AND EXISTS (SELECT 1 FROM application_form WHERE person = ?1)";
@@ -122,6 +122,6 @@ pub(super) fn share_holds(db: &Connection, id: PersonId) -> Result<(), Fault> {
          WHERE h.person IN (SELECT value FROM json_each(?1)) AND h.person <> other.value
              AND h.ended_at IS NULL AND NOT instr(h.id, '/')",
     )?
-    .execute([serde_json::to_string(&query::address::records(db, id)?)?])?;
+    .execute([serde_json::to_string(&query::accounts::address::records(db, id)?)?])?;
     Ok(())
 }

@@ -15,7 +15,8 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, Params, params};
 
 use crate::Fault;
-use crate::query::{self, position_access, schema_version};
+use crate::query::hiring::position_access;
+use crate::query::{self, schema_version};
 
 /// An alert to raise. Its id is made of its kind and its subject.
 pub(super) struct NewAlert {
@@ -117,11 +118,12 @@ pub(super) fn follow_room(db: &Connection, room: &Room, events: &[Event]) -> Res
 fn interview_held(db: &Connection, interview: InterviewId) -> Result<(), Fault> {
     execute(db, "DELETE FROM alert WHERE interview = ?1", [interview])?;
     let Some(position) = position_access::position_of(db, interview)? else { return Ok(()) };
-    for person in query::interview::candidates(db, interview)? {
-        let applied = !query::guest_request::adjustments(db, interview, person)?.is_empty();
-        if applied && query::tasks::adjustments::interviews_ahead(db, position, person)?.is_empty()
+    for person in query::interviews::interview::candidates(db, interview)? {
+        let applied = !query::hiring::guest_request::adjustments(db, interview, person)?.is_empty();
+        if applied
+            && query::hiring::tasks::adjustments::interviews_ahead(db, position, person)?.is_empty()
         {
-            let alert = query::tasks::adjustments::alert_id(person, position);
+            let alert = query::hiring::tasks::adjustments::alert_id(person, position);
             execute(db, "UPDATE alert SET done = 1 WHERE id = ?1", [alert])?;
         }
     }

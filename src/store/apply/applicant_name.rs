@@ -5,7 +5,8 @@ use greenroom_domain::id::PersonId;
 use rusqlite::{Connection, params};
 
 use super::{ApplyResult, people};
-use crate::query::{self, applicant_name};
+use crate::query;
+use crate::query::accounts::applicant_name;
 
 /// Takes the name from an application form, before that is stored.
 pub(super) fn sent(db: &Connection, id: PersonId, name: &str) -> ApplyResult<()> {
@@ -33,7 +34,7 @@ pub(super) fn rename(
     person: &mut Person,
     name: &str,
 ) -> ApplyResult<()> {
-    let author = author.map(|id| query::person::by_id(db, id)).transpose()?.flatten();
+    let author = author.map(|id| query::accounts::person::by_id(db, id)).transpose()?.flatten();
     let is_own = author.as_ref().is_some_and(|author| author.id == person.id);
     let is_admin = author.is_none_or(|author| author.role == Role::Admin);
 

@@ -10,7 +10,8 @@ use greenroom_domain::interviews::room::{Room, RoomCommand};
 use rusqlite::{Connection, params};
 
 use super::ApplyResult;
-use crate::query::{self, position_access};
+use crate::query;
+use crate::query::hiring::position_access;
 
 type Application = (PositionId, PersonId);
 
@@ -84,7 +85,7 @@ pub(super) fn of_member_change(
     let Some(position) = position_access::position_of(db, room.plan.id)? else { return Ok(None) };
     // An interviewer must not be able to fill the history, and so block the hiring team. The
     // interview's own events and the audit log keep the rest.
-    let is_recorded = query::position::has_applicant(db, position, person)?
+    let is_recorded = query::hiring::position::has_applicant(db, position, person)?
         && len(db, (position, person))? < HISTORY_MAX / 2;
     Ok(is_recorded.then_some(((position, person), kind)))
 }

@@ -13,7 +13,7 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use super::ApplyResult;
-use crate::query::application_retention::{default_days, known, period, promises, told};
+use crate::query::hiring::application_retention::{default_days, known, period, promises, told};
 use crate::{audit, query};
 
 pub(super) fn set_default(
@@ -51,7 +51,7 @@ fn keep_shown_dates(db: &Connection, position: PositionId) -> ApplyResult<()> {
         return Ok(());
     }
 
-    let interviews = query::position::round_interviews(db, position)?;
+    let interviews = query::hiring::position::round_interviews(db, position)?;
     let sql = "INSERT OR REPLACE INTO retention_promise (position, person, days)
                VALUES (?1, ?2, ?3)";
     for (person, told) in told(db, position)? {
@@ -67,7 +67,7 @@ pub(super) fn before_new_rules(db: &Connection, rules: &[RetentionRule]) -> Appl
     let days = |rules: &[RetentionRule]| {
         rules.iter().find(|rule| rule.kind == RetentionKind::Live).map(|rule| rule.days)
     };
-    let old = days(&query::privacy::retention(db)?);
+    let old = days(&query::operations::privacy::retention(db)?);
 
     if known(db)? && is_lengthened(old, days(rules)) {
         let sql = "UPDATE interview SET promised_days = ?1
@@ -90,7 +90,8 @@ pub(super) fn promise(
         return Ok(());
     }
 
-    let person = query::person::by_email(db, candidate.email.as_str())?.map(|(one, _)| one.id);
+    let person =
+        query::accounts::person::by_email(db, candidate.email.as_str())?.map(|(one, _)| one.id);
     db.prepare_cached(
         "INSERT INTO retention_promise (position, person, days)
          SELECT position, person, ?4 FROM application_form
@@ -117,7 +118,7 @@ pub(super) fn cover_older_forms(db: &Connection, position: &Position) -> ApplyRe
 
 /// Keeps the days counting for the applicants who are no longer being considered.
 pub(super) fn before_reopening(db: &Connection, position: PositionId) -> ApplyResult<()> {
-    let Some(stored) = query::position::by_id(db, position)? else { return Ok(()) };
+    let Some(stored) = query::hiring::position::by_id(db, position)? else { return Ok(()) };
     let Some(closed_at) = stored.closed_at else { return Ok(()) };
     cover_older_forms(db, &stored.position)?;
     keep_shown_dates(db, position)?;
@@ -125,7 +126,7 @@ pub(super) fn before_reopening(db: &Connection, position: PositionId) -> ApplyRe
     for (person, told) in promises(db, position)? {
         let application = (position, person);
         if told.closed_at.is_none()
-            && !query::pipeline::is_active(db, application, &stored.position.rounds)?
+            && !query::hiring::pipeline::is_active(db, application, &stored.position.rounds)?
         {
             count_from(db, application, Some(closed_at))?;
         }

@@ -10,10 +10,10 @@ use greenroom_domain::id::{PersonId, PositionId};
 use rusqlite::{Connection, params};
 
 use super::{ApplyResult, alerts, application_history, booking_links, erase, pipeline_index};
-use crate::audit;
-use crate::query::application_history::owes_scorecard;
-use crate::query::booking::LinkScope;
-use crate::query::{self, position_access};
+use crate::query::hiring::application_history::owes_scorecard;
+use crate::query::hiring::booking::LinkScope;
+use crate::query::hiring::position_access;
+use crate::{audit, query};
 
 type Application = (PositionId, PersonId);
 
@@ -37,17 +37,18 @@ fn load(
     application @ (position, person): Application,
     change: ApplicationChange<'_>,
 ) -> ApplyResult<(ApplicationState, Option<Author>)> {
-    let stored = query::applicant_status::of(db, position, person)?;
+    let stored = query::hiring::applicant_status::of(db, position, person)?;
     let is_guarded = position_access::known(db)? && change != ApplicationChange::Add;
     let restarts = matches!(change, ApplicationChange::SetStatus(Some(CandidateStatus::New), _));
     let state = ApplicationState {
         person,
-        is_listed: query::position::has_applicant(db, position, person)?,
+        is_listed: query::hiring::position::has_applicant(db, position, person)?,
         status: stored.as_ref().map(|stored| stored.status),
         has_interview: restarts
-            && query::pipeline::application(db, position, person)?
+            && query::hiring::pipeline::application(db, position, person)?
                 .is_some_and(|found| found.has_interview()),
-        is_held: change == ApplicationChange::Remove && query::privacy::is_held(db, person)?,
+        is_held: change == ApplicationChange::Remove
+            && query::operations::privacy::is_held(db, person)?,
         history_len: application_history::len(db, application)?,
     };
     let Some(by) = envelope.by.filter(|_| is_guarded) else { return Ok((state, None)) };

@@ -79,7 +79,7 @@ pub(super) fn apply(
 
 /// The key of a person who has not been erased since the request.
 fn existing(db: &Connection, person: PersonId) -> ApplyResult<String> {
-    query::person::by_id(db, person)?.ok_or_else(|| Refusal::not_found("person"))?;
+    query::accounts::person::by_id(db, person)?.ok_or_else(|| Refusal::not_found("person"))?;
     Ok(person.to_string())
 }
 
@@ -92,7 +92,7 @@ fn change_days_off(db: &Connection, add: &[DayOff], remove: &[(Day, Day)]) -> Ap
         db.prepare_cached("INSERT OR REPLACE INTO day_off VALUES (?1, ?2, ?3)")?
             .execute(params![from.0, until.0, name])?;
     }
-    if query::availability::days_off(db)?.len() > DAYS_OFF_MAX {
+    if query::hiring::availability::days_off(db)?.len() > DAYS_OFF_MAX {
         let detail = format!("the list can have {DAYS_OFF_MAX} entries; remove past ones");
         let key = ErrorKey::TooManyDaysOff { max: DAYS_OFF_MAX };
         return Err(Refusal::field("add", detail).with_key(key).into());
@@ -107,7 +107,8 @@ fn set_hours(
     base_revision: Option<u32>,
 ) -> ApplyResult<()> {
     let key = existing(db, person)?;
-    let revision = query::availability::hours(db, person)?.map_or(0, |(_, revision)| revision);
+    let revision =
+        query::hiring::availability::hours(db, person)?.map_or(0, |(_, revision)| revision);
     if base_revision.is_some_and(|base| base != revision) {
         let detail = "these hours were changed in another tab; read them and save again";
         return Err(Refusal::conflict(detail).into());

@@ -14,9 +14,8 @@ use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, params};
 
 use super::{Applied, ApplyResult, RoomCache, application_state, booking_links, rooms, tasks};
-use crate::audit;
-use crate::query::booking::{ActiveLink, active};
-use crate::query::{self, booking};
+use crate::query::hiring::booking::{self, ActiveLink, active};
+use crate::{audit, query};
 
 pub(super) fn apply(
     db: &Connection,
@@ -87,7 +86,8 @@ fn run(
 }
 
 fn check_open(db: &Connection, position: PositionId, round: &str) -> ApplyResult<()> {
-    let stored = query::position::by_id(db, position)?.filter(|one| one.closed_at.is_none());
+    let stored =
+        query::hiring::position::by_id(db, position)?.filter(|one| one.closed_at.is_none());
     let stored = stored.ok_or_else(|| Refusal::conflict("this position is closed; reopen it"))?;
     if stored.position.round(round).is_none() {
         let detail = "is not a round of this position";
@@ -135,7 +135,7 @@ pub(super) fn cancel_after_withdrawal(
     envelope: &Envelope,
     (position, person): (PositionId, PersonId),
 ) -> ApplyResult<Applied> {
-    let mut interviews = query::position::round_interviews_of(db, position, person)?;
+    let mut interviews = query::hiring::position::round_interviews_of(db, position, person)?;
     interviews.retain(|one| CandidateStatus::Withdrawn.cancels(one.state));
     interviews.sort_by_key(|one| one.starts_at);
     // A command reports the events of one room: the next one, where people may be waiting.
@@ -146,7 +146,9 @@ pub(super) fn cancel_after_withdrawal(
                 "SELECT 1 FROM interview_candidate WHERE interview = ?1 AND person <> ?2",
             )?
             .exists(params![one.interview, person])?;
-        if !is_shared && !query::interview_start::has_taken_place(db, one.interview, envelope.at)? {
+        if !is_shared
+            && !query::hiring::interview_start::has_taken_place(db, one.interview, envelope.at)?
+        {
             let cancel = RoomCommand::Cancel {};
             let applied = rooms::room_command(db, cache, envelope, one.interview, &cancel)?;
             events = events.or(applied.events);

@@ -12,8 +12,8 @@ use rusqlite::{Connection, params};
 
 use super::alerts::{self, NewAlert};
 use super::{ApplyResult, outbox};
-use crate::query::booking::{ActiveLink, LinkScope};
-use crate::query::{availability, booking};
+use crate::query::hiring::booking::{ActiveLink, LinkScope};
+use crate::query::hiring::{availability, booking};
 
 /// An application and a round.
 type LinkKey<'a> = ((PositionId, PersonId), &'a str);

@@ -25,7 +25,7 @@ pub(super) fn change(
             audit::record(db, envelope, "calendar.allow_host", host)?;
         }
     }
-    if query::calendar_hosts::all(db)?.len() > CALENDAR_HOSTS_MAX {
+    if query::hiring::calendar_hosts::all(db)?.len() > CALENDAR_HOSTS_MAX {
         let detail = format!("at most {CALENDAR_HOSTS_MAX} hosts can be allowed; remove some");
         let key = ErrorKey::TooMany { max: CALENDAR_HOSTS_MAX };
         return Err(Refusal::field("allow", detail).with_key(key).into());

@@ -17,14 +17,14 @@ pub(super) fn put(
     toml: &str,
     golden: &str,
 ) -> ApplyResult<CommandOutcome> {
-    if query::calibration::find(db, version)?.is_some() {
+    if query::interviews::calibration::find(db, version)?.is_some() {
         let detail = format!(
             "calibration {version} already exists and cannot be changed; use a new \
                  version name"
         );
         return Err(Refusal::conflict(detail).into());
     }
-    if query::calibration::count(db)? >= limit::CALIBRATIONS_MAX {
+    if query::interviews::calibration::count(db)? >= limit::CALIBRATIONS_MAX {
         let detail =
             format!("the limit of {} calibrations has been reached", limit::CALIBRATIONS_MAX);
         return Err(Refusal::conflict(detail).into());
@@ -44,7 +44,7 @@ pub(super) fn activate(
     envelope: &Envelope,
     version: &str,
 ) -> ApplyResult<CommandOutcome> {
-    let before = query::calibration::in_force(db)?;
+    let before = query::interviews::calibration::in_force(db)?;
     if before.is_some_and(|before| before == version) {
         return Ok(CommandOutcome::Done);
     }

@@ -18,8 +18,11 @@ use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, params, params_from_iter};
 
 use super::{ApplyResult, documents, erase, people, uploaded_files};
-use crate::query::candidate_profile::{APPLICATION_CV, as_json, cv_in, details_in, in_scope};
-use crate::query::{self, position_access};
+use crate::query;
+use crate::query::hiring::candidate_profile::{
+    APPLICATION_CV, as_json, cv_in, details_in, in_scope,
+};
+use crate::query::hiring::position_access;
 use crate::tables::candidate_details;
 
 /// One candidate's profile, within the scopes of a command.
@@ -128,7 +131,7 @@ impl<'a> Profile<'a> {
         let is_scoped = position_access::known(db)?;
         let mut scopes = match scopes {
             Some(scopes) => scopes.to_vec(),
-            None if is_scoped => query::application_history::positions(db, person)?
+            None if is_scoped => query::hiring::application_history::positions(db, person)?
                 .into_iter()
                 .map(|(position, _)| ProfileScope::Position(position))
                 .collect(),
@@ -156,7 +159,7 @@ impl<'a> Profile<'a> {
             // Older nodes allow it, and all nodes must decide alike.
             if self.is_scoped
                 && !details.keeps(&before)
-                && query::privacy::is_held(db, self.person)?
+                && query::operations::privacy::is_held(db, self.person)?
             {
                 return Err(held("profile", "overwritten or cleared").into());
             }
@@ -221,7 +224,7 @@ impl<'a> Profile<'a> {
         }
         // Changes in one scope must not push out those in another, nor any under a legal hold.
         let excess = match self.is_scoped {
-            true if query::privacy::is_held(db, self.person)? => return Ok(()),
+            true if query::operations::privacy::is_held(db, self.person)? => return Ok(()),
             true => {
                 "number IN (SELECT number FROM candidate_change WHERE person = ?1 AND scopes IS
                      (SELECT scopes FROM candidate_change WHERE person = ?1 AND number = ?2)
@@ -265,7 +268,7 @@ impl<'a> Profile<'a> {
             if cv_in(self.db, self.person, Some(*scope))?.is_none() {
                 continue;
             }
-            if query::privacy::is_held(self.db, self.person)? {
+            if query::operations::privacy::is_held(self.db, self.person)? {
                 return Err(held("CV", "replaced or deleted").into());
             }
             let (scope, counts) = (scope.to_string(), &mut DeletionCounts::new());
@@ -284,8 +287,8 @@ fn check_correction(
 ) -> ApplyResult<()> {
     let (author, person) =
         (people::existing(db, author(envelope)?)?, people::existing(db, person)?);
-    if query::candidate_access::may_correct(db, &author, &person)?
-        || (!changes_email && query::candidate_access::may_rename(db, &author, &person)?)
+    if query::hiring::candidate_access::may_correct(db, &author, &person)?
+        || (!changes_email && query::hiring::candidate_access::may_rename(db, &author, &person)?)
     {
         Ok(())
     } else {

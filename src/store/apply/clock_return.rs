@@ -66,7 +66,7 @@ pub(crate) fn follow(
         db.execute(sql, [gap, now.0])?;
     }
 
-    let Some(jump) = query::clock::recorded_jump(db)? else { return Ok(()) };
+    let Some(jump) = query::operations::clock::recorded_jump(db)? else { return Ok(()) };
     let returns_at = jump.from.plus_ms(-CLOCK_LEAP_MS);
     if newest < returns_at && returns_at <= now {
         rooms.clear();

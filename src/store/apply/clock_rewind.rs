@@ -39,7 +39,8 @@ pub(super) fn rewind_clock(
     let mut past = to;
     if corrects_all {
         // Not the last trusted time itself, whose write must not be noted as doubtful.
-        past = query::clock::recorded_jump(db)?.map_or(to, |jump| jump.from.plus_ms(1).max(to));
+        past = query::operations::clock::recorded_jump(db)?
+            .map_or(to, |jump| jump.from.plus_ms(1).max(to));
         if past > to.plus_ms(limit::CLOCK_LEAP_MS) {
             super::clock_return::prepare(db, to)?;
         }
@@ -170,7 +171,7 @@ mod tests {
         };
         invite(1, now);
         invite(2, ahead);
-        let newest = || state.read(query::cluster::newest_time).unwrap().0;
+        let newest = || state.read(query::operations::cluster::newest_time).unwrap().0;
         assert_eq!(newest(), ahead);
         let guest = Box::new(NewPerson {
             id: PersonId(uuid::Uuid::from_u128(3)),
@@ -203,7 +204,8 @@ mod tests {
             .unwrap()
             .map(Result::unwrap)
             .collect();
-        let guest = state.read(|db| query::person::by_email(db, "guest@example.org")).unwrap();
+        let guest =
+            state.read(|db| query::accounts::person::by_email(db, "guest@example.org")).unwrap();
         let end = guest.unwrap().0.invite_expires_at;
         assert_eq!(end, Some(BY_INTERVIEW), "whom an interview has let in nobody has invited");
         // The fast clock expired the first token, which cannot be undone.

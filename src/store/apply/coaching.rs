@@ -8,7 +8,8 @@ use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, params};
 
 use super::{ApplyResult, content_checks, saved_questions};
-use crate::query::{self, group::assignment};
+use crate::query;
+use crate::query::groups::assignment;
 
 /// Choices of key points for one question. Each is stored, and may cost a run of the model.
 const REVISIONS_MAX: u32 = 20;
@@ -21,7 +22,7 @@ pub(super) fn apply(
     let at = envelope.at.0;
     match step {
         CoachingCommand::StoreCheck { answer, analysis, detail, revision } => {
-            if query::coaching::check_revision(db, *answer)? != *revision {
+            if query::practice::coaching::check_revision(db, *answer)? != *revision {
                 return Err(Refusal::conflict("the key points changed during the check").into());
             }
             let done = ContentCheck::Done { answer: *answer, analysis: analysis.clone() };

@@ -59,7 +59,8 @@ pub(super) fn apply(db: &Connection, step: &ContentCheck) -> ApplyResult<Command
 pub(super) fn storable(db: &Connection, answer: AnswerId, new: &Analysis) -> ApplyResult<String> {
     if !new.conflicts.is_empty()
         && query::schema_version::current(db)? >= QUESTIONS
-        && let Some(Analysis { conflicts, .. }) = query::interview::analysis(db, answer)?
+        && let Some(Analysis { conflicts, .. }) =
+            query::interviews::interview::analysis(db, answer)?
     {
         return Ok(serde_json::to_string(&Analysis { conflicts, ..new.clone() })?);
     }

@@ -41,7 +41,7 @@ pub(super) fn begin(
     secret: &str,
 ) -> ApplyResult<CommandOutcome> {
     people::existing(db, id)?;
-    if query::totp::of(db, id)?.is_some_and(|totp| totp.confirmed) {
+    if query::accounts::totp::of(db, id)?.is_some_and(|totp| totp.confirmed) {
         let detail = "a second factor is already set up; remove it first";
         return Err(Refusal::conflict(detail).into());
     }
@@ -94,7 +94,7 @@ pub(super) fn open_session_with_factor(
 ) -> ApplyResult<CommandOutcome> {
     let invalid_code =
         || Refusal::new(RefusalCode::AuthInvalid, "this code is wrong, or was used before");
-    let totp = query::totp::of(db, session.person)?.ok_or_else(invalid_code)?;
+    let totp = query::accounts::totp::of(db, session.person)?.ok_or_else(invalid_code)?;
     let (step, recovery) = match factor {
         SecondFactor::Step(step) if *step > totp.last_step => (*step, totp.recovery),
         SecondFactor::Recovery(hash) if totp.recovery.contains(hash) => {

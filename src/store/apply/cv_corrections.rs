@@ -5,8 +5,7 @@ use greenroom_domain::id::PersonId;
 use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, params};
 
-use super::super::Fault;
-use super::super::query;
+use super::super::{Fault, query};
 use super::ApplyResult;
 use crate::tables;
 
@@ -15,7 +14,7 @@ pub(super) fn update_career(
     envelope: &Envelope,
     update: &CareerUpdate,
 ) -> ApplyResult<CommandOutcome> {
-    let context = query::person::context(db, update.person)?.unwrap_or_default();
+    let context = query::accounts::person::context(db, update.person)?.unwrap_or_default();
     if context.cv_text.trim().is_empty() {
         let detail = "there is no CV yet; add one first";
         return Err(Refusal::conflict(detail).into());
@@ -32,7 +31,7 @@ pub(super) fn clear_if_cv_changed(
     person: PersonId,
     cv_text: &str,
 ) -> ApplyResult<()> {
-    let before = query::person::context(db, person)?;
+    let before = query::accounts::person::context(db, person)?;
     if before.is_some_and(|before| before.cv_text != cv_text) && tables::has(db, "career")? {
         db.prepare_cached("DELETE FROM career WHERE person = ?1")?.execute([person])?;
     }

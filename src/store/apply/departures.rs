@@ -13,9 +13,10 @@ use rusqlite::Connection;
 
 use super::ApplyResult;
 use super::alerts::{self, NewAlert};
-use crate::query::staffing::vacancies::vacancy_subject;
-use crate::query::staffing::{NO_PERSON, known, links, workload};
-use crate::query::{self, position_access};
+use crate::query;
+use crate::query::hiring::position_access;
+use crate::query::hiring::staffing::vacancies::vacancy_subject;
+use crate::query::hiring::staffing::{NO_PERSON, known, links, workload};
 
 /// The work of a member of staff. It is read before an erasure, which deletes their memberships.
 #[derive(Default)]
@@ -46,7 +47,7 @@ impl Departure {
     ) -> ApplyResult<()> {
         let (person, mut told) = (person.unwrap_or(NO_PERSON), BTreeSet::new());
         for interview in self.interviews {
-            let Some(stored) = query::appointment::of(db, interview)? else { continue };
+            let Some(stored) = query::hiring::appointment::of(db, interview)? else { continue };
             let position = stored.appointment.position;
             let subject = vacancy_subject(person, interview);
             let new = NewAlert::new(AlertKind::Vacancy, person, &subject);
@@ -101,7 +102,7 @@ pub(super) fn review_links(db: &Connection, at: Time, position: PositionId) -> A
     if !known(db)? {
         return Ok(());
     }
-    for round in query::position::rounds(db, position)? {
+    for round in query::hiring::position::rounds(db, position)? {
         let subject = format!("{position}.{}", round.id);
         let orphaned = links::orphaned(db, (position, &round), at)?;
         // Such links fall back to the round's interviewers.
@@ -115,7 +116,7 @@ pub(super) fn review_links(db: &Connection, at: Time, position: PositionId) -> A
         alerts::clear(db, AlertKind::Unstaffed, subject)?;
         let needs_hours = orphaned.iter().any(|(_, offer)| offer.times.is_empty());
         for person in stand_ins {
-            if needs_hours && !query::availability::has_hours(db, person)? {
+            if needs_hours && !query::hiring::availability::has_hours(db, person)? {
                 alerts::raise(db, at, &NewAlert::personal(AlertKind::Hours, person))?;
             }
         }

@@ -19,7 +19,8 @@ pub(super) fn set_status(
     subject: &str,
     status: &DirectoryStatus,
 ) -> ApplyResult<CommandOutcome> {
-    let known = query::directory::by_subject(db, subject)?.filter(|known| known.person == person);
+    let known =
+        query::accounts::directory::by_subject(db, subject)?.filter(|known| known.person == person);
     let known = known.ok_or_else(|| Refusal::not_found("directory entry"))?;
 
     let (stored, container) = match status {
@@ -54,7 +55,7 @@ fn end_access(db: &Connection, envelope: &Envelope, id: PersonId) -> ApplyResult
     }
 
     // The last admin cannot be disabled, and loses their credentials instead.
-    if query::person::is_last_admin(db, &person)? {
+    if query::accounts::person::is_last_admin(db, &person)? {
         db.execute(
             "UPDATE person SET password_hash = NULL, invite_expires_at = NULL,
              invite_generation = invite_generation + 1 WHERE id = ?1",

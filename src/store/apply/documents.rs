@@ -15,9 +15,9 @@ use rusqlite::{Connection, OptionalExtension, params};
 
 use super::intake::uploads;
 use super::{ApplyResult, candidate_profile, erase};
-use crate::Fault;
-use crate::query::documents::{StoredDocument, all_in, known, own_in, own_state};
-use crate::query::{self, candidate_retention};
+use crate::query::hiring::candidate_retention;
+use crate::query::hiring::documents::{StoredDocument, all_in, known, own_in, own_state};
+use crate::{Fault, query};
 
 const TABLES: [&str; 2] = ["candidate_cv", "candidate_document"];
 
@@ -74,7 +74,7 @@ fn authorise(
     if deleted.is_some() && !is_found {
         return Err(document::gone().into());
     }
-    if is_found && query::privacy::is_held(db, owner.person)? {
+    if is_found && query::operations::privacy::is_held(db, owner.person)? {
         return Err(held("file", "replaced or deleted").into());
     }
     let by = if owner.by_link { Some(owner.person) } else { envelope.by };

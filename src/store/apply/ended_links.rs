@@ -10,8 +10,8 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use super::{ApplyResult, mail, outbox, people, schedule};
-use crate::query::appointment::invitation;
-use crate::query::ended_links::{self, EndedLink};
+use crate::query::hiring::appointment::invitation;
+use crate::query::operations::ended_links::{self, EndedLink};
 use crate::{audit, query};
 
 /// Call it before the keys are rotated. The restored alerts belong to the old cluster, so they go.
@@ -67,7 +67,7 @@ fn send(db: &Connection, envelope: &Envelope, link: &EndedLink) -> ApplyResult<(
             schedule::invitations::repeat(db, (interview, link.person), envelope.at)
         }),
         EndedLinkKind::Booking => {
-            let found = link.subject.parse().ok().map(|id| query::booking::by_id(db, id));
+            let found = link.subject.parse().ok().map(|id| query::hiring::booking::by_id(db, id));
             let Some(booking) = found.transpose()?.flatten() else { return Ok(()) };
             let email = QueuedEmail {
                 position: Some(booking.position),

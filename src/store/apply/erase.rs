@@ -22,8 +22,9 @@ use greenroom_domain::schema_version::{ACCESS, DELETION_DATES};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
-use super::super::Fault;
-use super::super::query::{self, candidate_profile::APPLICATION_CV, privacy::NOBODY};
+use super::super::{Fault, query};
+use crate::query::hiring::candidate_profile::APPLICATION_CV;
+use crate::query::operations::privacy::NOBODY;
 use crate::tables::{self, Erasure, Owner, has};
 
 /// The interviews that the person `?1` was ever in. Their words are searched by interview, because
@@ -149,7 +150,7 @@ fn redact_runs(db: &Connection, person: &str, counts: &mut DeletionCounts) -> Re
 /// others too. The reports and outlines are then rebuilt from what is left.
 fn redact_speech(db: &Connection, person: &str, counts: &mut DeletionCounts) -> Result<(), Fault> {
     // A line whose speaker is uncertain may be theirs, and a candidate's dispute may repeat it.
-    let uncertain = query::uncertain_lines::OF_PERSON;
+    let uncertain = query::interviews::uncertain_lines::OF_PERSON;
     if has(db, "contest")? {
         let passages = format!(
             "UPDATE contest SET passage = ?2 WHERE (interview, seq) IN ({uncertain}
@@ -280,7 +281,7 @@ fn record_removed_identities(db: &Connection, person: &str, at: Option<Time>) ->
     )?;
     let found = statement.query_map(params![person, at.map(|at| at.0)], |row| {
         let (issuer, subject): (String, String) = (row.get(0)?, row.get(1)?);
-        Ok((query::access_policy::trace(&issuer, &subject), row.get::<_, i64>(2)?))
+        Ok((query::accounts::access_policy::trace(&issuer, &subject), row.get::<_, i64>(2)?))
     })?;
     for identity in found.collect::<Result<Vec<_>, _>>()? {
         db.prepare_cached(

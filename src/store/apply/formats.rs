@@ -31,10 +31,10 @@ fn set_phone(
     link: Uuid,
     phone: &str,
 ) -> ApplyResult<CommandOutcome> {
-    let link = query::booking::active(db, link)??.link;
+    let link = query::hiring::booking::active(db, link)??.link;
     let (person, scope) = (link.person, ProfileScope::Position(link.position));
     // A refusal would reveal the hold to the candidate, so `held_versions` keeps the old number.
-    if query::privacy::is_held(db, person)? {
+    if query::operations::privacy::is_held(db, person)? {
         let sql = "UPDATE candidate_profile SET phone = NULL
                    WHERE person = ?1 AND scope = ?2 AND phone <> ?3";
         db.prepare_cached(sql)?.execute(params![person, scope.to_string(), phone])?;

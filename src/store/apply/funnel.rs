@@ -14,8 +14,8 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use super::Fault;
-use crate::query::funnel::{APPLIED, HIRED, INTERVIEWED, OFFER, StepTotal, round_step};
-use crate::query::pipeline::{Application, UNINVOLVED};
+use crate::query::hiring::funnel::{APPLIED, HIRED, INTERVIEWED, OFFER, StepTotal, round_step};
+use crate::query::hiring::pipeline::{Application, UNINVOLVED};
 use crate::query::schema_version;
 
 /// Replaces an application's rows.

@@ -24,7 +24,7 @@ use rusqlite::{Connection, params};
 
 use super::{ApplyResult, people};
 use crate::audit;
-use crate::query::{self, group as groups};
+use crate::query::{self, groups};
 
 pub(super) fn apply(
     db: &Connection,
@@ -205,7 +205,7 @@ fn set_coaches(
         params![group, serde_json::to_string(coaches)?],
     )?;
     for id in coaches {
-        let coach = match query::person::by_id(db, *id)? {
+        let coach = match query::accounts::person::by_id(db, *id)? {
             Some(coach) if groups::may_coach(db, &coach)? => coach,
             _ => {
                 return Err(wrong("this person may not coach; ask an admin".to_owned())

@@ -20,7 +20,7 @@ pub(super) fn apply(
 ) -> ApplyResult<()> {
     let absent = || Refusal::not_found("interview");
     let person = envelope.by.ok_or_else(absent)?;
-    let room = query::room::load(db, interview)?.ok_or_else(absent)?;
+    let room = query::interviews::room::load(db, interview)?.ok_or_else(absent)?;
     may(person, AccessRequest::Room(RoomPermission::SpeakForSelf, &room))?;
     let (by, at) = (person.to_string(), envelope.at.0);
     match step {
@@ -28,7 +28,7 @@ pub(super) fn apply(
             tasks::adjustments::request_in(db, envelope.at, (&room, person), adjustments)?;
         }
         CandidateCommand::Contest { contest, seq, passage, text } => {
-            let before = query::guest_request::contests(db, interview, Some(person))?.len();
+            let before = query::hiring::guest_request::contests(db, interview, Some(person))?.len();
             if before >= limit::CONTESTS_MAX {
                 let detail = "you have reached the limit of disputed passages; contact the person \
                      who sent you the link";
@@ -72,7 +72,7 @@ pub(super) fn note_guest_consent(
          AND number = (SELECT max(number) FROM consent WHERE interview = ?1 AND person = ?2)",
     )?
     .execute(params![interview, person, session])?;
-    if query::guest_session::consent_reversed(db, interview, person)? {
+    if query::interviews::guest_session::consent_reversed(db, interview, person)? {
         audit::record(db, envelope, "consent.reverse", interview)?;
     }
     Ok(CommandOutcome::Done)
@@ -84,7 +84,7 @@ pub(super) fn reissue_link(
     interview: InterviewId,
     id: PersonId,
 ) -> ApplyResult<()> {
-    if query::person::visit(db, id, interview)?.is_none() {
+    if query::accounts::person::visit(db, id, interview)?.is_none() {
         return Err(Refusal::not_found("member").into());
     }
     if !people::existing(db, id)?.may_visit() {

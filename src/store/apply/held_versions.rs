@@ -28,7 +28,9 @@ pub(super) fn preserving(
     if query::schema_version::current(db)? < PLAN_CHANGES {
         return apply();
     }
-    let Some(since) = query::legal_hold::newest_on(db, &record.person, &record.interview)? else {
+    let Some(since) =
+        query::operations::legal_hold::newest_on(db, &record.person, &record.interview)?
+    else {
         return apply();
     };
     let before = record.fields(db)?;
@@ -70,7 +72,7 @@ pub(super) fn release(db: &Connection) -> Result<(), Fault> {
         .query_map([], |row| Ok((row.get(0)?, row.get(1)?)))?
         .collect::<Result<_, _>>()?;
     for (person, interview) in records {
-        if query::legal_hold::newest_on(db, &person, &interview)?.is_none() {
+        if query::operations::legal_hold::newest_on(db, &person, &interview)?.is_none() {
             db.prepare_cached("DELETE FROM held_version WHERE person = ?1 AND interview = ?2")?
                 .execute([person, interview])?;
         }

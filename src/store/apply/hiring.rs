@@ -14,13 +14,14 @@ use greenroom_domain::schema_version::ACCESS;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
-use super::super::query::{self, privacy::NOBODY};
+use super::super::query;
 use super::{
     ApplyResult, alerts, application_state, booking_links, candidate_profile, people,
     pipeline_index,
 };
 use crate::audit;
-use crate::query::booking::LinkScope;
+use crate::query::hiring::booking::LinkScope;
+use crate::query::operations::privacy::NOBODY;
 
 pub(super) fn apply(
     db: &Connection,
@@ -84,8 +85,8 @@ fn save_position(
     position: &Position,
     kit: Option<&PinnedKit>,
 ) -> ApplyResult<()> {
-    let known = query::position::by_id(db, position.id)?;
-    if known.is_none() && query::position::count(db)? >= limit::POSITIONS_MAX {
+    let known = query::hiring::position::by_id(db, position.id)?;
+    if known.is_none() && query::hiring::position::count(db)? >= limit::POSITIONS_MAX {
         let detail = format!("an organisation has at most {} positions", limit::POSITIONS_MAX);
         return Err(Refusal::conflict(detail).into());
     }
@@ -150,13 +151,13 @@ pub(super) fn add_candidates(
     position: PositionId,
     people: &[PersonId],
 ) -> ApplyResult<CommandOutcome> {
-    if let Some(refusal) = query::quota_checks::of_position(db, position, people)? {
+    if let Some(refusal) = query::hiring::quota_checks::of_position(db, position, people)? {
         return Err(refusal.into());
     }
     let mut added = 0;
     for person in people {
         let account = people::existing(db, *person)?;
-        if !query::position::has_applicant(db, position, *person)? {
+        if !query::hiring::position::has_applicant(db, position, *person)? {
             added += 1;
             application_state::change(db, envelope, (position, *person), ApplicationChange::Add)?;
             candidate_profile::adopt_general(db, *person, position)?;
@@ -179,14 +180,15 @@ pub(super) fn schedule_interview(
     at: Time,
 ) -> ApplyResult<()> {
     let id = appointment.interview;
-    let room = query::room::load(db, appointment.interview)?;
+    let room = query::interviews::room::load(db, appointment.interview)?;
     let room = room.ok_or_else(|| Refusal::not_found("interview"))?;
     if room.state.is_over() || room.started_at.is_some() {
         let detail = "an interview that has started or ended cannot be rescheduled";
         return Err(Refusal::conflict(detail).into());
     }
     update_links(db, appointment, at)?;
-    let RoundFormat { format, address } = query::appointment::format::planned(db, appointment)?;
+    let RoundFormat { format, address } =
+        query::hiring::appointment::format::planned(db, appointment)?;
     db.prepare_cached(
         "INSERT INTO appointment
          (interview, starts_at, minutes, time_zone, place, position, round, sequence, changed_at)
@@ -220,7 +222,7 @@ pub(super) fn schedule_interview(
 /// Passes an appointment that is about to be stored on to its booking links.
 fn update_links(db: &Connection, appointment: &Appointment, at: Time) -> ApplyResult<()> {
     let interview = appointment.interview;
-    if let Some(before) = query::appointment::of(db, interview)? {
+    if let Some(before) = query::hiring::appointment::of(db, interview)? {
         if before.appointment.starts_at != appointment.starts_at {
             booking_links::follow(
                 db,
@@ -230,7 +232,7 @@ fn update_links(db: &Connection, appointment: &Appointment, at: Time) -> ApplyRe
             )?;
         }
     } else if let Some((position, round)) = appointment.position.zip(appointment.round.as_deref()) {
-        for person in query::interview::candidates(db, interview)? {
+        for person in query::interviews::interview::candidates(db, interview)? {
             let scope = LinkScope::Application(position, person);
             booking_links::follow(db, at, scope, BookingEvent::Scheduled(round))?;
         }
@@ -244,10 +246,11 @@ pub(super) fn reinstate(
     appointment: &Appointment,
 ) -> ApplyResult<()> {
     let Some(position) = appointment.position else { return Ok(()) };
-    let members = query::room::load(db, appointment.interview)?.map(|room| room.members);
+    let members =
+        query::interviews::room::load(db, appointment.interview)?.map(|room| room.members);
     for (person, part) in members.unwrap_or_default() {
         let is_unassigned =
-            query::position_access::is_unassigned(db, appointment.interview, person)?;
+            query::hiring::position_access::is_unassigned(db, appointment.interview, person)?;
         if part == MemberRole::Candidate && !is_unassigned {
             let application = (position, person);
             application_state::change(db, envelope, application, ApplicationChange::Schedule)?;

@@ -90,7 +90,7 @@ pub(super) fn follow(db: &Connection, envelope: &Envelope) -> Result<(), Fault> 
         envelope.command,
         Command::Room { .. } | Command::Pad(_) | Command::Cv(CvCommand::SetContext { .. })
     );
-    if is_unrelated || !query::intake::known(db)? {
+    if is_unrelated || !query::hiring::intake::known(db)? {
         return Ok(());
     }
     uploads::delete_abandoned(db, envelope.at)?;
@@ -105,13 +105,14 @@ fn set_page(
     page: &ApplicationPage,
     base_revision: Option<u32>,
 ) -> ApplyResult<()> {
-    let before = query::intake::page(db, position)?;
+    let before = query::hiring::intake::page(db, position)?;
     if base_revision.is_some_and(|base| base != before.revision) {
         let detail = "the application page has changed since you loaded it; load it again";
         let key = ErrorKey::Stale;
         return Err(Refusal::conflict(detail).about("base_revision").with_key(key).into());
     }
-    let is_closed = query::position::by_id(db, position)?.is_none_or(|p| p.closed_at.is_some());
+    let is_closed =
+        query::hiring::position::by_id(db, position)?.is_none_or(|p| p.closed_at.is_some());
     if page.enabled && is_closed {
         return Err(Refusal::conflict("this position is closed; reopen it first").into());
     }

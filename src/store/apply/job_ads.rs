@@ -135,7 +135,7 @@ mod tests {
                 PrivacyCommand::Expire(ExpiredData { receipt, interviews, contexts, positions })
                     .into(),
             );
-            let ads = state.read(|db| query::job_ad::of(db, person)).unwrap();
+            let ads = state.read(|db| query::practice::job_ad::of(db, person)).unwrap();
             ads.into_iter().map(|ad| ad.title).collect::<Vec<_>>()
         };
         assert_eq!(left_on(30), ["Cook", "Baker"]);

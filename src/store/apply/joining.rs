@@ -19,7 +19,7 @@ use rusqlite::{Connection, params};
 use super::outbox::emails::queue;
 use super::room_cache::RoomCache;
 use super::{ApplyResult, people};
-use crate::query::mailbox_usage::MailboxLimit;
+use crate::query::operations::mailbox_usage::MailboxLimit;
 use crate::{audit, query};
 
 pub(super) fn apply(
@@ -64,7 +64,7 @@ pub(super) fn apply(
             audit::record(db, envelope, "group.invite", *group)?;
         }
         JoiningCommand::RemoveInvitation { group, invitation } => {
-            let found = query::group_invitation::by_id(db, *invitation)?;
+            let found = query::groups::group_invitation::by_id(db, *invitation)?;
             if found.is_none_or(|found| found.group != *group) {
                 return Err(Refusal::not_found("invitation").into());
             }
@@ -74,7 +74,7 @@ pub(super) fn apply(
             invitations::record(db, envelope.at, *invitation, *state)?;
         }
         JoiningCommand::ExpireInvitations {} => {
-            for id in query::group_invitation::expired(db, envelope.at)? {
+            for id in query::groups::group_invitation::expired(db, envelope.at)? {
                 invitations::remove(db, id)?;
             }
         }

@@ -33,7 +33,7 @@ pub(super) fn apply(
         }
         // Checked in log order, so that of two concurrent changes only one passes.
         KitCommand::Require(condition) => {
-            if let Some(refusal) = query::kit_tag::check(db, condition)? {
+            if let Some(refusal) = query::interviews::kit_tag::check(db, condition)? {
                 return Err(refusal.into());
             }
         }
@@ -50,7 +50,9 @@ fn draft_kit(db: &Connection, envelope: &Envelope, id: &str, body: &str) -> Appl
     }
     let others = "SELECT count(*) FROM kit_draft WHERE by = ?1 AND id <> ?2";
     let max = limit::KIT_DRAFTS_PER_PERSON_MAX;
-    if query::kit::draft(db, id)?.is_none() && over_quota(db, envelope, (others, id), max)? {
+    if query::interviews::kit::draft(db, id)?.is_none()
+        && over_quota(db, envelope, (others, id), max)?
+    {
         let detail = format!("one person can have {max} drafts; publish or discard one first");
         return Err(Refusal::conflict(detail).into());
     }
@@ -66,15 +68,15 @@ fn put(db: &Connection, envelope: &Envelope, kit: &Kit) -> ApplyResult<CommandOu
     let Some(by) = envelope.by else {
         return Err(Refusal::denied("only a person can publish a kit").into());
     };
-    let newest = query::kit::newest_version(db, &kit.id)?;
-    if newest.is_none() && query::kit::count(db)? >= limit::KITS_MAX {
+    let newest = query::interviews::kit::newest_version(db, &kit.id)?;
+    if newest.is_none() && query::interviews::kit::count(db)? >= limit::KITS_MAX {
         let max = limit::KITS_MAX;
         let detail = format!("an organisation has at most {max} kits; delete an unused one first");
         return Err(Refusal::conflict(detail).into());
     }
     if newest.is_none()
         && query::schema_version::current(db)? >= ACCESS
-        && query::kit::created_by(db, by)? >= limit::KITS_PER_PERSON_MAX
+        && query::interviews::kit::created_by(db, by)? >= limit::KITS_PER_PERSON_MAX
     {
         let max = limit::KITS_PER_PERSON_MAX;
         let detail = format!("one person can create {max} kits; delete one that is unused first");
@@ -107,14 +109,15 @@ fn set_essential(
 
 /// Deletes every version of a kit and its draft, unless an interview or a position uses it.
 fn delete(db: &Connection, envelope: &Envelope, id: &str) -> ApplyResult<CommandOutcome> {
-    let creator = query::kit::creator(db, id)?.ok_or_else(|| Refusal::not_found("kit"))?;
+    let creator =
+        query::interviews::kit::creator(db, id)?.ok_or_else(|| Refusal::not_found("kit"))?;
     let by = envelope.by.ok_or_else(|| Refusal::denied("only a person can delete a kit"))?;
     let caller = people::existing(db, by)?;
     if by != creator && may(&caller, AccessRequest::In(Permission::ManageHiring)).is_err() {
         let detail = "only its creator, a manager or an admin can delete a kit";
         return Err(Refusal::denied(detail).into());
     }
-    if query::kit::is_used(db, id)? {
+    if query::interviews::kit::is_used(db, id)? {
         let detail = "an interview or a position uses this kit, so it cannot be deleted; to hide \
                       it from candidates, turn off practice for it";
         return Err(Refusal::conflict(detail).into());

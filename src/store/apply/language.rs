@@ -41,7 +41,8 @@ pub(super) fn apply(
             // A repeated application stores no form, and must not change the earlier one.
             let sql = "UPDATE application_form SET language = ?4, notice = ?5, agreement = ?6
                 WHERE person = ?1 AND position = ?2 AND at = ?3 AND notice IS NULL";
-            let person = query::person::by_email(db, email.as_str())?.map(|(one, _)| one.id);
+            let person =
+                query::accounts::person::by_email(db, email.as_str())?.map(|(one, _)| one.id);
             db.execute(sql, params![person, position, envelope.at.0, language, text, agreement])?;
         }
     }

@@ -15,9 +15,10 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 use uuid::Uuid;
 
-use super::super::query::{self, legacy_import::LegacyMatch};
+use super::super::query;
 use super::{ApplyResult, people};
 use crate::audit;
+use crate::query::operations::legacy_import::LegacyMatch;
 
 pub(super) fn apply(
     db: &Connection,
@@ -84,7 +85,7 @@ fn import_person(
     envelope: &Envelope,
     imported: &ImportedPerson,
 ) -> ApplyResult<Option<PersonId>> {
-    let (person, created) = match query::legacy_import::who(db, imported)? {
+    let (person, created) = match query::operations::legacy_import::who(db, imported)? {
         LegacyMatch::Gone => return Ok(None),
         LegacyMatch::Here(person) => {
             fill_in_email(db, envelope, person, &imported.person)?;
@@ -103,7 +104,7 @@ fn import_person(
     db.prepare_cached("INSERT OR IGNORE INTO import_trace (id) VALUES (?1)")?
         .execute([imported.id.to_string()])?;
     if let Some(issuer) = &imported.issuer
-        && query::legacy_import::may_open(db, &imported.subject)?
+        && query::operations::legacy_import::may_open(db, &imported.subject)?
     {
         // The issuer has not claimed a role yet, so time 0 lets any claim override this one.
         db.prepare_cached(
@@ -126,7 +127,7 @@ fn fill_in_email(
     let has_email = NewPerson { email: person.email.clone(), ..known.clone() }.has_address();
     if has_email
         || !known.has_address()
-        || query::person::by_email(db, known.email.as_str())?.is_some()
+        || query::accounts::person::by_email(db, known.email.as_str())?.is_some()
     {
         return Ok(());
     }
@@ -154,7 +155,7 @@ fn assign(
         let detail = "a service account has no practices and no CV; name a person";
         return Err(Refusal::conflict(detail).into());
     }
-    if item.context.is_some() && query::person::context(db, person)?.is_some() {
+    if item.context.is_some() && query::accounts::person::context(db, person)?.is_some() {
         let detail = "this person already has a CV and settings, which would be lost";
         return Err(Refusal::conflict(detail).into());
     }
@@ -171,9 +172,10 @@ fn assign(
 
 /// Refuses if an unowned record probably belongs to a person under a legal hold.
 fn check_no_hold(db: &Connection, item: Uuid) -> ApplyResult<()> {
-    let probable_owner = query::legacy_import::unowned_one(db, item)?.and_then(|one| one.probably);
+    let probable_owner =
+        query::operations::legacy_import::unowned_one(db, item)?.and_then(|one| one.probably);
     if let Some(person) = probable_owner
-        && query::privacy::is_held(db, person)?
+        && query::operations::privacy::is_held(db, person)?
     {
         let detail = "this record probably belongs to a person under a legal hold: assign it to \
              them, or release the hold first";
@@ -201,7 +203,7 @@ fn assign_content(
     item: &ImportItem,
 ) -> ApplyResult<()> {
     if let Some(context) = &item.context
-        && query::person::context(db, owner)?.is_none()
+        && query::accounts::person::context(db, owner)?.is_none()
     {
         people::set_context(db, envelope.at, owner, context)?;
     }
@@ -255,7 +257,7 @@ fn add_feedback(
     at: Time,
     feedback: &ImportedFeedback,
 ) -> ApplyResult<()> {
-    let Some(interview) = query::legacy_import::became(db, feedback.session)? else {
+    let Some(interview) = query::operations::legacy_import::became(db, feedback.session)? else {
         return Ok(());
     };
     db.prepare_cached(

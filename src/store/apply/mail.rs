@@ -96,7 +96,7 @@ pub(super) fn set_scheduler(
     interview: InterviewId,
     person: PersonId,
 ) -> ApplyResult<()> {
-    if query::mail::known(db)? {
+    if query::operations::mail::known(db)? {
         db.prepare_cached(
             "INSERT OR IGNORE INTO interview_scheduler SELECT ?1, id FROM person
              WHERE id = ?2 AND role IN ('interviewer', 'manager', 'admin')",
@@ -120,7 +120,7 @@ fn set_server(
     db.execute("INSERT OR IGNORE INTO email_enabled VALUES (1)", [])?;
     // The new settings may be the fix that queued emails are waiting for.
     let retry = "UPDATE delivery SET again_at = ?1 WHERE again_at > ?1 AND hook IS NULL";
-    let not_held = query::mail::rejections::not_held_sql(db)?;
+    let not_held = query::hiring::rejection_emails::not_held_sql(db)?;
     db.execute(&format!("{retry} AND {not_held}"), [envelope.at.0])?;
     let address = format!("{}:{}", settings.host, settings.port);
     Ok(audit::record(db, envelope, "mail.server", &address)?)
@@ -133,7 +133,7 @@ fn set_template(
     text: Option<&TemplateText>,
     replaces: Option<&TemplateText>,
 ) -> ApplyResult<()> {
-    let stored = query::mail::template(db, template)?;
+    let stored = query::operations::mail::template(db, template)?;
     if stored.as_ref() == text {
         return Ok(());
     }
@@ -155,7 +155,7 @@ fn set_translation(
     text: Option<&TemplateText>,
     replaces: Option<&TemplateText>,
 ) -> ApplyResult<()> {
-    let stored = query::mail::translation(db, template, language)?;
+    let stored = query::operations::mail::translation(db, template, language)?;
     if stored.as_ref() == text {
         return Ok(());
     }

@@ -66,7 +66,7 @@ mod tests {
             matches!(apply(&state, minute(0, 1)), CommandOutcome::Refused { .. }),
             "no place yet"
         );
-        assert_eq!(state.read(query::metrics_history::all).unwrap(), []);
+        assert_eq!(state.read(query::operations::metrics_history::all).unwrap(), []);
         apply(&state, ClusterCommand::Upgrade { to: NEWEST }.into());
         let day = HISTORY_MS / MINUTE_MS;
         for n in 0..day + 10 {
@@ -74,15 +74,15 @@ mod tests {
         }
         // A second leader in the same minute.
         apply(&state, minute(day + 9, 7));
-        let samples = state.read(query::metrics_history::all).unwrap();
+        let samples = state.read(query::operations::metrics_history::all).unwrap();
         let ends = [&samples[0], &samples[samples.len() - 1]]
             .map(|sample| (sample.at.0 / MINUTE_MS, sample.requests));
         assert_eq!((samples.len() as i64, ends), (day, [(10, 1), (day + 9, 7)]));
         // A fast clock was corrected.
         apply(&state, minute(day, 1));
-        let samples = state.read(query::metrics_history::all).unwrap();
+        let samples = state.read(query::operations::metrics_history::all).unwrap();
         assert_eq!(samples.last().map(|sample| sample.at.0 / MINUTE_MS), Some(day));
-        let newest = state.read(query::cluster::newest_time).unwrap();
+        let newest = state.read(query::operations::cluster::newest_time).unwrap();
         assert!(newest <= Time(1), "a minute without people is no sign of life: {newest}");
     }
 }

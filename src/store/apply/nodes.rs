@@ -22,7 +22,7 @@ pub(super) fn store_ca(
     node: u64,
     public_key: &str,
 ) -> ApplyResult<CommandOutcome> {
-    if query::node::authority(db)?.is_some() {
+    if query::operations::node::authority(db)?.is_some() {
         return Err(Refusal::conflict("this cluster already has a certificate authority").into());
     }
     db.execute(
@@ -78,7 +78,7 @@ pub(super) fn admit(
         return refused("this join token is unknown or has expired; create a new one");
     };
     if let Some(id) = used_by {
-        let node = query::node::by_id(db, id as u64)?;
+        let node = query::operations::node::by_id(db, id as u64)?;
         return match node {
             Some(node) if node.public_key == public_key && node.retired_at.is_none() => {
                 Ok(CommandOutcome::Admitted { node: node.id })
@@ -89,7 +89,7 @@ pub(super) fn admit(
     if expires_at <= envelope.at.0 {
         return refused("this join token has expired; create a new one");
     }
-    if query::node::active(db)?.len() >= limit::NODES_MAX {
+    if query::operations::node::active(db)?.len() >= limit::NODES_MAX {
         let detail = format!(
             "this cluster has {} nodes, and more would only slow it; remove one first",
             limit::NODES_MAX
@@ -163,8 +163,8 @@ fn insert(
     Ok(())
 }
 
-fn active(db: &Connection, id: u64) -> ApplyResult<query::node::StoredNode> {
-    match query::node::by_id(db, id)? {
+fn active(db: &Connection, id: u64) -> ApplyResult<query::operations::node::StoredNode> {
+    match query::operations::node::by_id(db, id)? {
         Some(node) if node.retired_at.is_none() => Ok(node),
         _ => Err(Refusal::not_found("node").into()),
     }

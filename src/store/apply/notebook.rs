@@ -14,7 +14,7 @@ pub(super) fn save(
     envelope: &Envelope,
     save: &NotebookSave,
 ) -> ApplyResult<CommandOutcome> {
-    let room = query::room::load(db, save.interview)?;
+    let room = query::interviews::room::load(db, save.interview)?;
     let room = room.ok_or_else(|| Refusal::not_found("interview"))?;
     may(envelope.by, AccessRequest::Room(RoomPermission::Note, &room))?;
     if save.question_id.is_some_and(|id| room.question(id).is_none()) {

@@ -16,7 +16,8 @@ use rusqlite::{Connection, params};
 use super::room_cache::RoomCache;
 use super::{ApplyResult, clock_rewind, ended_links, file_store, outbox};
 use crate::audit;
-use crate::query::{offsite, privacy, schema_version, stored_files, system_alerts};
+use crate::query::operations::{offsite, privacy, system_alerts};
+use crate::query::{schema_version, stored_files};
 
 pub(super) fn apply(
     db: &Connection,

@@ -35,12 +35,12 @@ pub(super) fn apply(
 }
 
 fn retry(db: &Connection, envelope: &Envelope, delivery: Uuid) -> ApplyResult<()> {
-    let stored = query::appointment::delivery_by_id(db, delivery)?;
+    let stored = query::hiring::appointment::delivery_by_id(db, delivery)?;
     if stored.is_none_or(|stored| stored.error.is_none()) {
         let detail = "only a delivery whose last attempt failed can be retried";
         return Err(Refusal::conflict(detail).into());
     }
-    if query::mail::rejections::intent(db, delivery)?.is_some_and(|one| one.is_cancelled) {
+    if query::hiring::rejection_emails::intent(db, delivery)?.is_some_and(|one| one.is_cancelled) {
         return Err(Refusal::conflict("this email was cancelled; write a new one").into());
     }
 
@@ -66,7 +66,7 @@ pub(super) fn record(db: &Connection, id: Uuid, attempt: &Attempt, at: Time) -> 
          WHERE id = ?1 AND again_at IS NOT NULL",
     )?
     .execute(params![id.to_string(), attempt.error(), attempt.again_at().map(|at| at.0)])?;
-    if query::mail::has_lifecycle(db)? {
+    if query::operations::mail::has_lifecycle(db)? {
         db.prepare_cached("UPDATE delivery SET sender = NULL WHERE id = ?1 AND again_at IS NULL")?
             .execute([id.to_string()])?;
     }
@@ -78,7 +78,7 @@ pub(super) fn send(db: &Connection, deliveries: &[Delivery], at: Time) -> ApplyR
     if deliveries.is_empty() {
         return Ok(());
     }
-    let has_lifecycle = query::mail::has_lifecycle(db)?;
+    let has_lifecycle = query::operations::mail::has_lifecycle(db)?;
     for delivery in deliveries {
         let added = db
             .prepare_cached(
@@ -96,7 +96,7 @@ pub(super) fn send(db: &Connection, deliveries: &[Delivery], at: Time) -> ApplyR
             ])?;
         if has_lifecycle
             && added > 0
-            && let Some(entry) = query::mail::facts::implied_entry(db, delivery.id)?
+            && let Some(entry) = query::operations::mail::facts::implied_entry(db, delivery.id)?
         {
             emails::log(db, entry.id, at, &entry.email)?;
             lifecycle::handle(db, entry.id, EmailEvent::Queued)?;

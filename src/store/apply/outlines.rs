@@ -72,8 +72,8 @@ fn check_correction(
 ) -> ApplyResult<()> {
     let absent = || Refusal::not_found("interview");
     let person = people::existing(db, envelope.by.ok_or_else(absent)?)?;
-    let person = query::position_access::acting_in(db, interview, person)?;
-    let room = query::room::load(db, interview)?.ok_or_else(absent)?;
+    let person = query::hiring::position_access::acting_in(db, interview, person)?;
+    let room = query::interviews::room::load(db, interview)?.ok_or_else(absent)?;
     may(&person, AccessRequest::Room(RoomPermission::SeeKit, &room))?;
     if matches!(correction.topic, SectionTopic::Question(id) if room.question(id).is_none()) {
         return Err(Refusal::not_found("question").into());

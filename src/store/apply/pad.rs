@@ -47,7 +47,7 @@ pub(super) fn keep_draft(
     draft: &PadDraft,
 ) -> ApplyResult<CommandOutcome> {
     let by = envelope.by.ok_or_else(|| Refusal::denied("only a person can do this"))?;
-    let room = query::room::load(db, draft.interview)?;
+    let room = query::interviews::room::load(db, draft.interview)?;
     let room = room.ok_or_else(|| Refusal::not_found("interview"))?;
     draft.check(&room, by, envelope.at)?;
     let late = pad::is_over_for(&room, limit::PAD_DRAFT_GRACE_MS, envelope.at);
@@ -79,7 +79,7 @@ fn apply_edit(
 ) -> ApplyResult<CommandOutcome> {
     let interview = room.plan.id;
     let by = envelope.by.ok_or_else(|| Refusal::denied("only a person can do this"))?;
-    let (before, history_bytes) = query::pad::with_history_size(db, interview)?;
+    let (before, history_bytes) = query::interviews::pad::with_history_size(db, interview)?;
     if edit.base_version < before.version && was_applied(db, interview, by, edit)? {
         return Ok(CommandOutcome::Replayed { first: Box::new(CommandOutcome::Done) });
     }

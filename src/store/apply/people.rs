@@ -25,7 +25,7 @@ pub(super) fn bootstrap(
     signing_key: &str,
     link_key: &str,
 ) -> ApplyResult<CommandOutcome> {
-    if query::cluster::identity(db)?.is_some() {
+    if query::operations::cluster::identity(db)?.is_some() {
         return Err(Refusal::conflict("this cluster has already been founded").into());
     }
     db.execute(
@@ -44,7 +44,9 @@ pub(super) fn set_up(
     admin: &NewPerson,
     session: &Session,
 ) -> ApplyResult<CommandOutcome> {
-    if query::cluster::identity(db)?.is_none_or(|identity| identity.organisation.is_some()) {
+    if query::operations::cluster::identity(db)?
+        .is_none_or(|identity| identity.organisation.is_some())
+    {
         return Err(Refusal::new(
             RefusalCode::SetupDone,
             "setup is already complete; sign in instead",
@@ -83,14 +85,14 @@ pub(super) fn change(
 ) -> ApplyResult<CommandOutcome> {
     let before = existing(db, id)?;
     let mut person = before.clone();
-    let was_last_admin = query::person::is_last_admin(db, &person)?;
+    let was_last_admin = query::accounts::person::is_last_admin(db, &person)?;
     if let Some(name) = display_name {
         super::applicant_name::rename(db, envelope.by, &mut person, name)?;
     }
     if let Some(email) = email.filter(|email| **email != person.email)
         && !super::address::change_with_record(db, envelope, &mut person, email)?
     {
-        if query::person::by_email(db, email.as_str())?.is_some() {
+        if query::accounts::person::by_email(db, email.as_str())?.is_some() {
             return Err(email_taken().into());
         }
         super::address::keep_owner(db, id)?;
@@ -230,7 +232,7 @@ pub(super) fn refresh_session(
     expires_at: Time,
 ) -> ApplyResult<CommandOutcome> {
     let ended = || Refusal::new(RefusalCode::AuthExpired, "this session has ended; sign in again");
-    let mut session = query::person::session(db, id)?.ok_or_else(ended)?;
+    let mut session = query::accounts::person::session(db, id)?.ok_or_else(ended)?;
     let person = existing(db, session.person)?;
     if session.revoked_at.is_some() || session.expires_at <= at || person.disabled {
         return Err(ended().into());
@@ -254,8 +256,8 @@ pub(super) fn close_session(
     id: SessionId,
 ) -> ApplyResult<CommandOutcome> {
     revoke(db, id, envelope.at)?;
-    if query::tokens_and_keys::token(db, id)?.is_some() {
-        if let Some(session) = query::person::session(db, id)? {
+    if query::accounts::tokens_and_keys::token(db, id)?.is_some() {
+        if let Some(session) = query::accounts::person::session(db, id)? {
             account_changes::end_token_shares(db, session.person, envelope.at)?;
         }
         audit::record(db, envelope, "token.remove", id)?;
@@ -288,10 +290,10 @@ pub(super) fn set_context(
 }
 
 pub(super) fn insert(db: &Connection, envelope: &Envelope, new: &NewPerson) -> ApplyResult<Person> {
-    if query::person::by_email(db, new.email.as_str())?.is_some() {
+    if query::accounts::person::by_email(db, new.email.as_str())?.is_some() {
         return Err(email_taken().into());
     }
-    if let Some(refusal) = query::quota_checks::of_organisation(db, 1)? {
+    if let Some(refusal) = query::hiring::quota_checks::of_organisation(db, 1)? {
         return Err(refusal.into());
     }
     db.prepare_cached(
@@ -329,14 +331,14 @@ pub(super) fn last_admin() -> Refusal {
 }
 
 pub(super) fn existing(db: &Connection, id: PersonId) -> ApplyResult<Person> {
-    Ok(query::person::by_id(db, id)?.ok_or_else(|| Refusal::not_found("person"))?)
+    Ok(query::accounts::person::by_id(db, id)?.ok_or_else(|| Refusal::not_found("person"))?)
 }
 
 pub(super) fn insert_session(db: &Connection, session: &Session) -> ApplyResult<()> {
     super::clock_return::note(db, session.created_at)?;
 
     // Prune this person's expired sessions, so that the table holds only those in use.
-    if query::clock::is_trusted(db, session.created_at)? {
+    if query::operations::clock::is_trusted(db, session.created_at)? {
         db.prepare_cached("DELETE FROM session WHERE person = ?1 AND expires_at <= ?2")?
             .execute(params![session.person, session.created_at.0])?;
     }
@@ -362,7 +364,7 @@ pub(super) fn insert_session(db: &Connection, session: &Session) -> ApplyResult<
 /// tokens have their own limit.
 fn end_unused(db: &Connection, new: &Session) -> ApplyResult<()> {
     // Opening one guest link many times must not end the session of another.
-    let rank = if query::position_access::known(db)? {
+    let rank = if query::hiring::position_access::known(db)? {
         "row_number() OVER (PARTITION BY interview ORDER BY expires_at DESC, id DESC),"
     } else {
         ""

@@ -13,8 +13,9 @@ use greenroom_domain::schema_version::{DELETIONS, RECRUITING};
 use rusqlite::{Connection, params};
 
 use super::{Applied, Fault};
-use crate::query::position::RoundInterview;
-use crate::query::{self, pipeline, pipeline_index};
+use crate::query;
+use crate::query::hiring::position::RoundInterview;
+use crate::query::hiring::{pipeline, pipeline_index};
 
 /// The candidates whose rows a bulk command recomputes at once: about 40 ms of work.
 const REFRESHED_MAX: usize = 200;
@@ -106,15 +107,15 @@ fn refresh(db: &Connection, person: PersonId) -> Result<(), Fault> {
     db.prepare_cached("DELETE FROM pipeline_entry WHERE person = ?1")?.execute([person])?;
     db.prepare_cached("DELETE FROM pipeline_missing_cards WHERE person = ?1")?.execute([person])?;
     // The positions that are hidden from a person are those that they are or were a candidate for.
-    for position in query::applicant_conflicts::hidden_positions(db, person)? {
-        let interviews = query::position::round_interviews_of(db, position, person)?;
+    for position in query::hiring::applicant_conflicts::hidden_positions(db, person)? {
+        let interviews = query::hiring::position::round_interviews_of(db, position, person)?;
         let missing: usize = interviews.iter().map(RoundInterview::cards_missing).sum();
         if missing > 0 {
             db.prepare_cached("INSERT INTO pipeline_missing_cards VALUES (?1, ?2, ?3)")?
                 .execute(params![position, person, missing as i64])?;
         }
         let Some(application) = pipeline::application(db, position, person)? else { continue };
-        let rounds = query::position::rounds(db, position)?;
+        let rounds = query::hiring::position::rounds(db, position)?;
         super::funnel::refresh(db, position, &application, &rounds)?;
         let version = query::schema_version::current(db)?;
         let entries = pipeline_index::entries(&application, &rounds, version);

@@ -44,16 +44,17 @@ fn delete(
     interview: InterviewId,
     answer: Option<AnswerId>,
 ) -> ApplyResult<Applied> {
-    let room = query::room::load(db, interview)?.filter(|room| may_delete(envelope.by, &room.plan));
+    let room = query::interviews::room::load(db, interview)?
+        .filter(|room| may_delete(envelope.by, &room.plan));
     let room = room.ok_or_else(|| Refusal::not_found("interview"))?;
     let attempt = answer.map(|answer| Attempt::find(db, &room, answer)).transpose()?;
     let (owner, key) = (room.plan.owner.to_string(), interview.to_string());
-    if query::legal_hold::newest_on(db, &owner, &key)?.is_some() {
+    if query::operations::legal_hold::newest_on(db, &owner, &key)?.is_some() {
         let detail = "this practice is under a legal hold, so nothing can be deleted; ask an admin";
         let key = ErrorKey::LegalHold;
         return Err(Refusal::conflict(detail).about("legal_hold").with_key(key).into());
     }
-    let (deleted, kept): (Vec<_>, Vec<_>) = query::interview::answers(db, interview)?
+    let (deleted, kept): (Vec<_>, Vec<_>) = query::interviews::interview::answers(db, interview)?
         .into_iter()
         .partition(|one| attempt.as_ref().is_none_or(|attempt| attempt.has(one.question_id)));
     quotes::remove(db, &owner, &deleted)?;

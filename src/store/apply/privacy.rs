@@ -17,7 +17,7 @@ use super::super::query;
 use super::room_cache::RoomCache;
 use super::{ApplyResult, erase, job_ads, legacy_import, people};
 use crate::audit;
-use crate::query::candidate_retention::{self, ProfilesDue};
+use crate::query::hiring::candidate_retention::{self, ProfilesDue};
 
 pub(super) fn apply(
     db: &Connection,
@@ -69,13 +69,13 @@ pub(super) fn consent(
     given: bool,
     (text, sha256): (&str, &str),
 ) -> ApplyResult<CommandOutcome> {
-    let room = query::room::load(db, interview)?;
+    let room = query::interviews::room::load(db, interview)?;
     let may_consent =
         |room| may(person, AccessRequest::Room(RoomPermission::Consent, &room)).is_ok();
     if !room.is_some_and(may_consent) {
         return Err(Refusal::not_found("interview").into());
     }
-    let before = query::privacy::consents(db, interview, Some(person))?;
+    let before = query::operations::privacy::consents(db, interview, Some(person))?;
     if before.len() >= limit::CONSENTS_MAX {
         let detail = "consent was changed too often in this interview; the last answer applies";
         return Err(Refusal::conflict(detail).into());
@@ -126,7 +126,7 @@ fn hold(
     subject: HoldSubject,
     reason: &str,
 ) -> ApplyResult<CommandOutcome> {
-    if query::privacy::holds(db)?.iter().filter(|hold| hold.ended_at.is_none()).count()
+    if query::operations::privacy::holds(db)?.iter().filter(|hold| hold.ended_at.is_none()).count()
         >= limit::HOLDS_MAX
     {
         let detail = format!("there are {} legal holds; release one first", limit::HOLDS_MAX);
@@ -134,7 +134,7 @@ fn hold(
     }
     let (person, interview) = match subject {
         HoldSubject::Person(id) => (Some(people::existing(db, id)?.id.to_string()), None),
-        HoldSubject::Interview(id) => match query::room::load(db, id)? {
+        HoldSubject::Interview(id) => match query::interviews::room::load(db, id)? {
             Some(_) => (None, Some(id.to_string())),
             None => return Err(Refusal::not_found("interview").into()),
         },
@@ -169,7 +169,7 @@ fn release(db: &Connection, envelope: &Envelope, hold: Uuid) -> ApplyResult<Comm
 /// Does a bounded part of an erasure's work ahead of it.
 pub(super) fn mask_code(db: &Connection, person: PersonId) -> ApplyResult<CommandOutcome> {
     check_erasable(db, person)?;
-    if let Some(pads) = query::pad_authors::unmasked(db, person)?.first() {
+    if let Some(pads) = query::interviews::pad_authors::unmasked(db, person)?.first() {
         erase::code::mask_pads(db, person, pads)?;
     }
     Ok(CommandOutcome::Done)
@@ -177,13 +177,13 @@ pub(super) fn mask_code(db: &Connection, person: PersonId) -> ApplyResult<Comman
 
 fn check_erasable(db: &Connection, id: PersonId) -> ApplyResult<()> {
     let person = people::existing(db, id)?;
-    if query::person::is_last_admin(db, &person)? {
+    if query::accounts::person::is_last_admin(db, &person)? {
         return Err(people::last_admin().into());
     }
     // Older nodes look at current members only, and all nodes must decide alike.
     let protects_more = query::schema_version::current(db)? >= ACCESS;
-    if query::privacy::is_held(db, id)?
-        || (protects_more && query::legal_hold::blocks_erasure(db, id)?)
+    if query::operations::privacy::is_held(db, id)?
+        || (protects_more && query::operations::legal_hold::blocks_erasure(db, id)?)
     {
         return Err(privacy::under_hold().into());
     }
@@ -213,7 +213,7 @@ fn expire(
     let privacy::ExpiredData { receipt, interviews, contexts, positions } = expired;
     let receipt = *receipt;
     let mut counts = DeletionCounts::new();
-    let due = query::privacy::due(db, envelope.at, usize::MAX)?;
+    let due = query::operations::privacy::due(db, envelope.at, usize::MAX)?;
     for interview in interviews.iter().filter(|id| due.interviews.contains(id)) {
         let guests = position_retention::guests_of(db, &interview.to_string())?;
         erase::interview_rows(db, &interview.to_string(), &mut counts)?;
@@ -244,7 +244,7 @@ fn expire_profiles(
     due: ProfilesDue,
     counts: &mut DeletionCounts,
 ) -> ApplyResult<()> {
-    let rules = query::privacy::retention(db)?;
+    let rules = query::operations::privacy::retention(db)?;
     for rule in rules.iter().filter(|rule| rule.kind == privacy::RetentionKind::Cv) {
         for person in &due.cvs {
             for scope in candidate_retention::old_cv_scopes(db, *person, (at, rule.days))? {
@@ -330,7 +330,8 @@ mod tests {
     }
 
     fn left(state: &StateDb) -> Vec<u8> {
-        let load = |n: &u8| state.read(|db| query::room::load(db, interview(*n))).unwrap();
+        let load =
+            |n: &u8| state.read(|db| query::interviews::room::load(db, interview(*n))).unwrap();
         (1..=3).filter(|n| load(n).is_some()).collect()
     }
 

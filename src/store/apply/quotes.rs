@@ -34,7 +34,7 @@ fn add(
     author: PersonId,
     quote: &Quote,
 ) -> ApplyResult<()> {
-    let stored = query::quote::of(db, interview, author)?;
+    let stored = query::hiring::quote::of(db, interview, author)?;
     let is_repeated = |other: &Quote| {
         other.id == quote.id || (other.competency == quote.competency && other.parts == quote.parts)
     };

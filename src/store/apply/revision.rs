@@ -69,7 +69,7 @@ pub(super) fn guarded(
 }
 
 fn revise_page(db: &Connection, position: PositionId) -> ApplyResult<()> {
-    let page = serde_json::to_string(&query::intake::page(db, position)?.page)?;
+    let page = serde_json::to_string(&query::hiring::intake::page(db, position)?.page)?;
     db.prepare_cached(
         "INSERT INTO application_page (position, revision, body) VALUES (?1, 1, ?2)
          ON CONFLICT DO UPDATE SET revision = revision + 1",
@@ -80,7 +80,7 @@ fn revise_page(db: &Connection, position: PositionId) -> ApplyResult<()> {
 
 fn reopen(db: &Connection, envelope: &Envelope, position: PositionId) -> ApplyResult<()> {
     // A position has one total, because the difference between two could identify a candidate.
-    if query::position::total(db, position)?.is_some() {
+    if query::hiring::position::total(db, position)?.is_some() {
         let detail = "retention has deleted this position's candidates; open a new position";
         return Err(Refusal::conflict(detail).into());
     }

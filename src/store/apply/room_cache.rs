@@ -35,10 +35,14 @@ impl RoomCache {
         interview: InterviewId,
     ) -> Result<Option<Room>, Fault> {
         let Some((_, room)) = self.held.remove(&interview) else {
-            return query::room::load(db, interview);
+            return query::interviews::room::load(db, interview);
         };
         #[cfg(debug_assertions)]
-        assert_eq!(query::room::load(db, interview)?.as_ref(), Some(&room), "a room in memory");
+        assert_eq!(
+            query::interviews::room::load(db, interview)?.as_ref(),
+            Some(&room),
+            "a room in memory"
+        );
         Ok(Some(room))
     }
 

@@ -24,19 +24,21 @@ pub(super) fn refusal(
     match (command, by) {
         // Audio is resent after a reconnect, and may have been transcribed in the meantime.
         (RoomCommand::Say { spoken: Some(spoken), .. }, Some(by)) => {
-            let until = query::event::heard_until(db, interview, by, &spoken.listen, last_seq)?;
+            let until =
+                query::interviews::event::heard_until(db, interview, by, &spoken.listen, last_seq)?;
             let detail = "this audio has already been transcribed; continue after it";
             let again = || Refusal::new(RefusalCode::IdempotencyMismatch, detail);
             Ok((spoken.from_ms < until).then(again))
         }
-        (RoomCommand::Correct { seq, .. }, by) => match query::event::speaker(db, interview, *seq)?
-        {
-            None => Ok(Some(Refusal::not_found("words"))),
-            speaker if speaker != by => {
-                Ok(Some(Refusal::denied("only the speaker can correct this passage")))
+        (RoomCommand::Correct { seq, .. }, by) => {
+            match query::interviews::event::speaker(db, interview, *seq)? {
+                None => Ok(Some(Refusal::not_found("words"))),
+                speaker if speaker != by => {
+                    Ok(Some(Refusal::denied("only the speaker can correct this passage")))
+                }
+                _ => Ok(None),
             }
-            _ => Ok(None),
-        },
+        }
         (RoomCommand::UndoStart {}, _) => {
             let detail = "the candidate has already spoken, so the start cannot be undone; end the \
                           interview and schedule another one";
@@ -86,7 +88,7 @@ fn run_refusal(
     interview: InterviewId,
     version: u64,
 ) -> ApplyResult<Option<Refusal>> {
-    if version > query::pad::current(db, interview)?.version {
+    if version > query::interviews::pad::current(db, interview)?.version {
         let detail = "must be a version that the pad has had";
         return Ok(Some(Refusal::field("version", detail).with_key(ErrorKey::Stale)));
     }

@@ -30,7 +30,7 @@ pub(super) fn room_command(
 ) -> ApplyResult<Applied> {
     let room = rooms.take(db, interview)?.ok_or_else(|| Refusal::not_found("interview"))?;
     if let RoomCommand::AddMember { person, .. } = command
-        && query::person::by_id(db, *person)?.is_none()
+        && query::accounts::person::by_id(db, *person)?.is_none()
     {
         rooms.put(room);
         return Err(Refusal::not_found("person").into());
@@ -48,7 +48,7 @@ pub(super) fn room_command(
             return Err(refusal.into());
         }
     };
-    let full = query::quota_checks::of_panel(db, &room, command)?;
+    let full = query::hiring::quota_checks::of_panel(db, &room, command)?;
     let mut refusal = full.or(room_history::refusal(db, &room, by, command)?);
     if refusal.is_none() {
         refusal = room_history::charge(db, &room, envelope.by, command, kinds.len())?;

@@ -23,8 +23,8 @@ pub(super) fn keep_places(
     if is_same || query::schema_version::current(db)? < PLAN_CHANGES {
         return Ok(());
     }
-    for applicant in query::position::applicants(db, position)? {
-        if let Some(found) = query::pipeline::application(db, position, applicant.person)? {
+    for applicant in query::hiring::position::applicants(db, position)? {
+        if let Some(found) = query::hiring::pipeline::application(db, position, applicant.person)? {
             let progress = found.progress_after_edit((old, new), envelope.at);
             if progress != *found.progress() {
                 store(db, (position, found.person), &progress)?;

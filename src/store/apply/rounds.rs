@@ -25,7 +25,7 @@ pub(super) fn apply(
     step: &RoundCommand,
 ) -> ApplyResult<CommandOutcome> {
     let (RoundCommand::Change { position, .. } | RoundCommand::Conclude { position, .. }) = step;
-    let stored = query::position::by_id(db, *position)?;
+    let stored = query::hiring::position::by_id(db, *position)?;
     let stored = stored.ok_or_else(|| Refusal::not_found("position"))?;
     let author = envelope.by.ok_or_else(|| Refusal::denied("only a person can do this"))?;
     application_history::check_decider(db, envelope, Some(*position))?;
@@ -60,7 +60,7 @@ fn change_round(
     change: RoundChange,
     round: &Round,
 ) -> ApplyResult<()> {
-    let Some(found) = query::pipeline::application(db, position.id, person)? else {
+    let Some(found) = query::hiring::pipeline::application(db, position.id, person)? else {
         let detail = format!("{person} is not a candidate for this position; reload the list");
         return Err(Refusal::field("people", detail).with_key(ErrorKey::NotACandidate).into());
     };
@@ -93,11 +93,14 @@ fn conclude(
 ) -> ApplyResult<()> {
     let mut due = Vec::new();
     for &person in people {
-        let Some(found) = query::pipeline::application(db, position.id, person)? else { continue };
+        let Some(found) = query::hiring::pipeline::application(db, position.id, person)? else {
+            continue;
+        };
         let placement = found.placement_for(author, &position.rounds);
         let (stage, application) = (placement.stage, (position.id, person));
         let email = emails.iter().find(|email| email.person == person).cloned();
-        let obstacle = query::closing::obstacle(db, application, stage, author, envelope.at)?;
+        let obstacle =
+            query::hiring::closing::obstacle(db, application, stage, author, envelope.at)?;
         // Older nodes do not know this obstacle, and all nodes must decide alike.
         let is_known = query::schema_version::current(db)? >= DELETIONS;
         let obstacle = obstacle.filter(|it| is_known || *it != ClosingObstacle::DecisionsHidden);

@@ -17,7 +17,8 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use super::ApplyResult;
-use crate::query::{job_ad, saved_question, schema_version};
+use crate::query::practice::{job_ad, saved_question};
+use crate::query::schema_version;
 
 const DELETE: &str = "DELETE FROM saved_question WHERE person = ?1 AND id = ?2";
 

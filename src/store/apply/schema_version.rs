@@ -63,7 +63,7 @@ pub(super) fn lower(db: &Connection, envelope: &Envelope, to: u32) -> ApplyResul
         );
         return Err(Refusal::conflict(detail).into());
     }
-    if let Some(why) = query::node::kept_by_nodes(db, to)? {
+    if let Some(why) = query::operations::node::kept_by_nodes(db, to)? {
         return Err(Refusal::conflict(why).into());
     }
     if to < schema_version::FILE_STORE && query::stored_files::has_any_on_disk(db)? {

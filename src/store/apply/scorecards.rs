@@ -15,9 +15,11 @@ use greenroom_domain::schema_version::OPERATIONS;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
-use super::super::query::{self, privacy::NOBODY, scorecard::StoredCard};
+use super::super::query;
 use super::{ApplyResult, application_history, erase, people};
 use crate::audit;
+use crate::query::hiring::scorecard::StoredCard;
+use crate::query::operations::privacy::NOBODY;
 
 /// The caller and the interview that a scorecard command acts on.
 struct CardContext<'a> {
@@ -56,10 +58,10 @@ pub(super) fn apply(
         ScorecardCommand::Look { reason } => {
             context.may(CardPermission::Look)?;
             record_early_access(db, interview, context.person.id, context.at, reason)?;
-            audit::record(db, envelope, query::scorecard::LOOKED, &id)?;
+            audit::record(db, envelope, query::hiring::scorecard::LOOKED, &id)?;
         }
         ScorecardCommand::Decide { outcome, reason, anyway } => {
-            let position = query::position_access::position_of(db, interview)?;
+            let position = query::hiring::position_access::position_of(db, interview)?;
             context.may(CardPermission::Decide)?;
             application_history::check_decider(db, envelope, position)?;
             context.decide(outcome.as_str(), reason, anyway.as_deref())?;
@@ -90,18 +92,19 @@ pub(super) fn joined(
     person: PersonId,
     at: Time,
 ) -> ApplyResult<()> {
-    if !query::scorecard::known(db)? || before.part(person) == Some(MemberRole::Interviewer) {
+    if !query::hiring::scorecard::known(db)? || before.part(person) == Some(MemberRole::Interviewer)
+    {
         return Ok(());
     }
     let interview = before.plan.id;
-    let progress = query::scorecard::standing(db, interview)?;
-    let Some(account) = query::person::by_id(db, person)? else { return Ok(()) };
+    let progress = query::hiring::scorecard::standing(db, interview)?;
+    let Some(account) = query::accounts::person::by_id(db, person)? else { return Ok(()) };
     let may = |action| may(&account, AccessRequest::Cards(action, before, &progress)).is_ok();
-    let were_open = query::scorecard::were_open(db, interview)?;
+    let were_open = query::hiring::scorecard::were_open(db, interview)?;
     let existed_then = were_open.is_some_and(|until| account.created_at <= until);
     // A former manager, or one who had another role here in between, could read them too.
     let could_read = (existed_then || progress.is_complete(before))
-        && query::scorecard::was_manager_since_first_card(db, interview, person)?;
+        && query::hiring::scorecard::was_manager_since_first_card(db, interview, person)?;
     if may(CardPermission::Read) || (existed_then && may(CardPermission::Look)) || could_read {
         record_early_access(
             db,
@@ -173,10 +176,10 @@ impl<'a> CardContext<'a> {
     ) -> ApplyResult<CardContext<'a>> {
         let absent = || Refusal::not_found("interview");
         let person = people::existing(db, envelope.by.ok_or_else(absent)?)?;
-        let person = query::position_access::acting_in(db, interview, person)?;
-        let room = query::room::load(db, interview)?.ok_or_else(absent)?;
-        let progress = query::scorecard::standing(db, interview)?;
-        let kit = query::scorecard::kit(db, interview)?;
+        let person = query::hiring::position_access::acting_in(db, interview, person)?;
+        let room = query::interviews::room::load(db, interview)?.ok_or_else(absent)?;
+        let progress = query::hiring::scorecard::standing(db, interview)?;
+        let kit = query::hiring::scorecard::kit(db, interview)?;
         let competencies = kit.map(|kit| kit.competencies).unwrap_or_default();
         Ok(CardContext { db, interview, person, room, progress, competencies, at: envelope.at })
     }
@@ -186,7 +189,7 @@ impl<'a> CardContext<'a> {
     }
 
     fn own(&self) -> ApplyResult<Option<StoredCard>> {
-        Ok(query::scorecard::of(self.db, self.interview, self.person.id)?)
+        Ok(query::hiring::scorecard::of(self.db, self.interview, self.person.id)?)
     }
 
     fn draft(&self, patch: &CardPatch) -> ApplyResult<()> {
@@ -225,7 +228,7 @@ impl<'a> CardContext<'a> {
         let state = own.as_ref().map(|own| own.state);
         state.map_or(Ok(()), check_draft)?;
         let card = own.map(|own| own.card).unwrap_or_default();
-        let quotes = query::quote::of(self.db, self.interview, self.person.id)?;
+        let quotes = query::hiring::quote::of(self.db, self.interview, self.person.id)?;
         let missing = quote::missing(&card, &quotes, &self.competencies);
         if !missing.is_empty() {
             return Err(Refusal::fields(missing).into());
@@ -294,14 +297,14 @@ impl<'a> CardContext<'a> {
     }
 
     fn decide(&self, outcome: &str, reason: &str, anyway: Option<&str>) -> ApplyResult<()> {
-        let cards = query::scorecard::all(self.db, self.interview)?;
+        let cards = query::hiring::scorecard::all(self.db, self.interview)?;
         let counted = cards.iter().map(StoredCard::counted);
         let gap = Card::gap(&self.competencies, counted, self.may(CardPermission::Read).is_ok());
         if let (Some(gap), None) = (gap, anyway) {
             let next = "have it assessed, or explain in `anyway` why you are deciding without it";
             return Err(Refusal::conflict(format!("{gap}; {next}")).into());
         }
-        let before = query::scorecard::decisions(self.db, self.interview)?.len();
+        let before = query::hiring::scorecard::decisions(self.db, self.interview)?.len();
         if before >= limit::DECISIONS_MAX {
             let detail = format!("at most {} decisions are kept", limit::DECISIONS_MAX);
             return Err(Refusal::conflict(detail).into());

@@ -18,9 +18,10 @@ use rusqlite::{Connection, params};
 use uuid::Uuid;
 
 use super::{ApplyResult, outbox};
-use crate::query::screening::kept::{self, Mark};
-use crate::query::screening::{OpinionFilter, expectation, mentions};
-use crate::query::{self, position_access};
+use crate::query;
+use crate::query::hiring::position_access;
+use crate::query::hiring::screening::kept::{self, Mark};
+use crate::query::hiring::screening::{OpinionFilter, expectation, mentions};
 
 const HOUR_MS: i64 = 60 * 60 * 1_000;
 
@@ -91,7 +92,7 @@ fn check(
         return Err(Refusal::not_found("position").into());
     }
     for person in people {
-        if !query::position::has_applicant(db, position, *person)? {
+        if !query::hiring::position::has_applicant(db, position, *person)? {
             let text = format!("{person} is not a candidate for this position; reload the list");
             return Err(Refusal::field("people", text).with_key(ErrorKey::NotACandidate).into());
         }

@@ -11,9 +11,12 @@ use rusqlite::{Connection, params};
 
 use super::ApplyResult;
 use crate::Fault;
-use crate::query::intake::terms::{self, BLOCK_ENTRIES, Field, SEGMENT_ENTRIES, TERMS_PER_COMMAND};
-use crate::query::intake::{self, infix, search};
-use crate::query::{documents, schema_version, screening};
+use crate::query::hiring::intake::terms::{
+    self, BLOCK_ENTRIES, Field, SEGMENT_ENTRIES, TERMS_PER_COMMAND,
+};
+use crate::query::hiring::intake::{self, infix, search};
+use crate::query::hiring::{documents, screening};
+use crate::query::schema_version;
 
 /// The text that counts as one term of a command's work, so that the longest CV uses all of it.
 const BYTES_PER_TERM: usize = CV_BYTES_MAX / TERMS_PER_COMMAND;

@@ -24,7 +24,7 @@ pub(super) fn apply(
         }
         ShareLinkCommand::Revoke { share, interview } => unshare(db, envelope, *share, *interview),
         ShareLinkCommand::CreateWithToken { share, interview, token_hash, expires_at, token } => {
-            let session = query::person::session(db, *token)?;
+            let session = query::accounts::person::session(db, *token)?;
             let session = session.filter(|session| session.revoked_at.is_none());
             let session = session.ok_or_else(|| Refusal::denied("this token was revoked"))?;
             let expires_at = session.expires_at.min(*expires_at);
@@ -44,13 +44,15 @@ pub(super) fn share(
     token_hash: &str,
     expires_at: Time,
 ) -> ApplyResult<CommandOutcome> {
-    let room = query::room::load(db, interview)?;
+    let room = query::interviews::room::load(db, interview)?;
     let may_share =
         |room| may(envelope.by, AccessRequest::Room(RoomPermission::Share, &room)).is_ok();
     if !room.is_some_and(may_share) {
         return Err(Refusal::not_found("interview").into());
     }
-    if query::share::count_active(db, interview, envelope.at)? >= limit::SHARES_PER_INTERVIEW_MAX {
+    if query::interviews::share::count_active(db, interview, envelope.at)?
+        >= limit::SHARES_PER_INTERVIEW_MAX
+    {
         let detail = format!(
             "a report has at most {} links at once; revoke one first",
             limit::SHARES_PER_INTERVIEW_MAX
@@ -112,7 +114,7 @@ pub(super) fn feedback(
     accurate: bool,
     note: Option<&str>,
 ) -> ApplyResult<CommandOutcome> {
-    let room = query::room::load(db, interview)?;
+    let room = query::interviews::room::load(db, interview)?;
     let is_member = room.is_some_and(|room| envelope.by.is_some_and(|by| room.part(by).is_some()));
     if !is_member {
         return Err(Refusal::not_found("interview").into());

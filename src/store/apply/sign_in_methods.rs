@@ -35,7 +35,7 @@ pub(super) fn apply(
         }
         SignInMethodCommand::SendLink { person } => {
             let reference = people::existing(db, *person)?.invite_generation.to_string();
-            if query::sign_in_method::has_link_emails_left(db, *person, envelope.at)? {
+            if query::accounts::sign_in_method::has_link_emails_left(db, *person, envelope.at)? {
                 let email = QueuedEmail { reference, ..QueuedEmail::new(LINK_EMAIL, *person) };
                 queue(db, envelope.at, &email)?;
             }
@@ -65,7 +65,7 @@ fn link(
     role: Role,
 ) -> ApplyResult<()> {
     let ExternalSubject { issuer, subject, said_at, .. } = identity;
-    if query::access_policy::is_outdated(db, issuer, subject, *said_at)? {
+    if query::accounts::access_policy::is_outdated(db, issuer, subject, *said_at)? {
         return Err(ExternalSubject::stale_token().into());
     }
 
@@ -93,7 +93,7 @@ fn attach(
     subject: &str,
 ) -> ApplyResult<()> {
     let account = people::existing(db, person)?;
-    let known = query::access_policy::identity(db, issuer, subject)?;
+    let known = query::accounts::access_policy::identity(db, issuer, subject)?;
     let claimed = known.map_or(Role::Candidate, |known| known.role);
 
     db.execute(
@@ -116,7 +116,7 @@ fn move_method(
     method: &SignInMethod,
 ) -> ApplyResult<()> {
     method.check_move(from, to, envelope.by)?;
-    let methods = query::sign_in_method::list(db, from.id)?;
+    let methods = query::accounts::sign_in_method::list(db, from.id)?;
     if !methods.contains(method) {
         return Err(Refusal::not_found("sign-in method").into());
     }
@@ -141,7 +141,7 @@ fn move_method(
             attach(db, envelope, to.id, issuer, subject)?;
         }
     }
-    if methods.len() == 1 && query::person::is_last_admin(db, from)? {
+    if methods.len() == 1 && query::accounts::person::is_last_admin(db, from)? {
         return Err(people::last_admin().into());
     }
 
@@ -167,7 +167,7 @@ fn report_move(
     method: &SignInMethod,
     is_added: bool,
 ) -> ApplyResult<()> {
-    let seq = query::sign_in_method::moves(db, account.id)?.len();
+    let seq = query::accounts::sign_in_method::moves(db, account.id)?.len();
     if seq >= MOVES_MAX {
         let detail = "this account's sign-in methods were moved too often; create a reset link";
         return Err(Refusal::conflict(detail).into());
@@ -186,7 +186,7 @@ fn report_move(
         ],
     )?;
 
-    if !query::mail::is_reachable(account) {
+    if !query::operations::mail::is_reachable(account) {
         return Ok(());
     }
     queue(db, envelope.at, &QueuedEmail::new(MOVE_EMAIL, account.id))

@@ -72,7 +72,7 @@ pub(super) fn change(
     policy: &SignInPolicy,
     session: Option<SessionId>,
 ) -> ApplyResult<CommandOutcome> {
-    let before = query::sign_in_policy::current(db)?.unwrap_or_default();
+    let before = query::accounts::sign_in_policy::current(db)?.unwrap_or_default();
     if policy.staff_requirement != before.staff_requirement {
         if let Some(session) = session {
             refuse_lockout(db, policy, session)?;
@@ -137,7 +137,8 @@ fn revoke_shut_out(db: &Connection, at: Time) -> ApplyResult<()> {
 }
 
 fn load(db: &Connection, id: SessionId) -> ApplyResult<(Person, SessionTerms)> {
-    let found = query::person::session(db, id)?.zip(query::sign_in_policy::terms(db, id)?);
+    let found = query::accounts::person::session(db, id)?
+        .zip(query::accounts::sign_in_policy::terms(db, id)?);
     let (session, terms) = found.ok_or_else(|| Refusal::not_found("session"))?;
     Ok((people::existing(db, session.person)?, terms))
 }

@@ -11,8 +11,8 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use super::{Applied, ApplyResult, RoomCache, outbox};
-use crate::query::tasks::alerts;
-use crate::query::tasks::messages::{emails, may_email};
+use crate::query::hiring::tasks::alerts;
+use crate::query::hiring::tasks::messages::{emails, may_email};
 
 pub(super) fn apply(
     db: &Connection,

@@ -168,7 +168,7 @@ fn session_limit_evicts_the_least_recently_used_session() {
     // The new session stays, although it expires before the others.
     open(max + 1, 500);
     let holds = |n: u128| {
-        let found = state.read(|db| query::person::session(db, login(n)));
+        let found = state.read(|db| query::accounts::person::session(db, login(n)));
         found.unwrap().is_some()
     };
     assert_eq!([1, 2, 3, max, max + 1].map(holds), [true, false, true, true, true]);

@@ -43,7 +43,7 @@ pub(super) fn open(
     if person.disabled {
         return Err(Refusal::conflict("this account is disabled; enable it first").into());
     }
-    let held = query::tokens_and_keys::tokens(db, person.id, envelope.at)?.len();
+    let held = query::accounts::tokens_and_keys::tokens(db, person.id, envelope.at)?.len();
     if held >= limit::TOKENS_PER_PERSON_MAX {
         let max = limit::TOKENS_PER_PERSON_MAX;
         let detail = format!("an account can have at most {max} tokens; revoke one first");

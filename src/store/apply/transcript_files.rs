@@ -59,7 +59,7 @@ pub(super) fn clear_unfinished(
 
 /// Refuses to rewrite the events of an interview under a legal hold.
 pub(super) fn check_not_held(db: &Connection, interview: InterviewId) -> ApplyResult<()> {
-    if query::transcript_import::is_held(db, interview)? {
+    if query::interviews::transcript_import::is_held(db, interview)? {
         let detail = "this interview is under a legal hold; ask an admin to release it first";
         let key = ErrorKey::LegalHold;
         return Err(Refusal::conflict(detail).about("legal_hold").with_key(key).into());
@@ -76,7 +76,7 @@ fn remove(
     first_seq: u64,
 ) -> ApplyResult<Event> {
     let interview = room.plan.id;
-    let import = query::transcript_import::all(db, interview)?
+    let import = query::interviews::transcript_import::all(db, interview)?
         .into_iter()
         .find(|import| import.first_seq == first_seq)
         .ok_or_else(|| Refusal::not_found("import"))?;

@@ -28,7 +28,7 @@ pub(super) fn apply(
     // The file has only relative times. The meeting cannot have ended after its import.
     let length_ms = import.lines.iter().map(|line| line.to_ms).max().unwrap_or(0);
     let latest = envelope.at.plus_ms(-(length_ms as i64));
-    let planned = query::appointment::of(db, interview)?.map(|it| it.appointment.starts_at);
+    let planned = query::hiring::appointment::of(db, interview)?.map(|it| it.appointment.starts_at);
     let known = [room.started_at, planned.or(room.plan.scheduled_at)].into_iter().flatten();
     let started_at = known.filter(|at| *at <= latest).max().unwrap_or(latest);
     let mut events = Vec::with_capacity(import.lines.len());
@@ -58,7 +58,7 @@ fn check(
     import: &TranscriptImport,
 ) -> ApplyResult<()> {
     may(envelope.by, AccessRequest::Room(RoomPermission::Note, room))?;
-    query::speech::may_import(db, room)??;
+    query::interviews::speech::may_import(db, room)??;
     let may_speak = |by| may(by, AccessRequest::Room(RoomPermission::Say, room)).is_ok();
     if let Some(by) = import.lines.iter().map(|line| line.by).find(|by| !may_speak(*by)) {
         let detail = format!(
@@ -69,7 +69,7 @@ fn check(
             .with_key(ErrorKey::SpeakerNotAMember)
             .into());
     }
-    if query::speech::has_source(db, room.plan.id, &import.source)? {
+    if query::interviews::speech::has_source(db, room.plan.id, &import.source)? {
         return Err(Refusal::conflict("this file was already imported into this interview").into());
     }
     let amount = import.lines.len() as u64;

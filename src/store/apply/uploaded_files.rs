@@ -69,7 +69,8 @@ pub(super) fn store_cv(
         return Err(held("CV", "replaced or deleted").into());
     }
     complete(db, envelope.at, person, (person, query::uploaded_file::CV), new)?;
-    let context = query::person::context(db, person)?.unwrap_or_else(CandidateContext::blank);
+    let context =
+        query::accounts::person::context(db, person)?.unwrap_or_else(CandidateContext::blank);
     let context = CandidateContext { cv_text: text.to_owned(), ..context };
     people::set_context(db, envelope.at, person, &context)?;
     Ok(CommandOutcome::FileKept { file: new.id, characters: text.chars().count() as u64 })
@@ -87,7 +88,7 @@ pub(super) fn complete(
         check_parts(db, uploader, new)?;
     }
     // Each application has a CV of its own, which the caller replaces.
-    let is_only = purpose != query::candidate_profile::APPLICATION_CV;
+    let is_only = purpose != query::hiring::candidate_profile::APPLICATION_CV;
     if let Some(old) = query::uploaded_file::of(db, owner, purpose)?.filter(|_| is_only) {
         remove_parts(db, old.id)?;
         db.prepare_cached("DELETE FROM file WHERE id = ?1")?.execute([old.id])?;

@@ -31,7 +31,7 @@ impl Lineage {
             rows.iter().zip(rows.iter().skip(1)).filter_map(|((subject, _), (_, end))| {
                 Some((subject.split(':').next()?.parse().ok()?, *end))
             });
-        let current = query::cluster::identity(db)?.map(|identity| identity.cluster_id);
+        let current = query::operations::cluster::identity(db)?.map(|identity| identity.cluster_id);
         Ok(Lineage { current, earlier: earlier.collect() })
     }
 

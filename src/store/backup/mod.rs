@@ -33,12 +33,11 @@ pub use space::{needed_bytes, work_bytes};
 pub use verify::{BackupCheck, Verification};
 
 use super::apply::erase;
-use super::audit;
 use super::file_store::FileStore;
 use super::query::stored_files;
 use super::schema::{empty_views, hexadecimal};
 use super::state::{markers, open_for_queries};
-use super::{Fault, query, snapshot};
+use super::{Fault, audit, query, snapshot};
 
 /// A backup that is not saved yet. Dropping it frees its disk space.
 pub struct PendingBackup {
@@ -363,13 +362,13 @@ fn temp_path(work: &Path) -> Result<PathBuf, Fault> {
 
 /// The manifest, without the payload's size and checksum.
 fn describe(db: &Connection, at: Time) -> Result<BackupManifest, Fault> {
-    let identity = query::cluster::identity(db)?;
+    let identity = query::operations::cluster::identity(db)?;
     let chain = audit::verify_chain(db)?;
     let (log_id, _) = markers(db)?;
     Ok(BackupManifest {
         greenroom: env!("CARGO_PKG_VERSION").to_owned(),
         created_at: at,
-        newest_at: query::cluster::newest_time(db)?,
+        newest_at: query::operations::cluster::newest_time(db)?,
         cluster_id: identity.as_ref().map(|identity| identity.cluster_id),
         organisation: identity.and_then(|identity| identity.organisation),
         log_id: log_id.map(|log_id| hexadecimal(&log_id)),

@@ -8,10 +8,9 @@ use std::path::Path;
 
 use rusqlite::Connection;
 
-use super::super::audit;
 use super::super::schema::{self, STATE, empty_views};
 use super::super::state::{open_for_queries, open_reader};
-use super::super::{Fault, query};
+use super::super::{Fault, audit, query};
 use super::header::{BackupManifest, SchemaStep};
 use super::reader::BackupReader;
 use super::{BackupError, archive};
@@ -294,7 +293,7 @@ fn documents(db: &Connection) -> Result<String, String> {
 }
 
 fn identity(db: &Connection, manifest: &BackupManifest) -> Result<String, String> {
-    let found = query::cluster::identity(db).map_err(|fault| fault.to_string())?;
+    let found = query::operations::cluster::identity(db).map_err(|fault| fault.to_string())?;
     let Some(found) = found else { return Err("it contains no cluster".to_owned()) };
     if Some(found.cluster_id) != manifest.cluster_id {
         return Err("its cluster id does not match its header".to_owned());

@@ -73,9 +73,10 @@ pub fn of_member(
     interview: InterviewId,
     part: MemberRole,
 ) -> Result<Language, Fault> {
-    let is_guest = super::person::by_id(db, person)?.is_some_and(|account| account.may_visit());
+    let is_guest =
+        super::accounts::person::by_id(db, person)?.is_some_and(|account| account.may_visit());
     if part == MemberRole::Candidate || is_guest {
-        of_candidate(db, person, super::position_access::position_of(db, interview)?)
+        of_candidate(db, person, super::hiring::position_access::position_of(db, interview)?)
     } else {
         of_person(db, person)
     }
@@ -90,7 +91,7 @@ pub fn of_openings(db: &Connection) -> Result<Vec<Option<Language>>, Fault> {
         "SELECT p.language FROM application_page AS a CROSS JOIN position AS p ON p.id = a.position
          WHERE a.published_at IS NOT NULL AND p.closed_at IS NULL AND {}
          GROUP BY 1 ORDER BY count(*) DESC, 1",
-        super::intake::IS_LISTED
+        super::hiring::intake::IS_LISTED
     );
     db.prepare_cached(&sql)?.query_and_then([], |row| Ok(parse(row.get(0)?)))?.collect()
 }
@@ -100,7 +101,7 @@ pub fn consent_text(db: &Connection, language: Language) -> Result<Option<String
     read(db, "SELECT text FROM consent_text WHERE language = ?1", &language.code())
 }
 
-/// The language of each row of [`super::privacy::consents`]. Empty at older schema versions.
+/// The language of each row of [`super::operations::privacy::consents`]. Empty at older schema versions.
 pub fn of_consents(
     db: &Connection,
     interview: InterviewId,

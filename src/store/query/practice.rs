@@ -1,5 +1,12 @@
 //! Reads a person's practices with their style and claimed points, and the organisation's purpose.
 
+pub mod coaching;
+pub mod job_ad;
+pub mod llm_review;
+pub mod practice_change;
+pub mod practice_series;
+pub mod saved_question;
+
 use greenroom_domain::id::{AnswerId, InterviewId, PersonId};
 use greenroom_domain::practice::{PracticeStyle, Purpose};
 use greenroom_domain::schema_version::PRACTICES;

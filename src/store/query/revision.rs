@@ -13,11 +13,11 @@ use rusqlite::types::ValueRef;
 use rusqlite::{Connection, Row};
 use serde_json::{Value, json};
 
-use super::staffing::vacancies::has_declined;
-use super::{
-    Fault, appointment, candidate_profile, kit_tag, person, position, position_access,
-    schema_version,
-};
+use super::accounts::person;
+use super::hiring::staffing::vacancies::has_declined;
+use super::hiring::{appointment, candidate_profile, position, position_access};
+use super::interviews::kit_tag;
+use super::{Fault, schema_version};
 use crate::tables::candidate_details;
 
 /// A record's entity tag, without quotes. `None` if a position, appointment or candidate does not
@@ -117,7 +117,7 @@ fn position_content(db: &Connection, id: PositionId) -> Result<Option<Value>, Fa
     }
     let kits = "SELECT round || kit FROM round_kit WHERE position = ?1 ORDER BY round";
     plan.extend(texts(db, kits, &key)?);
-    plan.extend(super::spoken_language::of_position(db, id)?);
+    plan.extend(super::interviews::spoken_language::of_position(db, id)?);
     plan.extend(appointment::format::json(db, id)?);
     plan.extend(super::language::position_code(db, id)?.map(|code| format!("language:{code}")));
     let access = position_access::settings(db, id)?;

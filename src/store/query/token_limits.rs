@@ -13,7 +13,10 @@ use greenroom_domain::id::PersonId;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
-use super::{Fault, application_retention, candidate_profile, person, position, transcript_import};
+use super::Fault;
+use super::accounts::person;
+use super::hiring::{application_retention, candidate_profile, position};
+use super::interviews::transcript_import;
 
 /// Whether a command needs a signed-in person: by its policy, or because of what is stored.
 pub fn forbids(db: &Connection, token: &Session, command: &Command) -> Result<bool, Fault> {

@@ -118,7 +118,7 @@ mod tests {
         });
         apply(AccountCommand::Create { person }.into());
         let generation = state.accounts.generation();
-        let before = state.read(|db| query::person::by_id(db, id)).unwrap().unwrap();
+        let before = state.read(|db| query::accounts::person::by_id(db, id)).unwrap().unwrap();
         state.accounts.insert(generation, &before, None);
         assert!(state.accounts.person(id).is_some());
 

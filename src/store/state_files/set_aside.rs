@@ -12,7 +12,8 @@ use greenroom_domain::time::Time;
 use rusqlite::Connection;
 
 use crate::file_store::{FileStore, Label};
-use crate::query::{privacy, schema_version, stored_files};
+use crate::query::operations::privacy;
+use crate::query::{schema_version, stored_files};
 use crate::state::StateDb;
 use crate::{Fault, chunked_write};
 

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::apply::erase;
-use crate::query::personal_data;
+use crate::query::operations::personal_data;
 use crate::schema::{self, FIRST, NEWEST};
 
 /// The names of columns that hold an id, a keyword, a count or a secret. Add no name that another

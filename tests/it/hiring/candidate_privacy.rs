@@ -3,7 +3,7 @@
 use greenroom_domain::command::{ClusterCommand, Envelope, ImportedProfile, ProfileCommand};
 use greenroom_domain::id::PersonId;
 use greenroom_domain::time::Time;
-use greenroom_store::query::candidate_profile;
+use greenroom_store::query::hiring::candidate_profile;
 use greenroom_store::state::{StateDb, StateEntry, StatePayload};
 use rusqlite::Connection;
 use serde_json::{Value, json};

@@ -69,7 +69,7 @@ fn database(node: &Node) -> rusqlite::Connection {
 
 /// The stored state, for the keys that no route returns.
 fn stored(node: &Node) -> AcmeState {
-    greenroom_store::query::acme::state(&database(node)).unwrap().unwrap()
+    greenroom_store::query::operations::acme::state(&database(node)).unwrap().unwrap()
 }
 
 /// Runs a command that has to succeed, and returns its stdout and stderr.

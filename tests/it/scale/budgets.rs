@@ -80,7 +80,10 @@ async fn an_erasure_masks_long_pads_in_several_commands_unless_a_hold_blocks_it(
     edit(&mut org, |db| {
         let sql = "UPDATE pad SET history_bytes = ?1";
         db.execute(sql, [limit::PAD_HISTORY_BYTES_MAX as i64]).unwrap();
-        let groups = greenroom_store::query::pad_authors::unmasked(db, typist.id.parse().unwrap());
+        let groups = greenroom_store::query::interviews::pad_authors::unmasked(
+            db,
+            typist.id.parse().unwrap(),
+        );
         assert_eq!(groups.unwrap().len(), 2);
     });
     panels.iter_mut().for_each(|panel| reconnect(&org, panel));

@@ -24,27 +24,44 @@ type Query = (&'static str, fn(&Connection, &Subject) -> bool);
 
 const QUERIES: [Query; 16] = [
     ("hidden interviews", |db, s| {
-        query::applicant_conflicts::hidden_interviews(db, s.candidate).is_ok()
+        query::hiring::applicant_conflicts::hidden_interviews(db, s.candidate).is_ok()
     }),
-    ("tasks of an interviewer", |db, s| query::hiring_todos::pending(db, s.interviewer).is_ok()),
-    ("calendar", |db, s| query::appointment::ahead(db, s.interviewer, Time(0), ALL).is_ok()),
-    ("own ratings", |db, s| query::scorecard::rated_by(db, s.interviewer, ALL).is_ok()),
-    ("own interviews", |db, s| query::interview::of_member(db, s.interviewer, None, 50).is_ok()),
-    ("progress", |db, s| query::interview::reported_practices(db, s.candidate, 200).is_ok()),
-    ("export of a manager", |db, s| query::personal_data::account(db, s.manager).is_ok()),
-    ("export of a candidate", |db, s| query::personal_data::account(db, s.candidate).is_ok()),
-    ("a position", |db, s| query::position::round_interviews(db, s.position).is_ok()),
-    ("its candidates", |db, s| query::position::applicants(db, s.position).is_ok()),
-    ("a record", |db, s| query::position::round_interviews_of(db, s.position, s.candidate).is_ok()),
-    ("its outcomes", |db, s| query::position::outcomes(db, Some(s.position)).is_ok()),
-    ("its groups", |db, s| query::guest_request::all_demographics(db, Some(s.position)).is_ok()),
-    ("the newest positions", |db, _| query::position::list(db, None, 5).is_ok()),
+    ("tasks of an interviewer", |db, s| {
+        query::hiring::hiring_todos::pending(db, s.interviewer).is_ok()
+    }),
+    ("calendar", |db, s| {
+        query::hiring::appointment::ahead(db, s.interviewer, Time(0), ALL).is_ok()
+    }),
+    ("own ratings", |db, s| query::hiring::scorecard::rated_by(db, s.interviewer, ALL).is_ok()),
+    ("own interviews", |db, s| {
+        query::interviews::interview::of_member(db, s.interviewer, None, 50).is_ok()
+    }),
+    ("progress", |db, s| {
+        query::interviews::interview::reported_practices(db, s.candidate, 200).is_ok()
+    }),
+    ("export of a manager", |db, s| {
+        query::operations::personal_data::account(db, s.manager).is_ok()
+    }),
+    ("export of a candidate", |db, s| {
+        query::operations::personal_data::account(db, s.candidate).is_ok()
+    }),
+    ("a position", |db, s| query::hiring::position::round_interviews(db, s.position).is_ok()),
+    ("its candidates", |db, s| query::hiring::position::applicants(db, s.position).is_ok()),
+    ("a record", |db, s| {
+        query::hiring::position::round_interviews_of(db, s.position, s.candidate).is_ok()
+    }),
+    ("its outcomes", |db, s| query::hiring::position::outcomes(db, Some(s.position)).is_ok()),
+    ("its groups", |db, s| {
+        query::hiring::guest_request::all_demographics(db, Some(s.position)).is_ok()
+    }),
+    ("the newest positions", |db, _| query::hiring::position::list(db, None, 5).is_ok()),
     ("one action", |db, _| query::audit::newest(db, i64::MAX, Some("setup"), 50).is_ok()),
     ("the last upgrade", |db, _| query::schema_version::before(db).is_ok()),
 ];
 
 /// A manager's tasks look for the manager in each position, and must read nothing else twice.
-const MANAGER_TASKS: Query = ("", |db, s| query::hiring_todos::pending(db, s.manager).is_ok());
+const MANAGER_TASKS: Query =
+    ("", |db, s| query::hiring::hiring_todos::pending(db, s.manager).is_ok());
 const EVERY_POSITION: Query =
     ("", |db, _| db.query_row("SELECT max(body) FROM position", [], |_| Ok(())).is_ok());
 

@@ -102,7 +102,7 @@ fn enlarged(original: &Path, size: usize, shared: &[&str], room: &str) -> StateD
     let state = StateDb::open(&path).unwrap();
     // This derives the rows of the copies.
     apply(&state, &Envelope::own(Time(0), IntakeCommand::ContinueIndexing {}.into()));
-    assert!(state.read(query::intake::search::is_complete).unwrap());
+    assert!(state.read(query::hiring::intake::search::is_complete).unwrap());
     state
 }
 

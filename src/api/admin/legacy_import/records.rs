@@ -16,7 +16,7 @@ use greenroom_domain::text_validation::{self, Email};
 use greenroom_domain::time::Time;
 use greenroom_insight::Calibration;
 use greenroom_insight::reports::readiness::legacy::record::{self, LegacySession};
-use greenroom_store::query::legacy_import::UnownedRecord;
+use greenroom_store::query::operations::legacy_import::UnownedRecord;
 use serde::Deserialize;
 use serde_json::{Map, Value};
 use sha2::{Digest, Sha256};

@@ -88,7 +88,7 @@ async fn look(
     }
 
     // The expiry gate raises and clears its own alert.
-    let mut sent = app.replica.read(query::system_alerts::all).await?;
+    let mut sent = app.replica.read(query::operations::system_alerts::all).await?;
     sent.retain(|alert| ClockJump::from_key(&alert.key).is_none());
     urgent.retain(|warning| warning.id != EXPIRY_PAUSED);
 

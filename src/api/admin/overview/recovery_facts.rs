@@ -46,7 +46,10 @@ impl RecoveryFacts {
     pub(super) async fn of(app: &SharedApp) -> Result<RecoveryFacts, Fault> {
         let (replica, now) = (&app.replica, app.replica.now());
         let read = move |db: &Connection| {
-            Ok((query::offsite::of(db)?, query::ended_links::unsent(db, now)?.len()))
+            Ok((
+                query::operations::offsite::of(db)?,
+                query::operations::ended_links::unsent(db, now)?.len(),
+            ))
         };
         let (offsite, ended_links) = replica.read(read).await?;
         Ok(RecoveryFacts {

@@ -19,7 +19,7 @@ use greenroom_http::write::WriteRequest;
 use greenroom_services::app::SharedApp;
 use greenroom_services::notify::reminders::sync_email_setting;
 use greenroom_store::Fault;
-use greenroom_store::query::{self, Connection, group as groups};
+use greenroom_store::query::{self, Connection, groups};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -157,7 +157,7 @@ async fn recipients(
             });
         }
 
-        let invited = query::group_invitation::of_group(db, group)?.into_iter();
+        let invited = query::groups::group_invitation::of_group(db, group)?.into_iter();
         people.extend(invited.map(|invitation| GroupRecipient {
             person_id: None,
             display_name: invitation.to.name,
@@ -165,7 +165,7 @@ async fn recipients(
             left_out: Some(NoEmailReason::NotJoined),
         }));
 
-        let sends_email = has_operator_server || query::mail::server(db)?.is_some();
+        let sends_email = has_operator_server || query::operations::mail::server(db)?.is_some();
         Ok(GroupRecipients { sends_email, people })
     };
     app.replica.read(read).await
@@ -181,7 +181,7 @@ fn left_out(
         (progress.is_some_and(|it| it.is_handed_in()), NoEmailReason::HandedIn),
         (member.disabled, NoEmailReason::Disabled),
         (member.is_unconfirmed(), NoEmailReason::Unconfirmed),
-        (!query::mail::is_reachable(member), NoEmailReason::NoAddress),
+        (!query::operations::mail::is_reachable(member), NoEmailReason::NoAddress),
     ];
     Ok(reasons.into_iter().find_map(|(applies, reason)| applies.then_some(reason)))
 }

@@ -6,7 +6,7 @@ use greenroom_domain::language::Language;
 use greenroom_domain::time::Time;
 use greenroom_export::message;
 use greenroom_export::spreadsheet::SheetCell;
-use greenroom_store::query::group::table::Entry;
+use greenroom_store::query::groups::table::Entry;
 
 use super::labels;
 

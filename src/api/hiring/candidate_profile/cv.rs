@@ -20,10 +20,11 @@ use greenroom_http::router::reply::{NoContent, Reply};
 use greenroom_http::write::{DocumentForm, EmptyBody, WriteOutcome, WriteRequest};
 use greenroom_services::app::SharedApp;
 use greenroom_store::Fault;
-use greenroom_store::query::candidate_access::{self, Candidacy};
-use greenroom_store::query::candidate_profile::{self, StoredCv};
-use greenroom_store::query::documents::{self, StoredDocument};
-use greenroom_store::query::{self, Connection, position_access};
+use greenroom_store::query::hiring::candidate_access::{self, Candidacy};
+use greenroom_store::query::hiring::candidate_profile::{self, StoredCv};
+use greenroom_store::query::hiring::documents::{self, StoredDocument};
+use greenroom_store::query::hiring::position_access;
+use greenroom_store::query::{self, Connection};
 use serde::Deserialize;
 
 use super::responses::{CandidateCv, CandidateResponse, InterviewCv, InterviewCvsResponse};
@@ -133,7 +134,7 @@ pub(super) async fn of_managers(
 }
 
 fn is_led_by_manager(db: &Connection, interview: InterviewId) -> Result<bool, Fault> {
-    let Some(room) = query::room::load(db, interview)? else { return Ok(false) };
+    let Some(room) = query::interviews::room::load(db, interview)? else { return Ok(false) };
     position_access::manages(db, room.plan.owner, position_access::position_of(db, interview)?)
 }
 
@@ -288,7 +289,7 @@ async fn check_upload(
         for scope in scopes {
             replaces |= candidate_profile::cv_in(db, person, Some(scope))?.is_some();
         }
-        Ok(replaces && query::privacy::is_held(db, person)?)
+        Ok(replaces && query::operations::privacy::is_held(db, person)?)
     };
     let is_held = app.replica.read(read).await?;
     if is_held { Err(held("CV", "replaced or deleted").into()) } else { Ok(()) }

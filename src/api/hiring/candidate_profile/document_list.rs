@@ -11,7 +11,7 @@ use greenroom_formats::documents::uploads::run_json;
 use greenroom_services::app::SharedApp;
 use greenroom_store::Fault;
 use greenroom_store::query::Connection;
-use greenroom_store::query::documents::{self, StoredDocument};
+use greenroom_store::query::hiring::documents::{self, StoredDocument};
 use serde::Serialize;
 use utoipa::ToSchema;
 

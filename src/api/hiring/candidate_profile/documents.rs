@@ -13,7 +13,8 @@ use greenroom_http::router::reply::{NoContent, Reply};
 use greenroom_http::write::{DocumentForm, EmptyBody, WriteOutcome, WriteRequest};
 use greenroom_services::app::SharedApp;
 use greenroom_store::Fault;
-use greenroom_store::query::{Connection, candidate_profile};
+use greenroom_store::query::Connection;
+use greenroom_store::query::hiring::candidate_profile;
 
 use super::responses::{CandidateResponse, InterviewCvsResponse};
 use super::{ApplicationQuery, Visible, cv, managed, removed, scoped, view};

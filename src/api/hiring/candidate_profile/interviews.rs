@@ -12,7 +12,7 @@ use greenroom_domain::permission::CardPermission;
 use greenroom_domain::time::Time;
 use greenroom_services::app::App;
 use greenroom_store::Fault;
-use greenroom_store::query::scorecard::StoredCard;
+use greenroom_store::query::hiring::scorecard::StoredCard;
 use greenroom_store::query::{self, Connection};
 
 use super::responses::{
@@ -36,15 +36,15 @@ pub(super) fn read(
     viewer: &Person,
     id: InterviewId,
 ) -> Result<Option<InterviewEntry>, Fault> {
-    let Some(room) = query::room::load(db, id)? else { return Ok(None) };
-    let (progress, kit) = (query::scorecard::standing(db, id)?, kit_of(app, db, &room)?);
-    let viewer = &query::position_access::acting_in(db, id, viewer.clone())?;
+    let Some(room) = query::interviews::room::load(db, id)? else { return Ok(None) };
+    let (progress, kit) = (query::hiring::scorecard::standing(db, id)?, kit_of(app, db, &room)?);
+    let viewer = &query::hiring::position_access::acting_in(db, id, viewer.clone())?;
     let access = CardAccess { room, progress, kit, viewer: viewer.clone() };
     if access.may(CardPermission::SeeStates).is_err() {
         return Ok(None);
     }
     let (room, open) = (&access.room, access.may(CardPermission::Read).is_ok());
-    let cards = query::scorecard::all(db, id)?;
+    let cards = query::hiring::scorecard::all(db, id)?;
     let decisions = decided(db, viewer, room, &access.progress)?;
     let panel = room.members.iter().filter(|(_, part)| **part == MemberRole::Interviewer);
     let raters: BTreeSet<PersonId> =
@@ -80,7 +80,7 @@ pub(super) fn read(
         interview_id: id,
         title,
         position,
-        position_id: query::position_access::position_of(db, id)?,
+        position_id: query::hiring::position_access::position_of(db, id)?,
         state: room.state,
         starts_at: room.started_at.or(room.plan.scheduled_at),
         open,
@@ -92,9 +92,10 @@ pub(super) fn read(
 
 /// The title of the round or else of the interview, and the title of its position.
 fn titles(db: &Connection, room: &Room) -> Result<(String, Option<String>), Fault> {
-    let appointment = query::appointment::of(db, room.plan.id)?.map(|item| item.appointment);
+    let appointment =
+        query::hiring::appointment::of(db, room.plan.id)?.map(|item| item.appointment);
     let (position, round) = appointment.map_or((None, None), |item| (item.position, item.round));
-    let position = position.map(|id| query::position::by_id(db, id)).transpose()?.flatten();
+    let position = position.map(|id| query::hiring::position::by_id(db, id)).transpose()?.flatten();
     let position = position.map(|stored| stored.position);
     let round = position.as_ref().and_then(|position| position.round(round.as_deref()?));
     let title = round.map_or(&room.plan.title, |round| &round.title).clone();

@@ -9,9 +9,10 @@ use greenroom_domain::id::PersonId;
 use greenroom_domain::revision::{RecordKind, TaggedRecord};
 use greenroom_services::app::App;
 use greenroom_store::Fault;
-use greenroom_store::query::candidate_access::{self, Application, Viewer};
-use greenroom_store::query::screening::{OpinionFilter, mentions, told};
-use greenroom_store::query::{self, Connection, application_history, candidate_profile};
+use greenroom_store::query::hiring::candidate_access::{self, Application, Viewer};
+use greenroom_store::query::hiring::screening::{OpinionFilter, mentions, told};
+use greenroom_store::query::hiring::{application_history, candidate_profile};
+use greenroom_store::query::{self, Connection};
 
 use super::responses::{
     CandidateApplication, CandidateComment, CandidateCv, CandidateEvent, CandidateEventKind,
@@ -28,7 +29,7 @@ pub(super) fn read(
     found: &Visible,
 ) -> Result<Option<CandidateResponse>, Fault> {
     let (id, viewer, access) = (found.person, &found.viewer, &found.access);
-    let Some(person) = query::person::by_id(db, id)? else { return Ok(None) };
+    let Some(person) = query::accounts::person::by_id(db, id)? else { return Ok(None) };
     let (mut applications, mut timeline) = (Vec::new(), history(db, viewer, id)?);
     for stored in &access.applications {
         applications.extend(application(db, viewer.id, id, stored)?);
@@ -71,7 +72,7 @@ pub(super) fn read(
         display_name: person.display_name,
         email: manages.then_some(person.email),
         phone_country: match found.details_scope().and_then(ProfileScope::position) {
-            Some(position) => query::appointment::phone::country(db, position)?,
+            Some(position) => query::hiring::appointment::phone::country(db, position)?,
             None => String::new(),
         },
         position_id: found.shown.and_then(ProfileScope::position),
@@ -100,15 +101,17 @@ fn application(
     person: PersonId,
     Application { position, title, closed_at, at }: &Application,
 ) -> Result<Option<CandidateApplication>, Fault> {
-    let rounds = query::position::rounds(db, *position)?;
-    let adjustment = query::tasks::adjustments::state(db, *position, person)?;
-    Ok(query::pipeline::application(db, *position, person)?.map(|progress| CandidateApplication {
-        position_id: *position,
-        title: title.clone(),
-        added_at: *at,
-        closed_at: *closed_at,
-        stage: progress.placement_for(viewer, &rounds).stage,
-        adjustment,
+    let rounds = query::hiring::position::rounds(db, *position)?;
+    let adjustment = query::hiring::tasks::adjustments::state(db, *position, person)?;
+    Ok(query::hiring::pipeline::application(db, *position, person)?.map(|progress| {
+        CandidateApplication {
+            position_id: *position,
+            title: title.clone(),
+            added_at: *at,
+            closed_at: *closed_at,
+            stage: progress.placement_for(viewer, &rounds).stage,
+            adjustment,
+        }
     }))
 }
 
@@ -134,7 +137,10 @@ fn history(
                 email: None,
             });
         }
-        for sent in query::mail::to_candidate(db, position, person, viewer.id)?.into_iter().rev() {
+        for sent in query::operations::mail::to_candidate(db, position, person, viewer.id)?
+            .into_iter()
+            .rev()
+        {
             let by = names(db, sent.email.by)?.into_values().next();
             let event =
                 CandidateEvent::new(sent.at, CandidateEventKind::Email, by, Some(title.clone()));

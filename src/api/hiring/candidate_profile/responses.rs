@@ -12,7 +12,7 @@ use greenroom_domain::interviews::interview::InterviewState;
 use greenroom_domain::operations::mail::EmailState;
 use greenroom_domain::text_validation::Email;
 use greenroom_domain::time::Time;
-use greenroom_store::query::candidate_profile::StoredCv;
+use greenroom_store::query::hiring::candidate_profile::StoredCv;
 use serde::Serialize;
 use utoipa::ToSchema;
 use uuid::Uuid;

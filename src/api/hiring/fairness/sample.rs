@@ -15,8 +15,9 @@ use greenroom_domain::schema_version::APPLICATIONS;
 use greenroom_domain::time::Time;
 use greenroom_services::app::App;
 use greenroom_store::Fault;
-use greenroom_store::query::fairness::{self, OpenDecision};
-use greenroom_store::query::{Connection, position_access};
+use greenroom_store::query::Connection;
+use greenroom_store::query::hiring::fairness::{self, OpenDecision};
+use greenroom_store::query::hiring::position_access;
 
 /// The candidates in a report.
 #[derive(Default)]

@@ -48,7 +48,7 @@ pub(super) fn of(
 ) -> Result<Vec<AnswerPassage>, Fault> {
     let interview = room.plan.id;
     let is_wanted = |id| room.question(id).is_some_and(|question| question.text == wording);
-    let contests = query::guest_request::contests(db, interview, Some(candidate))?;
+    let contests = query::hiring::guest_request::contests(db, interview, Some(candidate))?;
     let disputes = |seq| contests.iter().filter(move |it| it.seq == seq).map(|it| it.text.clone());
     let (mut passages, mut said) = (Vec::new(), Vec::new());
     for section in outline.sections.iter().filter(|it| it.question_id().is_some_and(is_wanted)) {
@@ -65,9 +65,9 @@ pub(super) fn of(
             link: link_to(room, first.seq),
         });
     }
-    let answers = query::interview::answers(db, interview)?;
+    let answers = query::interviews::interview::answers(db, interview)?;
     for answer in answers.into_iter().filter(|answer| is_wanted(answer.question_id)) {
-        let by = query::quote::line(db, interview, answer.seq)?.and_then(|line| line.by);
+        let by = query::hiring::quote::line(db, interview, answer.seq)?.and_then(|line| line.by);
         let disputes: Vec<String> = disputes(answer.seq).collect();
         // An answer that was assembled from speech is among the sections already.
         let is_repeated = disputes.is_empty() && said.join(" ") == answer.text;

@@ -13,8 +13,9 @@ use greenroom_domain::schema_version::{APPLICATIONS, too_low};
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_services::app::SharedApp;
-use greenroom_store::query::position::StoredPosition;
-use greenroom_store::query::{self, Connection, position_access};
+use greenroom_store::query::hiring::position::StoredPosition;
+use greenroom_store::query::hiring::position_access;
+use greenroom_store::query::{self, Connection};
 
 /// The access settings in a request. What is omitted stays.
 pub(super) struct AccessChange {
@@ -79,7 +80,7 @@ async fn check_team(app: &SharedApp, size: usize, added: Vec<PersonId>) -> Resul
             return Ok(Err(Refusal::conflict(too_low(APPLICATIONS, level))));
         }
         for id in added {
-            let role = query::person::by_id(db, id)?.map(|person| person.role);
+            let role = query::accounts::person::by_id(db, id)?.map(|person| person.role);
             if may(role, AccessRequest::In(Permission::ManageHiring)).is_err() {
                 let detail = format!("{id} is not a manager; assign interviewers to a round");
                 let key = ErrorKey::TeamNeedsManagers;

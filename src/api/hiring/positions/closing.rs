@@ -29,7 +29,7 @@ use greenroom_services::app::SharedApp;
 use greenroom_services::email_content::organisation;
 use greenroom_services::notify::templates::has_address;
 use greenroom_store::Fault;
-use greenroom_store::query::pipeline_index::{PipelineFilter, PipelineGroup, PipelineView};
+use greenroom_store::query::hiring::pipeline_index::{PipelineFilter, PipelineGroup, PipelineView};
 use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -171,7 +171,7 @@ async fn check(
         }
     }
     let read = move |db: &Connection| {
-        let may_decide = query::position_access::may_decide(db, viewer, Some(position))?;
+        let may_decide = query::hiring::position_access::may_decide(db, viewer, Some(position))?;
         Ok((query::schema_version::current(db)?, may_decide))
     };
     let (version, may_decide) = app.replica.read(read).await?;
@@ -193,11 +193,11 @@ fn batch(
     send_at: Option<Time>,
 ) -> Result<Command, Fault> {
     // The command checks this too, but not before the schema is upgraded.
-    let now = query::cluster::newest_time(db)?;
+    let now = query::operations::cluster::newest_time(db)?;
     let mut people = Vec::new();
     for person in chosen {
-        if query::screening::known(db)?
-            || !query::closing::hides_decisions(db, (position, person), viewer, now)?
+        if query::hiring::screening::known(db)?
+            || !query::hiring::closing::hides_decisions(db, (position, person), viewer, now)?
         {
             people.push(person);
         }
@@ -217,7 +217,8 @@ fn batch(
 
 /// The name and address of a person who can be emailed.
 fn recipient(db: &Connection, person: PersonId) -> Result<Option<(String, Email)>, Fault> {
-    let account = query::person::by_id(db, person)?.filter(|one| has_address(one) && !one.disabled);
+    let account =
+        query::accounts::person::by_id(db, person)?.filter(|one| has_address(one) && !one.disabled);
     Ok(account.map(|one| (one.display_name, one.email)))
 }
 
@@ -231,7 +232,8 @@ async fn view(
         let active = PipelineView::of(db, &position, viewer)?.within(Some(PipelineGroup::Active));
         let item = |person_id, stage, obstacle| -> Result<_, Fault> {
             let email = recipient(db, person_id)?.map(|(_, email)| email);
-            let name = query::person::by_id(db, person_id)?.map(|account| account.display_name);
+            let name =
+                query::accounts::person::by_id(db, person_id)?.map(|account| account.display_name);
             let language = query::language::of_candidate(db, person_id, Some(position.id))?;
             Ok(name.map(|display_name| ClosingCandidate {
                 first_name: first_name(&display_name),
@@ -251,11 +253,12 @@ async fn view(
         for stage in PipelineStage::IN_ORDER.into_iter().rev().filter(|one| !one.is_archived()) {
             let filter = PipelineFilter { stage: Some(stage), ..PipelineFilter::default() };
             for id in active.people(&filter, 0, CANDIDATES_MAX)? {
-                let obstacle = query::closing::obstacle(db, (position.id, id), stage, viewer, now)?;
+                let obstacle =
+                    query::hiring::closing::obstacle(db, (position.id, id), stage, viewer, now)?;
                 items.extend(item(id, stage, obstacle)?);
             }
         }
-        let interviews = query::appointment::upcoming(db, position.id, now)?.len();
+        let interviews = query::hiring::appointment::upcoming(db, position.id, now)?.len();
         Ok(ClosingResponse {
             sends_mail,
             organisation: organisation(db)?,

@@ -23,8 +23,8 @@ use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_services::app::SharedApp;
 use greenroom_store::Fault;
-use greenroom_store::query::pipeline::{Application, ApplicationInterview};
-use greenroom_store::query::scorecard::StoredCard;
+use greenroom_store::query::hiring::pipeline::{Application, ApplicationInterview};
+use greenroom_store::query::hiring::scorecard::StoredCard;
 use greenroom_store::query::{self, ALL, Connection};
 
 use super::filter::PipelineQuery;
@@ -56,8 +56,10 @@ pub(crate) async fn download(
         let (pipeline, filter) = criteria.resolve(db, &position, viewer.id)?;
         let (mut all_details, mut screening) = (Vec::new(), Vec::new());
         for person in pipeline.people(&filter, 0, ALL)? {
-            if let Some(application) = query::pipeline::application(db, position.id, person)? {
-                let details = query::candidate_profile::details_in(db, person, scope)?;
+            if let Some(application) =
+                query::hiring::pipeline::application(db, position.id, person)?
+            {
+                let details = query::hiring::candidate_profile::details_in(db, person, scope)?;
                 sheet.rows.push(row(db, language, &viewer, &position, &application, &details)?);
                 all_details.push(imported_columns::fields(language, details));
                 let answers =
@@ -68,7 +70,7 @@ pub(crate) async fn download(
         let suffix = message!(language, "export-imported");
         imported_columns::append(&mut sheet, language, Vec::new(), all_details, &suffix);
         let (first, questions) =
-            (sheet.header.len(), query::intake::page(db, position.id)?.page.questions);
+            (sheet.header.len(), query::hiring::intake::page(db, position.id)?.page.questions);
         let titles = questions.iter().map(|question| question.text.clone()).collect();
         let suffix = message!(language, "export-answer");
         imported_columns::append(&mut sheet, language, titles, screening, &suffix);
@@ -133,12 +135,12 @@ fn interview_cells(
 ) -> Result<[SheetCell; ROUND_COLUMNS], Fault> {
     let sitting = &item.sitting;
     let (mut panel, mut votes) = (Vec::new(), Vec::new());
-    if let Some(room) = query::room::load(db, sitting.interview)? {
+    if let Some(room) = query::interviews::room::load(db, sitting.interview)? {
         let members = room.members.iter().filter(|(_, part)| **part == MemberRole::Interviewer);
         panel.extend(names(db, members.map(|(person, _)| *person))?.into_values());
-        let progress = query::scorecard::standing(db, sitting.interview)?;
+        let progress = query::hiring::scorecard::standing(db, sitting.interview)?;
         if may(viewer, AccessRequest::Cards(CardPermission::Read, &room, &progress)).is_ok() {
-            for card in query::scorecard::all(db, sitting.interview)? {
+            for card in query::hiring::scorecard::all(db, sitting.interview)? {
                 let Some(vote) = recommendation(&card) else { continue };
                 let vote = labels::recommendation(language, vote);
                 let author = names(db, [card.person])?.into_values();

@@ -13,12 +13,12 @@ use greenroom_domain::schema_version::BOOKING;
 use greenroom_http::error::ApiError;
 use greenroom_services::app::SharedApp;
 use greenroom_store::Fault;
-use greenroom_store::query::intake::search::{CandidateSearch, Tier};
-use greenroom_store::query::intake::search_word::SearchWord;
-use greenroom_store::query::pipeline_index::{
+use greenroom_store::query::hiring::intake::search::{CandidateSearch, Tier};
+use greenroom_store::query::hiring::intake::search_word::SearchWord;
+use greenroom_store::query::hiring::pipeline_index::{
     PipelineFilter, PipelineGroup, PipelineSort, PipelineView,
 };
-use greenroom_store::query::screening::kept;
+use greenroom_store::query::hiring::screening::kept;
 use greenroom_store::query::{self, Connection};
 use serde::Deserialize;
 
@@ -122,7 +122,8 @@ impl Criteria {
         let mut filter = self.filter.clone();
 
         // The pipeline compares names itself, which costs less, but finds any part of one.
-        let is_exact = self.terms.iter().any(|word| word.is_exact) && query::intake::known(db)?;
+        let is_exact =
+            self.terms.iter().any(|word| word.is_exact) && query::hiring::intake::known(db)?;
         if is_exact {
             filter.words.clear();
         } else {
@@ -149,7 +150,7 @@ impl Criteria {
             narrow(kept::in_position(db, position.id, viewer)?);
         }
         if !self.answers.is_empty() {
-            narrow(query::intake::with_answers(db, position.id, &self.answers)?);
+            narrow(query::hiring::intake::with_answers(db, position.id, &self.answers)?);
         }
         Ok((view.with_new_in_rounds(self.new_in_rounds), filter))
     }

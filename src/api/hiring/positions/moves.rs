@@ -102,14 +102,14 @@ fn cancellations(
     now: Time,
 ) -> Result<Vec<Command>, Fault> {
     let mut commands = Vec::new();
-    let Some(found) = query::pipeline::application(db, position, person)? else {
+    let Some(found) = query::hiring::pipeline::application(db, position, person)? else {
         return Ok(commands);
     };
     for one in found.interviews.iter().map(|item| &item.sitting) {
         if matches!(one.state, InterviewState::Scheduled | InterviewState::Lobby)
             && found.outdates(one.interview)
-            && !query::interview_start::has_taken_place(db, one.interview, now)?
-            && let Some(room) = query::room::load(db, one.interview)?
+            && !query::hiring::interview_start::has_taken_place(db, one.interview, now)?
+            && let Some(room) = query::interviews::room::load(db, one.interview)?
         {
             let candidates = room.members.values().filter(|part| **part == MemberRole::Candidate);
             let step = match candidates.count() {

@@ -14,7 +14,7 @@ use greenroom_http::error::ApiError;
 use greenroom_http::extract::pagination::Paging;
 use greenroom_services::app::SharedApp;
 use greenroom_store::Fault;
-use greenroom_store::query::pipeline_index::{
+use greenroom_store::query::hiring::pipeline_index::{
     PipelineFilter, PipelineSort, PipelineTally, PipelineView,
 };
 use greenroom_store::query::{self, ALL, Connection};
@@ -126,8 +126,8 @@ pub(crate) async fn list(
             archived: count(&|tally| tally.stage.is_archived()),
             rounds,
             not_told: pipeline.not_told_count()?,
-            kept: query::screening::kept::in_position(db, position.id, viewer)?.len(),
-            questions: query::intake::page(db, position.id)?.page.questions,
+            kept: query::hiring::screening::kept::in_position(db, position.id, viewer)?.len(),
+            questions: query::hiring::intake::page(db, position.id)?.page.questions,
             up_next: up_next.flatten(),
         })
     };

@@ -22,7 +22,7 @@ use greenroom_http::error::ApiError;
 use greenroom_http::write::WriteRequest;
 use greenroom_services::app::SharedApp;
 use greenroom_store::Fault;
-use greenroom_store::query::position::StoredPosition;
+use greenroom_store::query::hiring::position::StoredPosition;
 use greenroom_store::query::{self, Connection};
 use serde::Deserialize;
 use utoipa::ToSchema;
@@ -127,7 +127,11 @@ pub(super) async fn save(
     let candidate_position = position.clone();
     let read = move |db: &Connection| {
         let level = query::schema_version::current(db)?;
-        Ok((role_errors(db, &candidate_position)?, query::position::description(db, id)?, level))
+        Ok((
+            role_errors(db, &candidate_position)?,
+            query::hiring::position::description(db, id)?,
+            level,
+        ))
     };
     let (errors, stored_description, level) = app.replica.read(read).await?;
     if !errors.is_empty() {
@@ -307,11 +311,11 @@ fn only_round(kit: Option<&Kit>, language: Language) -> Round {
 /// lost it must not keep the position from being saved.
 fn role_errors(db: &Connection, position: &Position) -> Result<Vec<FieldError>, Fault> {
     let mut found = Vec::new();
-    let stored = query::position::by_id(db, position.id)?.map(|stored| stored.position);
+    let stored = query::hiring::position::by_id(db, position.id)?.map(|stored| stored.position);
     let mut check_roles = |field: String, people: Vec<&PersonId>, roles: &[Role], what: &str| {
         for id in people {
-            let fits =
-                query::person::by_id(db, *id)?.is_some_and(|item| roles.contains(&item.role));
+            let fits = query::accounts::person::by_id(db, *id)?
+                .is_some_and(|item| roles.contains(&item.role));
             if !fits {
                 let key = if roles.contains(&Role::Interviewer) {
                     ErrorKey::NotAnInterviewer

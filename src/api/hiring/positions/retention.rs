@@ -9,7 +9,8 @@ use greenroom_domain::time::Time;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_services::app::SharedApp;
-use greenroom_store::query::{Connection, application_retention};
+use greenroom_store::query::Connection;
+use greenroom_store::query::hiring::application_retention;
 use serde::Serialize;
 use utoipa::ToSchema;
 

@@ -18,9 +18,9 @@ use greenroom_http::write::WriteRequest;
 use greenroom_services::app::open_applicants::ReviewTab;
 use greenroom_services::app::{App, SharedApp};
 use greenroom_store::Fault;
-use greenroom_store::query::candidate_access::{self, Viewer};
-use greenroom_store::query::screening::duplicates::{self, Likeness};
-use greenroom_store::query::screening::kept;
+use greenroom_store::query::hiring::candidate_access::{self, Viewer};
+use greenroom_store::query::hiring::screening::duplicates::{self, Likeness};
+use greenroom_store::query::hiring::screening::kept;
 use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -147,7 +147,7 @@ fn choose(
     let mut new = Vec::new();
     let mut decided = Vec::new();
     for &person in next {
-        let found = query::pipeline::application(db, position.id, person)?;
+        let found = query::hiring::pipeline::application(db, position.id, person)?;
         match found.map(|one| one.placement_for(tab.reviewer, &position.rounds).stage) {
             Some(PipelineStage::New) => new.push(person),
             _ => decided.push(person),
@@ -159,7 +159,7 @@ fn choose(
 
     let mut colleagues = Vec::new();
     for (applicant_id, by) in BTreeSet::from_iter(app.open_applicants.of_colleagues(tab, now)) {
-        let name = query::person::by_id(db, by)?.map(|account| account.display_name);
+        let name = query::accounts::person::by_id(db, by)?.map(|account| account.display_name);
         colleagues
             .extend(name.map(|display_name| ReviewingColleague { display_name, applicant_id }));
     }
@@ -199,7 +199,9 @@ fn describe(
     (position, person): (PositionId, PersonId),
     Likeness { name, phone, file }: Likeness,
 ) -> Result<Option<RelatedApplication>, Fault> {
-    let Some(found) = query::pipeline::application(db, position, person)? else { return Ok(None) };
+    let Some(found) = query::hiring::pipeline::application(db, position, person)? else {
+        return Ok(None);
+    };
     let same = [
         name.then_some(SharedDetail::Name),
         phone.then_some(SharedDetail::Phone),
@@ -208,10 +210,10 @@ fn describe(
 
     Ok(Some(RelatedApplication {
         position_id: position,
-        title: query::intake::title(db, position)?.unwrap_or_default(),
+        title: query::hiring::intake::title(db, position)?.unwrap_or_default(),
         person_id: person,
         added_at: found.added_at,
-        stage: found.placement_for(viewer, &query::position::rounds(db, position)?).stage,
+        stage: found.placement_for(viewer, &query::hiring::position::rounds(db, position)?).stage,
         kept: kept::is_kept(db, (position, person), viewer)?,
         same: same.into_iter().flatten().collect(),
         display_name: found.display_name,

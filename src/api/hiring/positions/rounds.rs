@@ -46,7 +46,7 @@ pub(crate) struct PositionRound {
 impl PositionRound {
     /// The rounds of a stored position.
     pub(super) fn all(db: &Connection, position: &Position) -> Result<Vec<Self>, Fault> {
-        let formats = query::appointment::format::of_position(db, position.id)?;
+        let formats = query::hiring::appointment::format::of_position(db, position.id)?;
         let with_format = |Round { id, title, minutes, competencies, interviewers }: Round| {
             let format = formats.get(&id).map(|stored| stored.format);
             let address = formats.get(&id).and_then(|stored| stored.address.clone());
@@ -70,7 +70,10 @@ pub(super) async fn set_formats(
 ) -> Result<Option<Command>, ApiError> {
     let id = position.id;
     let read = move |db: &Connection| {
-        Ok((query::appointment::format::of_position(db, id)?, query::schema_version::current(db)?))
+        Ok((
+            query::hiring::appointment::format::of_position(db, id)?,
+            query::schema_version::current(db)?,
+        ))
     };
     let (stored, version) = app.replica.read(read).await?;
     let mut formats = stored.clone();

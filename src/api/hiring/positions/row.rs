@@ -12,10 +12,10 @@ use greenroom_domain::interviews::interview::InterviewState;
 use greenroom_domain::operations::mail::EmailState;
 use greenroom_domain::time::Time;
 use greenroom_store::Fault;
-use greenroom_store::query::intake::search_word::SearchWord;
-use greenroom_store::query::intake::terms;
-use greenroom_store::query::pipeline::Application;
-use greenroom_store::query::screening::{kept, mentions};
+use greenroom_store::query::hiring::intake::search_word::SearchWord;
+use greenroom_store::query::hiring::intake::terms;
+use greenroom_store::query::hiring::pipeline::Application;
+use greenroom_store::query::hiring::screening::{kept, mentions};
 use greenroom_store::query::{self, Connection};
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -111,7 +111,7 @@ pub(crate) fn candidate(
     person: PersonId,
     search: &[SearchWord],
 ) -> Result<Option<PipelineCandidate>, Fault> {
-    let Some(found) = query::pipeline::application(db, position, person)? else {
+    let Some(found) = query::hiring::pipeline::application(db, position, person)? else {
         return Ok(None);
     };
     let placement = found.placement_for(viewer, rounds);
@@ -126,9 +126,9 @@ pub(crate) fn candidate(
     let current = placement.interview.and_then(|n| found.interviews.get(n));
     let is_active = !placement.stage.is_archived();
     let scope = Some(ProfileScope::Position(position));
-    let emails = query::mail::to_candidate(db, position, person, viewer)?;
-    let details = query::candidate_profile::details_in(db, person, scope)?;
-    let form = query::intake::newest_form(db, position, person)?;
+    let emails = query::operations::mail::to_candidate(db, position, person, viewer)?;
+    let details = query::hiring::candidate_profile::details_in(db, person, scope)?;
+    let form = query::hiring::intake::newest_form(db, position, person)?;
     let (answers, other_positions) =
         form.map(|form| (form.answers, form.other_positions)).unwrap_or_default();
     Ok(Some(PipelineCandidate {
@@ -136,16 +136,16 @@ pub(crate) fn candidate(
         answers,
         other_positions,
         not_told: found.is_not_told(viewer, &placement),
-        rejection_due_at: emails.iter().find_map(query::mail::LoggedEmail::held_until),
+        rejection_due_at: emails.iter().find_map(query::operations::mail::LoggedEmail::held_until),
         kept: kept::is_kept(db, (position, person), viewer)?,
         opinions: opinions(db, (position, person), viewer)?,
-        adjustment: query::tasks::adjustments::state(db, position, person)?,
+        adjustment: query::hiring::tasks::adjustments::state(db, position, person)?,
         bounced: emails.first().is_some_and(|last| matches!(last.state, EmailState::Failed)),
         waiting_since: is_active.then(|| found.waiting_since(viewer, &placement)),
         source_key: details.source.as_deref().and_then(StandardText::from_stored),
         source: details.source,
         phone: details.phone,
-        phone_country: query::appointment::phone::country(db, position)?,
+        phone_country: query::hiring::appointment::phone::country(db, position)?,
         stage: placement.stage,
         round: placement.round,
         needed_rounds: found.needed_rounds(viewer, rounds),
@@ -178,7 +178,7 @@ fn begun_when_due(db: &Connection, found: &Application) -> Result<Vec<InterviewI
     let mut ids = Vec::new();
     for one in found.interviews.iter().map(|item| &item.sitting) {
         if matches!(one.state, InterviewState::Scheduled | InterviewState::Lobby)
-            && query::interview_start::has_taken_place(db, one.interview, Time(i64::MAX))?
+            && query::hiring::interview_start::has_taken_place(db, one.interview, Time(i64::MAX))?
         {
             ids.push(one.interview);
         }
@@ -193,7 +193,8 @@ fn opinions(
 ) -> Result<Vec<ColleagueOpinion>, Fault> {
     let mut all = Vec::new();
     for (person_id, opinion) in mentions::opinions(db, application, viewer)? {
-        let name = query::person::by_id(db, person_id)?.map(|account| account.display_name);
+        let name =
+            query::accounts::person::by_id(db, person_id)?.map(|account| account.display_name);
         all.extend(name.map(|display_name| ColleagueOpinion { person_id, display_name, opinion }));
     }
     Ok(all)
@@ -216,7 +217,8 @@ fn passage(
         return Ok(Vec::new());
     }
 
-    let documents = query::documents::all_in(db, found.person, ProfileScope::Position(position))?;
+    let documents =
+        query::hiring::documents::all_in(db, found.person, ProfileScope::Position(position))?;
     let answers = answers.iter().map(|given| given.answer.as_str());
     let texts: Vec<&str> = documents.iter().map(|one| one.text.as_str()).chain(answers).collect();
     Ok(snippet::best(&texts, &words))

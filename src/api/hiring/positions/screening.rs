@@ -15,7 +15,7 @@ use greenroom_http::extract::pagination::Page;
 use greenroom_http::router::reply::Reply;
 use greenroom_http::write::WriteRequest;
 use greenroom_services::app::SharedApp;
-use greenroom_store::query::screening::mentions;
+use greenroom_store::query::hiring::screening::mentions;
 use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -116,7 +116,9 @@ pub(crate) async fn colleagues(
         (existing(&app, viewer, position_id(&id)?).await?.position.id, viewer.id);
     let read = move |db: &Connection| {
         let mut team = Vec::new();
-        for account in query::person::staff(db)?.into_iter().filter(|one| one.id != viewer) {
+        for account in
+            query::accounts::person::staff(db)?.into_iter().filter(|one| one.id != viewer)
+        {
             if mentions::can_be_asked(db, position, account.id)? {
                 team.push(HiringTeamMember {
                     person_id: account.id,

@@ -1,9 +1,9 @@
 //! Selects the passage of a document that shows why a search found it.
 
 use greenroom_domain::search::fold;
-use greenroom_store::query::intake::infix::Infix;
-use greenroom_store::query::intake::search_word::SearchWord;
-use greenroom_store::query::intake::terms::{self, DOT_NET};
+use greenroom_store::query::hiring::intake::infix::Infix;
+use greenroom_store::query::hiring::intake::search_word::SearchWord;
+use greenroom_store::query::hiring::intake::terms::{self, DOT_NET};
 use serde::Serialize;
 use utoipa::ToSchema;
 

@@ -16,7 +16,7 @@ use greenroom_http::router::reply::Reply;
 use greenroom_http::write::WriteRequest;
 use greenroom_services::app::SharedApp;
 use greenroom_store::Fault;
-use greenroom_store::query::application_history::{blind_witnesses, owes_scorecard};
+use greenroom_store::query::hiring::application_history::{blind_witnesses, owes_scorecard};
 use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -111,12 +111,12 @@ fn check_replaceable(
     people: &[PersonId],
     now: Time,
 ) -> Result<Result<(), Refusal>, Fault> {
-    if query::position_access::may_decide(db, author, Some(position))? {
+    if query::hiring::position_access::may_decide(db, author, Some(position))? {
         return Ok(Ok(()));
     }
     for &person in people {
         if owes_scorecard(db, (position, person), author, now)? {
-            let candidate = query::person::by_id(db, person)?;
+            let candidate = query::accounts::person::by_id(db, person)?;
             let name = candidate.map_or_else(|| person.to_string(), |found| found.display_name);
             return Ok(Err(Refusal::denied(format!(
                 "you owe a scorecard for {name}; submit it first, or ask one of this position's \
@@ -124,7 +124,7 @@ fn check_replaceable(
             ))));
         }
         // The author could start an interview, which hides it, before the command is applied.
-        let stored = query::applicant_status::of(db, position, person)?;
+        let stored = query::hiring::applicant_status::of(db, position, person)?;
         if stored.is_some_and(|stored| stored.status.is_decision()) {
             return Ok(Err(not_a_decider()));
         }
@@ -141,13 +141,15 @@ fn to_cancel(
 ) -> Result<(Vec<InterviewId>, Vec<WaitingCancellation>), Fault> {
     let (mut due, mut waiting) = (Vec::new(), Vec::new());
     for &person_id in people {
-        let Some(found) = query::pipeline::application(db, position, person_id)? else { continue };
+        let Some(found) = query::hiring::pipeline::application(db, position, person_id)? else {
+            continue;
+        };
         let Some(stored) = found.status_for(viewer) else { continue };
         for item in found.interviews.iter().filter(|item| stored.status.cancels(item.sitting.state))
         {
             let interview_id = item.sitting.interview;
             if stored.status != CandidateStatus::NoShow
-                && query::interview_start::has_taken_place(db, interview_id, stored.at)?
+                && query::hiring::interview_start::has_taken_place(db, interview_id, stored.at)?
             {
                 continue;
             }

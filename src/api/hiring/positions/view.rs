@@ -8,10 +8,11 @@ use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::interviews::kit::Kit;
 use greenroom_domain::revision::TaggedRecord;
 use greenroom_store::Fault;
-use greenroom_store::query::pipeline::ApplicationInterview;
-use greenroom_store::query::pipeline_index::PipelineView;
-use greenroom_store::query::position::StoredPosition;
-use greenroom_store::query::{self, Connection, position_access};
+use greenroom_store::query::hiring::pipeline::ApplicationInterview;
+use greenroom_store::query::hiring::pipeline_index::PipelineView;
+use greenroom_store::query::hiring::position::StoredPosition;
+use greenroom_store::query::hiring::position_access;
+use greenroom_store::query::{self, Connection};
 
 use super::responses::{
     CandidateInterview, CompetencyRounds, KitUpdate, PositionCandidate, PositionKit,
@@ -51,7 +52,7 @@ pub(super) fn summary(
         candidates: counts.iter().map(|(_, count)| count).sum(),
         active: counts.iter().filter(|(stage, _)| !stage.is_archived()).map(|(_, n)| n).sum(),
         stages: counts.into_iter().map(|(stage, count)| StageCount { stage, count }).collect(),
-        cards_missing: query::pipeline_index::cards_missing(db, position.id)?,
+        cards_missing: query::hiring::pipeline_index::cards_missing(db, position.id)?,
     })
 }
 
@@ -73,7 +74,8 @@ pub(super) fn whole(
         .copied()
         .collect();
     // Beside the candidates who are left, totals would reveal the outcomes of the deleted ones.
-    let totals = query::position::total(db, position.id)?.filter(|_| summary.candidates == 0);
+    let totals =
+        query::hiring::position::total(db, position.id)?.filter(|_| summary.candidates == 0);
     let people = with_people.then(|| people(db, viewer, position.id)).transpose()?;
     let (coverage, warnings) = coverage(stored);
     let round_kits = stored.round_kits.iter().map(|(round, kit)| (round.clone(), reference(kit)));
@@ -85,8 +87,8 @@ pub(super) fn whole(
         coverage,
         warnings,
         totals: totals.map(|body| serde_json::from_str(&body)).transpose()?,
-        description: query::position::description(db, position.id)?,
-        spoken_language: query::spoken_language::of_position(db, position.id)?,
+        description: query::hiring::position::description(db, position.id)?,
+        spoken_language: query::interviews::spoken_language::of_position(db, position.id)?,
         round_kits: round_kits.collect(),
         kit_updates,
         etag: query::revision::tag(db, &TaggedRecord::Position(position.id))?.unwrap_or_default(),
@@ -142,9 +144,9 @@ fn people(
     viewer: PersonId,
     position: PositionId,
 ) -> Result<Vec<PositionCandidate>, Fault> {
-    let mut by_person = query::position::round_interviews(db, position)?;
+    let mut by_person = query::hiring::position::round_interviews(db, position)?;
     let mut people = Vec::new();
-    for item in query::position::applicants(db, position)? {
+    for item in query::hiring::position::applicants(db, position)? {
         let mut interviews = Vec::new();
         for round_interview in by_person.remove(&item.person).unwrap_or_default() {
             interviews

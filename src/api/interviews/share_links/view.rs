@@ -14,7 +14,7 @@ use greenroom_insight::reports::report::{Report, hidden_point};
 use greenroom_room::attempts::QuestionAttempts;
 use greenroom_services::app::SharedApp;
 use greenroom_services::question_index::wording::key_of;
-use greenroom_store::query::group::wording::Wordings;
+use greenroom_store::query::groups::wording::Wordings;
 use greenroom_store::{Fault, query};
 
 use crate::practice::review::{self, Reader};
@@ -46,7 +46,7 @@ impl SharedView {
         scope: ShareScope,
     ) -> Result<SharedView, ApiError> {
         let read = move |db: &query::Connection| {
-            let room = query::room::load(db, interview)?;
+            let room = query::interviews::room::load(db, interview)?;
             room.map(|room| SharedView::of(db, &room, scope)).transpose()
         };
         Ok(app.replica.read(read).await?.ok_or_else(|| Refusal::not_found("interview"))?)
@@ -55,22 +55,22 @@ impl SharedView {
     fn of(db: &query::Connection, room: &Room, scope: ShareScope) -> Result<SharedView, Fault> {
         let (interview, owner) = (room.plan.id, room.plan.owner);
         let attempts = QuestionAttempts::load(db, interview)?;
-        let made = query::share::cv_questions(db, owner, interview)?;
+        let made = query::interviews::share::cv_questions(db, owner, interview)?;
         let made: BTreeSet<_> = made.iter().map(|text| key_of(text)).collect();
         let mut from_cv = BTreeSet::new();
         // A coach's question is not from the member's CV, however it is worded.
-        let assignment = query::group::assignment::of_practice(db, owner, interview)?;
+        let assignment = query::groups::assignment::of_practice(db, owner, interview)?;
         let assigned = assignment.map(|id| Wordings::load(db, id)).transpose()?.unwrap_or_default();
         for question in room.questions.iter().filter(|it| assigned.position(&it.text).is_none()) {
             let key = key_of(&question.text);
             if made.contains(&key)
                 || CV_OPENINGS.iter().any(|start| question.text.starts_with(start))
-                || query::saved_question::is_from_cv(db, owner, key)?
+                || query::practice::saved_question::is_from_cv(db, owner, key)?
             {
                 from_cv.insert(question.id);
             }
         }
-        let latest = attempts.latest(query::interview::answers(db, interview)?);
+        let latest = attempts.latest(query::interviews::interview::answers(db, interview)?);
         let (mut cv_questions, mut replaced) = (BTreeMap::new(), BTreeSet::new());
         for id in room.questions.iter().map(|question| question.id) {
             let follows = attempts.follows(id);
@@ -81,7 +81,7 @@ impl SharedView {
                 replaced.insert(id.to_string());
             }
         }
-        let owner = query::person::by_id(db, owner)?.filter(|_| scope.name);
+        let owner = query::accounts::person::by_id(db, owner)?.filter(|_| scope.name);
         let owner_name = owner.map(|owner| owner.own_name().to_owned());
         Ok(SharedView { interview, scope, owner_name, cv_questions, replaced })
     }

@@ -36,7 +36,7 @@ impl Attempts {
         let read = move |db: &query::Connection| {
             let mut found = BTreeMap::new();
             for (interview_id, answers) in practices {
-                let Some(room) = query::room::load(db, interview_id)? else { continue };
+                let Some(room) = query::interviews::room::load(db, interview_id)? else { continue };
                 let practice = reader.read(db, room)?;
                 for stored in practice.all.iter().filter(|one| answers.contains(&one.id)) {
                     let rubric = rubrics.find(db, &practice.room, stored.question_id)?;

@@ -175,7 +175,10 @@ pub(crate) async fn in_room(
     let asked = question.parse::<QuestionId>().ok().and_then(|id| room.question(id));
     let asked = asked.ok_or_else(|| Refusal::not_found("question"))?;
     let read = move |db: &query::Connection| {
-        Ok((QuestionAttempts::load(db, interview)?, query::job_ad::practice(db, interview)?))
+        Ok((
+            QuestionAttempts::load(db, interview)?,
+            query::practice::job_ad::practice(db, interview)?,
+        ))
     };
     let (relations, job) = app.replica.read(read).await?;
     let library = refresh::library(&app, person).await?;

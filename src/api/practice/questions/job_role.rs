@@ -68,7 +68,7 @@ pub(crate) async fn settled(
     person: &Person,
     id: JobAdId,
 ) -> Result<Option<String>, Fault> {
-    let chosen = app.replica.read(move |db| query::job_ad::role(db, id)).await?;
+    let chosen = app.replica.read(move |db| query::practice::job_ad::role(db, id)).await?;
     if chosen.is_some() {
         return Ok(chosen);
     }
@@ -101,7 +101,7 @@ async fn choices(
     job: &JobPlan,
 ) -> Result<Vec<QuestionKey>, Fault> {
     let id = job.id;
-    let recorded = app.replica.read(move |db| query::job_ad::chosen(db, id)).await?;
+    let recorded = app.replica.read(move |db| query::practice::job_ad::chosen(db, id)).await?;
     if recorded.is_some() || !job.is_stored {
         return Ok(recorded.unwrap_or_default());
     }

@@ -18,7 +18,7 @@ use greenroom_services::question_index::catalog::OrganisationKit;
 use greenroom_services::question_index::history::{Attempt, Occurrence, PracticeRecord};
 use greenroom_services::question_index::library::{Library, Saved};
 use greenroom_services::question_index::wording::Wording;
-use greenroom_store::query::practice_change::{self, Revision};
+use greenroom_store::query::practice::practice_change::{self, Revision};
 use greenroom_store::{Fault, query};
 
 use super::suggestion;
@@ -45,7 +45,11 @@ pub(crate) async fn library(app: &SharedApp, person: &Person) -> Result<Arc<Libr
     let index = &mut *guard;
     let read = move |db: &query::Connection| {
         let kits = OrganisationKit::load(db, role)?;
-        Ok((practice_change::revision(db, person)?, query::calibration::in_force(db)?, kits))
+        Ok((
+            practice_change::revision(db, person)?,
+            query::interviews::calibration::in_force(db)?,
+            kits,
+        ))
     };
     let (revision, calibration, kits) = app.replica.read(read).await?;
     if calibration != index.calibration {
@@ -98,7 +102,8 @@ async fn warm_once(app: &SharedApp, warm: &mut BTreeMap<PersonId, Revision>) -> 
     warm.retain(|person, _| active.iter().any(|(id, _)| id == person));
     for (id, revision) in active {
         if warm.insert(id, revision) != Some(revision)
-            && let Some(person) = app.replica.read(move |db| query::person::by_id(db, id)).await?
+            && let Some(person) =
+                app.replica.read(move |db| query::accounts::person::by_id(db, id)).await?
         {
             let began = Instant::now();
             library(app, &person).await?;
@@ -141,8 +146,8 @@ async fn read_saved(
     index: &mut PersonIndex,
 ) -> Result<(), Fault> {
     let read = move |db: &query::Connection| {
-        let saved = query::saved_question::of(db, person)?.into_iter().map(Saved::of);
-        Ok((saved.collect::<Vec<_>>(), query::saved_question::job_plans(db, person)?))
+        let saved = query::practice::saved_question::of(db, person)?.into_iter().map(Saved::of);
+        Ok((saved.collect::<Vec<_>>(), query::practice::saved_question::job_plans(db, person)?))
     };
     let (saved, mut jobs) = app.replica.read(read).await?;
     for job in &mut jobs {
@@ -164,10 +169,13 @@ fn record(
     rubrics: &Rubrics,
     interview: InterviewId,
 ) -> Result<PracticeRecord, Fault> {
-    let Some(room) = query::room::load(db, interview)? else { return Ok(Default::default()) };
+    let Some(room) = query::interviews::room::load(db, interview)? else {
+        return Ok(Default::default());
+    };
     let practice = reader.read(db, room)?;
     let (room, relations) = (&practice.room, &practice.attempts);
-    let (job, kit_id) = (query::job_ad::practice(db, interview)?, room.plan.kit_id.clone());
+    let (job, kit_id) =
+        (query::practice::job_ad::practice(db, interview)?, room.plan.kit_id.clone());
     let place = (interview, job.as_ref().map(|job| job.job_ad));
     let mut answered: BTreeMap<_, Vec<Attempt>> = BTreeMap::new();
     for answer in practice.all.iter().filter(|one| !relations.is_follow_up(one.question_id)) {
@@ -178,7 +186,8 @@ fn record(
     // A practice with a style saves the questions that were typed for it.
     let is_free =
         kit_id.is_none() && job.is_none() && query::practice::style(db, interview)?.is_none();
-    let by_coach = if is_free { query::event::chosen(db, interview)? } else { BTreeMap::new() };
+    let by_coach =
+        if is_free { query::interviews::event::chosen(db, interview)? } else { BTreeMap::new() };
     let mut questions = Vec::new();
     for question in &room.questions {
         let attempts = answered.remove(&question.id).unwrap_or_default();
@@ -189,7 +198,7 @@ fn record(
             continue;
         }
         let mut for_job = job.iter().flat_map(|job| &job.questions);
-        let chosen = query::coaching::chosen_rubric(db, interview, question.id)?;
+        let chosen = query::practice::coaching::chosen_rubric(db, interview, question.id)?;
         let occurrence = Occurrence {
             interview,
             question: question.id,

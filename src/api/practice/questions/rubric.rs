@@ -65,7 +65,7 @@ pub(super) async fn job_origin(
     }
     let Some(last) = entry.last_where(|one| one.is_for_job) else { return Ok(None) };
     let from = last.interview;
-    let earlier = app.replica.read(move |db| query::job_ad::practice(db, from)).await?;
+    let earlier = app.replica.read(move |db| query::practice::job_ad::practice(db, from)).await?;
     Ok(earlier.filter(|earlier| applies(earlier.job_ad)).and_then(|earlier| {
         let mut questions = earlier.questions.into_iter();
         let question = questions.find(|one| key_of(&one.question.text) == entry.id)?;
@@ -79,5 +79,7 @@ async fn chosen(app: &SharedApp, entry: &Entry) -> Result<Option<ChosenRubric>, 
     }
     let Some(last) = entry.last_where(|one| one.has_chosen_points) else { return Ok(None) };
     let (interview, question) = (last.interview, last.question);
-    app.replica.read(move |db| query::coaching::chosen_rubric(db, interview, question)).await
+    app.replica
+        .read(move |db| query::practice::coaching::chosen_rubric(db, interview, question))
+        .await
 }

@@ -16,7 +16,7 @@ use greenroom_http::write::{EmptyBody, WriteRequest};
 use greenroom_services::app::SharedApp;
 use greenroom_services::question_index::library::{Entry, Library};
 use greenroom_services::question_index::wording::key_of;
-use greenroom_store::query::saved_question;
+use greenroom_store::query::practice::saved_question;
 use serde::Deserialize;
 use utoipa::ToSchema;
 

@@ -43,7 +43,10 @@ impl Scope {
             })?
         } else {
             let id = person.id;
-            let name = app.replica.read(move |db| query::mail::zones::reported(db, id)).await?;
+            let name = app
+                .replica
+                .read(move |db| query::operations::mail::zones::reported(db, id))
+                .await?;
             name.and_then(|name| Zone::named(&name)).unwrap_or(Zone::UTC)
         };
         let library = refresh::library(app, person).await?;

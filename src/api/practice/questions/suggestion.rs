@@ -71,7 +71,7 @@ pub(super) async fn all(
     person: PersonId,
     job: JobAdId,
 ) -> Result<Suggested, Fault> {
-    let chosen = app.replica.read(move |db| query::job_ad::role(db, job)).await?;
+    let chosen = app.replica.read(move |db| query::practice::job_ad::role(db, job)).await?;
     for_role(app, person, job, chosen).await
 }
 
@@ -84,8 +84,12 @@ pub(super) async fn for_role(
 ) -> Result<Suggested, Fault> {
     let shared = app.clone();
     let read = move |db: &query::Connection| {
-        let cv = query::person::context(db, person)?.unwrap_or_default().cv_text;
-        Ok((query::job_ad::find(db, person, job)?, cv, query::person::career(db, person)?))
+        let cv = query::accounts::person::context(db, person)?.unwrap_or_default().cv_text;
+        Ok((
+            query::practice::job_ad::find(db, person, job)?,
+            cv,
+            query::accounts::person::career(db, person)?,
+        ))
     };
     let work = move |(ad, cv, career): (Option<JobAd>, String, Option<Career>),
                      stop: &StopSignal| {

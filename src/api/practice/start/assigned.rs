@@ -11,7 +11,7 @@ use greenroom_http::error::ApiError;
 use greenroom_http::write::WriteRequest;
 use greenroom_services::app::SharedApp;
 use greenroom_services::question_index::wording::key_of;
-use greenroom_store::query::{Connection, group as groups};
+use greenroom_store::query::{Connection, groups};
 
 use super::{NewPractice, plan, question};
 use crate::practice::questions::refresh;

@@ -21,7 +21,7 @@ use greenroom_domain::operations::OperationsCommand;
 use greenroom_domain::operations::offsite::{OffsiteCopy, OffsiteSettings};
 use greenroom_store::backup::directory::BackupFile;
 use greenroom_store::backup::lineage::Lineage;
-use greenroom_store::query::offsite::Offsite;
+use greenroom_store::query::operations::offsite::Offsite;
 use greenroom_store::{backup, query};
 
 use super::{Backups, blocking, newest, stored};
@@ -91,7 +91,12 @@ pub async fn run(job: Arc<OffsiteJob>, backups: Arc<Backups>) {
         (Instant::now(), PAUSE_MIN, None::<(OffsiteSettings, u64)>);
     while leader.has_changed().is_ok() {
         let is_new = tokio::time::timeout(POLL_INTERVAL, backups.made.notified()).await.is_ok();
-        let read = |db: &_| Ok((query::offsite::of(db)?, query::privacy::newest_receipt(db)?));
+        let read = |db: &_| {
+            Ok((
+                query::operations::offsite::of(db)?,
+                query::operations::privacy::newest_receipt(db)?,
+            ))
+        };
         let Ok((offsite, receipt)) = replica.read(read).await else { continue };
         let newest = offsite.as_ref().and_then(|offsite| offsite.newest.as_ref());
         backups.metrics.offsite_newest.set(newest.map_or(0, |copy| copy.backup_at.0 / 1_000));
@@ -148,11 +153,14 @@ async fn attempt(
             is_on_data_disk && (has_vanished || status.is_unmounted && !is_untested);
         status.is_on_data_disk = is_on_data_disk;
     }
-    let store_erasures =
-        async || match replica.read(query::privacy::erased_on_request).await.map_err(local)? {
-            people if people.is_empty() => Ok(()),
-            people => destination::store_erasures(&store, &settings, cluster, &people).await,
-        };
+    let store_erasures = async || match replica
+        .read(query::operations::privacy::erased_on_request)
+        .await
+        .map_err(local)?
+    {
+        people if people.is_empty() => Ok(()),
+        people => destination::store_erasures(&store, &settings, cluster, &people).await,
+    };
     if is_changed {
         store_erasures().await?;
     }

@@ -38,7 +38,7 @@ impl Backups {
     /// Waits until setup is complete, because there is nothing to back up before.
     async fn wait_for_setup(&self) {
         loop {
-            let found = self.replica.read(query::cluster::identity).await;
+            let found = self.replica.read(query::operations::cluster::identity).await;
             if found.is_ok_and(|found| found.is_some_and(|found| found.organisation.is_some())) {
                 return;
             }

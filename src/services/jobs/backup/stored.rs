@@ -36,7 +36,7 @@ impl Backups {
 
     /// Applies all requested erasures to the backups that may need it. Expired data ages out.
     pub(crate) async fn erase_where_due(&self) -> Result<usize, Fault> {
-        let people = self.replica.read(query::privacy::erased_on_request).await?;
+        let people = self.replica.read(query::operations::privacy::erased_on_request).await?;
         self.rewrite(move |directory, node| directory.erase_where_due(&people, node)).await
     }
 

@@ -13,11 +13,12 @@ use greenroom_domain::operations::mail::{EmailTemplate, FORGOT_PASSWORD_MS, PASS
 use greenroom_domain::time::Time;
 use greenroom_export::message;
 use greenroom_store::Fault;
-use greenroom_store::query::mail::LoggedEmail;
-use greenroom_store::query::mail::accounts::{
+use greenroom_store::query::Connection;
+use greenroom_store::query::accounts::account_emails::{
     has_password, is_approved, is_in_use, needs_invitation,
 };
-use greenroom_store::query::{Connection, sign_in_method, sign_in_policy, totp};
+use greenroom_store::query::accounts::{sign_in_method, sign_in_policy, totp};
+use greenroom_store::query::operations::mail::LoggedEmail;
 
 use crate::app::App;
 use crate::email_content::{EmailContent, EmailContext, Rendered, base_url, greet};

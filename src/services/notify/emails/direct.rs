@@ -4,7 +4,7 @@ use greenroom_clients::notifications::{DeliveryError, MailTurn, OutgoingEmail};
 use greenroom_domain::id::PersonId;
 use greenroom_domain::interviews::interview::MemberRole;
 use greenroom_store::Fault;
-use greenroom_store::query::appointment::invitation;
+use greenroom_store::query::hiring::appointment::invitation;
 use greenroom_store::query::{self, Connection};
 
 use super::{PreparedEmail, plain};
@@ -21,11 +21,12 @@ pub async fn before_erasure(
     let Some(sender) = app.post.sender_address() else { return Ok(Vec::new()) };
     let now = app.replica.now();
     let read = move |db: &Connection| {
-        let to = query::person::by_id(db, person)?.filter(|to| !to.disabled && has_address(to));
+        let to = query::accounts::person::by_id(db, person)?
+            .filter(|to| !to.disabled && has_address(to));
         let Some(to) = to else { return Ok(Vec::new()) };
         let organisation = organisation(db)?;
         let mut emails = Vec::new();
-        for (stored, _, part) in query::appointment::ahead(db, person, now, query::ALL)? {
+        for (stored, _, part) in query::hiring::appointment::ahead(db, person, now, query::ALL)? {
             let interview = stored.appointment.interview;
             let sent = invitation::of(db, interview)?.remove(&person);
             let sent = sent.filter(|_| part == MemberRole::Candidate);

@@ -11,7 +11,7 @@ use greenroom_domain::operations::mail::{
 use greenroom_domain::permission::GroupPermission::Practise;
 use greenroom_export::{message, messages};
 use greenroom_store::Fault;
-use greenroom_store::query::group::{assignment, hand_in};
+use greenroom_store::query::groups::{assignment, hand_in};
 use greenroom_store::query::{self, Connection};
 
 use super::plain;
@@ -32,7 +32,7 @@ pub(super) fn render(
     to: Person,
     queued: &QueuedEmail,
 ) -> Result<super::Rendered, Fault> {
-    let coach = queued.by.map(|id| query::person::by_id(db, id)).transpose()?.flatten();
+    let coach = queued.by.map(|id| query::accounts::person::by_id(db, id)).transpose()?.flatten();
     let language = query::language::of_person(db, to.id)?;
     let unnamed = message!(language, "email-your-coach");
     let sender = coach.as_ref().map_or(unnamed.as_str(), |coach| coach.display_name.as_str());
@@ -41,7 +41,8 @@ pub(super) fn render(
         HAND_IN_REVIEWED => review(db, app, language, (sender, &to), &queued.reference)?,
         _ => confirmation(db, app, language, &to)?,
     };
-    let reply_to = coach.filter(|coach| !coach.disabled && query::mail::has_address(coach));
+    let reply_to =
+        coach.filter(|coach| !coach.disabled && query::operations::mail::has_address(coach));
     Ok(match content {
         Ok(content) => Ok(plain(db, to, reply_to, content)?),
         Err(why) => Err(Obsolete(why)),
@@ -61,8 +62,8 @@ fn confirmation(
         address_link::token(&app.secrets, to, app.replica.now().plus_ms(EMAIL_DAYS * DAY_MS));
     let mut body = message!(language, "email-address-body", organisation = organisation(db)?);
     // The join form may not say so, but the mailbox's owner may know.
-    if let Some(main) = query::address::owner(db, to.shown_email().as_str())?
-        && query::second_account::of(db, &main)?.iter().any(|second| second.id == to.id)
+    if let Some(main) = query::accounts::address::owner(db, to.shown_email().as_str())?
+        && query::groups::second_account::of(db, &main)?.iter().any(|second| second.id == to.id)
     {
         body = format!("{body}\n\n{}", message!(language, "email-address-second-account"));
     }
@@ -92,8 +93,9 @@ fn to_do(
         return Ok(Err("the assignment was handed in, or the group was archived"));
     }
 
-    let coachs_zone = queued.by.map_or(Ok(None), |id| query::mail::zones::reported(db, id))?;
-    let zone = query::mail::zones::reported(db, to.id)?
+    let coachs_zone =
+        queued.by.map_or(Ok(None), |id| query::operations::mail::zones::reported(db, id))?;
+    let zone = query::operations::mail::zones::reported(db, to.id)?
         .or(coachs_zone)
         .unwrap_or_else(|| "UTC".to_owned());
     let due_at = progress.due_at(&work);

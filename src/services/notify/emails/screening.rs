@@ -6,8 +6,8 @@ use greenroom_domain::hiring::pipeline::PipelineStage;
 use greenroom_domain::hiring::screening::{MENTION_EVENT, REPLY_EVENT};
 use greenroom_export::message;
 use greenroom_store::Fault;
-use greenroom_store::query::pipeline_index::{PipelineFilter, PipelineView};
-use greenroom_store::query::screening::{mentions, replies};
+use greenroom_store::query::hiring::pipeline_index::{PipelineFilter, PipelineView};
+use greenroom_store::query::hiring::screening::{mentions, replies};
 use greenroom_store::query::{self, Connection};
 
 use crate::app::App;
@@ -18,7 +18,7 @@ const DONE: &str = "the task is no longer open";
 pub(super) fn render(db: &Connection, app: &App, email: &EmailContext) -> Result<Rendered, Fault> {
     let EmailContext { queued, to, values, .. } = email;
     let language = email.language;
-    let stored = queued.position.map_or(Ok(None), |id| query::position::by_id(db, id))?;
+    let stored = queued.position.map_or(Ok(None), |id| query::hiring::position::by_id(db, id))?;
     let Some(position) = stored.map(|stored| stored.position) else { return Ok(Err(DONE)) };
 
     let url = format!("{}/positions/{}/review", base_url(app), position.id);
@@ -29,7 +29,8 @@ pub(super) fn render(db: &Connection, app: &App, email: &EmailContext) -> Result
 
     if let Some(person) = queued.candidate.filter(|_| queued.event == MENTION_EVENT) {
         let mention = mentions::open(db, (position.id, person), to.id)?;
-        let author = mention.map_or(Ok(None), |mention| query::person::by_id(db, mention.by))?;
+        let author =
+            mention.map_or(Ok(None), |mention| query::accounts::person::by_id(db, mention.by))?;
         let Some(author) = author.map(|one| one.display_name) else { return Ok(Err(DONE)) };
         let candidate = &values.candidate;
         let text = message!(language, "email-mention-text", author = &author, candidate, title);
@@ -43,7 +44,8 @@ pub(super) fn render(db: &Connection, app: &App, email: &EmailContext) -> Result
     if let Some(person) = queued.candidate.filter(|_| queued.event == REPLY_EVENT) {
         let unread = replies::unread(db, (position.id, person), to.id)?;
         let reply = unread.iter().find(|reply| Some(reply.by) == queued.by);
-        let author = reply.map_or(Ok(None), |reply| query::person::by_id(db, reply.by))?;
+        let author =
+            reply.map_or(Ok(None), |reply| query::accounts::person::by_id(db, reply.by))?;
         let Some(author) = author.map(|one| one.display_name) else { return Ok(Err(DONE)) };
 
         let candidate = &values.candidate;
@@ -53,7 +55,7 @@ pub(super) fn render(db: &Connection, app: &App, email: &EmailContext) -> Result
         return Ok(Ok(content.button(label, format!("{url}?candidate={person}"))));
     }
 
-    if !query::position_access::manages(db, to.id, Some(position.id))? {
+    if !query::hiring::position_access::manages(db, to.id, Some(position.id))? {
         return Ok(Err(DONE));
     }
     let new = PipelineFilter { stage: Some(PipelineStage::New), ..PipelineFilter::default() };

@@ -4,7 +4,7 @@ use greenroom_auth::cluster_secrets::sign_on_link::{EmailedLink, SignOnToken};
 use greenroom_domain::accounts::sign_in_method::{LINK_MS, MOVE_EMAIL};
 use greenroom_export::message;
 use greenroom_store::Fault;
-use greenroom_store::query::mail::LoggedEmail;
+use greenroom_store::query::operations::mail::LoggedEmail;
 
 use crate::app::App;
 use crate::email_content::{EmailContent, EmailContext, Rendered, base_url, greet};

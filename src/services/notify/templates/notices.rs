@@ -8,7 +8,7 @@ use greenroom_domain::text_validation::in_one_line;
 use greenroom_export::icalendar::{self, CalendarInvite};
 use greenroom_export::{message, messages};
 use greenroom_store::Fault;
-use greenroom_store::query::mail::zones;
+use greenroom_store::query::operations::mail::zones;
 use greenroom_store::query::{self, Connection};
 
 use crate::email_content::{EmailContent, greet_by_first_name};

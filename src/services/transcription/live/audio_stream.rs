@@ -13,7 +13,7 @@ use greenroom_inference::speech::vad::{
     AudioProblem, PassageLength, SpeakerLevel, SpeechSegmenter,
 };
 use greenroom_room::protocol::ListenRequest;
-use greenroom_store::query::event::Utterance;
+use greenroom_store::query::interviews::event::Utterance;
 
 use super::preview::PreviewWindow;
 use super::stream_clock::StreamClock;

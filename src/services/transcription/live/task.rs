@@ -22,7 +22,7 @@ use greenroom_inference::speech::Transcription;
 use greenroom_room::protocol::{self, ClientFrame, ClientRequest, HeardFrame};
 use greenroom_room::send_queue::FrameTopic;
 use greenroom_room::speech_channel::{SpeechHandle, SpeechProblem};
-use greenroom_store::query::event::Utterance;
+use greenroom_store::query::interviews::event::Utterance;
 use housekeeping::{SpeakerStatus, SpeechAdvice};
 use tokio::sync::{Semaphore, mpsc, oneshot};
 use tokio::time::{Instant, MissedTickBehavior, interval};

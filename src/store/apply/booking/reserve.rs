@@ -17,8 +17,8 @@ use rusqlite::Connection;
 
 use crate::apply::{ApplyResult, RoomCache, booking_links, hiring, interviews, mail, rooms};
 use crate::audit;
-use crate::query::availability;
-use crate::query::booking::{ActiveLink, can_interview, panel_of};
+use crate::query::hiring::availability;
+use crate::query::hiring::booking::{ActiveLink, can_interview, panel_of};
 
 /// A pool member's load is the number of their interviews within a week of the slot.
 const LOAD_MS: i64 = 7 * 24 * 60 * 60 * 1_000;

@@ -11,7 +11,7 @@ use uuid::Uuid;
 use crate::apply::ApplyResult;
 use crate::apply::screening::replies;
 use crate::query;
-use crate::query::candidate_profile::as_json;
+use crate::query::hiring::candidate_profile::as_json;
 
 /// `others` are further positions that the comment may be about.
 pub(super) fn add(
@@ -30,8 +30,9 @@ pub(super) fn add(
 
     // Once the comment is stored, no question to its author is open.
     let application = position.filter(|_| others.is_empty()).map(|position| (position, person));
-    let askers =
-        application.map(|one| query::screening::replies::askers(db, one, by)).transpose()?;
+    let askers = application
+        .map(|one| query::hiring::screening::replies::askers(db, one, by))
+        .transpose()?;
 
     db.prepare_cached(
         "INSERT INTO candidate_comment (id, person, position, by, at, text)
@@ -50,7 +51,7 @@ pub(super) fn add(
 }
 
 pub(super) fn delete(db: &Connection, comment: Uuid, person: PersonId) -> ApplyResult<()> {
-    if query::candidate_retention::is_comment_held(db, comment)? {
+    if query::hiring::candidate_retention::is_comment_held(db, comment)? {
         return Err(held("comment", "replaced or deleted").into());
     }
     let sql = "DELETE FROM candidate_comment WHERE id = ?1 AND person = ?2";

@@ -10,8 +10,8 @@ use serde_json::Value;
 
 use super::ERASED_TEXT;
 use crate::Fault;
-use crate::query::candidate_retention::mentions;
-use crate::query::person::LAST_PLACEHOLDER;
+use crate::query::accounts::person::LAST_PLACEHOLDER;
+use crate::query::hiring::candidate_retention::mentions;
 
 /// The JSON fields of scorecards and amendments that hold free text.
 const TEXT_FIELDS: [&str; 3] = ["evidence", "summary", "reason"];

@@ -24,7 +24,7 @@ const COPIED_LINE_BYTES_MIN: usize = 8;
 pub(super) fn mask_all(db: &Connection, person: PersonId, is_backup: bool) -> Result<usize, Fault> {
     let key = person.to_string();
     if query::schema_version::current(db)? >= PLAN_CHANGES {
-        mask_pads(db, person, &query::pad_authors::unmasked(db, person)?.concat())?;
+        mask_pads(db, person, &query::interviews::pad_authors::unmasked(db, person)?.concat())?;
         let sql = "SELECT coalesce(sum(masked_edits), 0) FROM pad_author WHERE person = ?1";
         return Ok(db.query_row(sql, [&key], |row| row.get::<_, i64>(0))? as usize);
     }
@@ -56,17 +56,18 @@ pub(in crate::apply) fn mask_pads(
 
 /// Masks the person's edits in one interview, and returns how many there were.
 fn mask(db: &Connection, interview: InterviewId, person: PersonId) -> Result<usize, Fault> {
-    let is_candidate = query::legal_hold::was_candidate(db, person, interview)?;
+    let is_candidate = query::operations::legal_hold::was_candidate(db, person, interview)?;
     let solutions: BTreeSet<i64> = db
         .prepare_cached("SELECT version FROM pad_solution WHERE interview = ?1")?
         .query_map([interview], |row| row.get(0))?
         .collect::<Result<_, _>>()?;
-    let drafts = query::pad::drafts(db, interview)?;
+    let drafts = query::interviews::pad::drafts(db, interview)?;
     let mut drafts = drafts.into_iter().filter(|draft| draft.by == person).peekable();
     let (mut replay, mut version, mut author, mut masked) = (Replay::default(), 0, person, 0);
     // Bounded by the edits that a pad can have.
     loop {
-        let page = query::pad::edits(db, interview, version as u64, limit::EVENTS_PAGE_MAX)?;
+        let page =
+            query::interviews::pad::edits(db, interview, version as u64, limit::EVENTS_PAGE_MAX)?;
         if page.is_empty() {
             break;
         }

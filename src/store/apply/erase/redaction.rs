@@ -14,7 +14,8 @@ use rusqlite::{Connection, params, params_from_iter};
 use super::JOINED;
 use super::names::{Context, Identity};
 use crate::Fault;
-use crate::query::{legal_hold, schema_version};
+use crate::query::operations::legal_hold;
+use crate::query::schema_version;
 use crate::tables::{self, About, Text, has_column};
 
 /// The people in groups, and those who have left one.
@@ -69,7 +70,7 @@ struct Redaction<'a> {
 /// Call it while the person's memberships still exist.
 pub(super) fn remove_name(db: &Connection, person: PersonId) -> Result<(), Fault> {
     let mut redaction = Redaction::new(db, person)?;
-    let nickname = crate::query::person::by_id(db, person)?.and_then(|it| it.nickname);
+    let nickname = crate::query::accounts::person::by_id(db, person)?.and_then(|it| it.nickname);
 
     // The longer name goes first, because it may contain the other.
     let mut names = vec![redaction.identity.name.clone()];

@@ -16,7 +16,7 @@ use rusqlite::{Connection, params};
 
 use super::caller;
 use crate::apply::ApplyResult;
-use crate::query::group as groups;
+use crate::query::groups;
 
 pub(in crate::apply) fn apply(
     db: &Connection,

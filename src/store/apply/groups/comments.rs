@@ -15,7 +15,7 @@ use rusqlite::{Connection, params};
 use super::receipts;
 use crate::apply::ApplyResult;
 use crate::apply::outbox::emails::queue;
-use crate::query::group as groups;
+use crate::query::groups;
 
 /// A hand-in on which a coach may comment.
 pub(super) struct Review<'a> {

@@ -7,7 +7,7 @@ use rusqlite::Connection;
 
 use crate::apply::ApplyResult;
 use crate::apply::joining::invitations;
-use crate::query::group_invitation;
+use crate::query::groups::group_invitation;
 
 const IN_GROUP: &str = "assignment IN (SELECT id FROM assignment WHERE group_id = ?1)";
 

@@ -21,8 +21,8 @@ use super::comments::Review;
 use super::{assignments, caller, comments, receipts, saved_comments};
 use crate::apply::ApplyResult;
 use crate::audit;
-use crate::query::group::wording::Wordings;
-use crate::query::{self, group as groups};
+use crate::query::groups::wording::Wordings;
+use crate::query::{self, groups};
 
 pub(in crate::apply) fn apply(
     db: &Connection,
@@ -136,7 +136,8 @@ fn submit(
     interview: InterviewId,
     answers: Option<&[AnswerId]>,
 ) -> ApplyResult<()> {
-    let room = query::room::load(db, interview)?.filter(|it| may_delete(Some(by.id), &it.plan));
+    let room = query::interviews::room::load(db, interview)?
+        .filter(|it| may_delete(Some(by.id), &it.plan));
     let room = room.ok_or_else(|| Refusal::not_found("interview"))?;
     let refuse = |detail: &str| Err(Refusal::conflict(detail).into());
     let Some(assignment) = groups::assignment::of_practice(db, by.id, interview)? else {
@@ -192,6 +193,7 @@ fn chosen_questions(
         return Err(Refusal::field("answer_ids", detail).with_key(ErrorKey::Stale).into());
     }
 
-    let has_harder = query::event::chosen(db, interview)?.values().any(|why| why.rule == STRETCH);
+    let has_harder =
+        query::interviews::event::chosen(db, interview)?.values().any(|why| why.rule == STRETCH);
     Ok((has_harder || answers.len() < latest.len()).then_some(chosen))
 }

@@ -14,7 +14,7 @@ use super::{assignments, caller, insert, receipts};
 use crate::Fault;
 use crate::apply::joining::invitations;
 use crate::apply::{ApplyResult, people};
-use crate::query::group as groups;
+use crate::query::groups;
 
 /// The condition that a row is the work of person `?1` in group `?2`.
 const OWN_WORK: &str =

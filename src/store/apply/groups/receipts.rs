@@ -8,7 +8,7 @@ use greenroom_domain::id::{AssignmentId, GroupId, PersonId};
 use rusqlite::{Connection, OptionalExtension, params};
 
 use crate::Fault;
-use crate::query::group as groups;
+use crate::query::groups;
 
 /// Brings a receipt up to date. `cause` says why any answers have just gone.
 pub(super) fn update(

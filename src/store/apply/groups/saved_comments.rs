@@ -8,7 +8,7 @@ use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, params};
 
 use crate::apply::ApplyResult;
-use crate::query::group as groups;
+use crate::query::groups;
 
 /// Returns the text's id, which is the earlier one if it is saved already.
 pub(super) fn save(

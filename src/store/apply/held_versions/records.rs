@@ -139,9 +139,11 @@ impl Record {
             Command::Quote(QuoteCommand::Remove { interview, .. }) => own(*interview, QUOTES),
             Command::Booking(
                 BookingCommand::Adjust { link, .. } | BookingCommand::RequestTimes { link, .. },
-            ) => query::booking::by_id(db, *link)?.and_then(|link| of(link.person, REQUESTS)),
+            ) => {
+                query::hiring::booking::by_id(db, *link)?.and_then(|link| of(link.person, REQUESTS))
+            }
             Command::Format(FormatCommand::SetPhone { link, .. }) => {
-                query::booking::by_id(db, *link)?.and_then(|link| of(link.person, PHONES))
+                query::hiring::booking::by_id(db, *link)?.and_then(|link| of(link.person, PHONES))
             }
             _ => None,
         })

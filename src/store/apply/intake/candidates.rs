@@ -21,8 +21,9 @@ use crate::apply::{
     ApplyResult, applicant_name, application_state, candidate_profile, documents, hiring, outbox,
     people,
 };
-use crate::query::intake::ApplicantState;
-use crate::query::{self, candidate_profile::cv_in};
+use crate::query;
+use crate::query::hiring::candidate_profile::cv_in;
+use crate::query::hiring::intake::ApplicantState;
 
 pub(super) fn apply(
     db: &Connection,
@@ -32,8 +33,9 @@ pub(super) fn apply(
     link_issued_at: Time,
 ) -> ApplyResult<()> {
     let position = candidate.position;
-    query::intake::opening(db, position)?.ok_or_else(no_page)?;
-    let state = query::intake::applicant_state(db, position, &candidate.email, link_issued_at)?;
+    query::hiring::intake::opening(db, position)?.ok_or_else(no_page)?;
+    let state =
+        query::hiring::intake::applicant_state(db, position, &candidate.email, link_issued_at)?;
     if state == ApplicantState::Applied {
         return Ok(());
     }
@@ -44,7 +46,7 @@ pub(super) fn apply(
     applicant_name::sent(db, person, &candidate.name)?;
 
     if state == ApplicantState::MayApply {
-        if !query::privacy::is_held(db, person)? {
+        if !query::operations::privacy::is_held(db, person)? {
             documents::delete_own(db, person, ProfileScope::Position(position))?;
         }
         // Before the candidate is added, which would adopt a CV from outside any position.
@@ -78,7 +80,7 @@ pub(super) fn apply(
         candidate.name,
         serde_json::to_string(answers)?
     ])?;
-    if query::screening::known(db)? {
+    if query::hiring::screening::known(db)? {
         complete_form(db, person, candidate, other_positions)?;
         if state == ApplicantState::MayApply {
             notification::queue(db, envelope.at, position)?;
@@ -100,7 +102,7 @@ pub(super) fn import(
     let person = find_or_add(db, envelope, candidate)?;
     applicant_name::listed(db, person, &candidate.name)?;
 
-    let is_known = query::position::has_applicant(db, candidate.position, person)?;
+    let is_known = query::hiring::position::has_applicant(db, candidate.position, person)?;
     add_cv_if_missing(db, envelope, person, candidate)?;
     if !is_known {
         enter(db, envelope, person, candidate)?;
@@ -129,7 +131,12 @@ fn complete_form(
         "UPDATE candidate_profile SET phone = coalesce(?3, phone)
          WHERE person = ?1 AND scope = ?2 AND (phone IS NULL OR NOT ?4)",
     )?
-    .execute(params![person, position, phone, query::privacy::is_held(db, person)?])?;
+    .execute(params![
+        person,
+        position,
+        phone,
+        query::operations::privacy::is_held(db, person)?
+    ])?;
     db.prepare_cached("UPDATE search_entry SET terms = NULL WHERE person = ?1 AND position = ?2")?
         .execute(params![person, position])?;
     Ok(())
@@ -140,7 +147,7 @@ fn find_or_add(
     envelope: &Envelope,
     candidate: &CandidateWithCv,
 ) -> ApplyResult<PersonId> {
-    if let Some((person, _)) = query::person::by_email(db, candidate.email.as_str())? {
+    if let Some((person, _)) = query::accounts::person::by_email(db, candidate.email.as_str())? {
         return Ok(person.id);
     }
     let person = NewPerson {

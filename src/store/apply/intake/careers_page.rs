@@ -16,7 +16,7 @@ pub(super) fn set_listing(
     position: PositionId,
     listing: &JobListing,
 ) -> ApplyResult<()> {
-    query::intake::title(db, position)?.ok_or_else(|| Refusal::not_found("position"))?;
+    query::hiring::intake::title(db, position)?.ok_or_else(|| Refusal::not_found("position"))?;
     db.prepare_cached("INSERT OR REPLACE INTO job_listing (position, body) VALUES (?1, ?2)")?
         .execute(params![position, serde_json::to_string(listing)?])?;
     Ok(())
@@ -45,7 +45,9 @@ pub(super) fn set_legal_details(
     details: &LegalDetails,
     may_replace: bool,
 ) -> ApplyResult<()> {
-    if !may_replace && query::intake::legal::details(db)?.is_some_and(|stored| stored != *details) {
+    if !may_replace
+        && query::hiring::intake::legal::details(db)?.is_some_and(|stored| stored != *details)
+    {
         let detail = "the legal details are already set; ask an admin to change them";
         return Err(Refusal::denied(detail).into());
     }
@@ -56,10 +58,10 @@ pub(super) fn set_legal_details(
 }
 
 pub(super) fn set_first_period(db: &Connection, envelope: &Envelope, days: u32) -> ApplyResult<()> {
-    if query::application_retention::default_days(db)? == Some(days) {
+    if query::hiring::application_retention::default_days(db)? == Some(days) {
         return Ok(());
     }
-    if !query::intake::legal::asks_period(db, None)? {
+    if !query::hiring::intake::legal::asks_period(db, None)? {
         let detail = "a period is already chosen, or would delete earlier applications; \
                       an admin can set it under Administration > Data protection";
         return Err(Refusal::conflict(detail).about("application_days").into());

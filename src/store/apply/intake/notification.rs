@@ -8,8 +8,8 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use crate::apply::{ApplyResult, outbox};
-use crate::query::mail::has_address;
-use crate::query::position_access::owner;
+use crate::query::hiring::position_access::owner;
+use crate::query::operations::mail::has_address;
 
 const HOUR_MS: i64 = 60 * 60 * 1_000;
 

@@ -7,8 +7,8 @@ use rusqlite::{Connection, params};
 
 use crate::Fault;
 use crate::apply::ApplyResult;
-use crate::query::clock;
-use crate::query::intake::{ApplicantState, applicant_state, careers_page, used_links};
+use crate::query::hiring::intake::{ApplicantState, applicant_state, careers_page, used_links};
+use crate::query::operations::clock;
 
 /// Expired rows that one command deletes. A command adds at most one.
 const DELETED_PER_COMMAND: i64 = 100;

@@ -19,14 +19,15 @@ pub(super) fn apply(
     application @ (position, person): (PositionId, PersonId),
     note: &str,
 ) -> ApplyResult<Applied> {
-    match query::documents::own_state(db, position, person)? {
+    match query::hiring::documents::own_state(db, position, person)? {
         OwnApplicationState::Withdrawn => return Ok(CommandOutcome::Done.into()),
         state => state.check_open()?,
     }
 
     // The link names the author, whoever is signed in on that device.
     let envelope = Envelope { by: Some(person), ..envelope.clone() };
-    let before = query::applicant_status::of(db, position, person)?.map(|stored| stored.status);
+    let before =
+        query::hiring::applicant_status::of(db, position, person)?.map(|stored| stored.status);
     application_state::change(db, &envelope, application, ApplicationChange::Withdraw(note))?;
 
     // Nobody is waiting for an applicant who has not been screened.

@@ -20,9 +20,9 @@ use uuid::Uuid;
 
 use super::{mailbox_usage, registration};
 use crate::apply::{ApplyResult, groups, people};
-use crate::query::group_invitation::{self, IS_HELD};
-use crate::query::mail::facts;
-use crate::query::mailbox_usage::MailboxLimit;
+use crate::query::groups::group_invitation::{self, IS_HELD};
+use crate::query::operations::mail::facts;
+use crate::query::operations::mailbox_usage::MailboxLimit;
 use crate::{Fault, query};
 
 /// Lists people. One who is listed but was never emailed is listed again, so that they now are.
@@ -100,7 +100,8 @@ pub(super) fn accept(
     person: PersonId,
 ) -> ApplyResult<()> {
     let invitation = group_invitation::by_id(db, id)?.ok_or_else(ended_invitation)?;
-    let group = query::group::with_open_link(db, invitation.group)?.ok_or_else(ended_invitation)?;
+    let group =
+        query::groups::with_open_link(db, invitation.group)?.ok_or_else(ended_invitation)?;
     group.check_active()?;
     invitation.to.check_address(people::existing(db, person)?.shown_email())?;
 
@@ -134,7 +135,7 @@ pub(in crate::apply) fn joined(
 pub(in crate::apply) fn settle(db: &Connection, person: PersonId) -> ApplyResult<()> {
     if are_personal(db)? {
         let member = people::existing(db, person)?;
-        for group in query::group::active(db, person, GroupRole::Member)? {
+        for group in query::groups::active(db, person, GroupRole::Member)? {
             joined(db, group.id, &member)?;
         }
     }

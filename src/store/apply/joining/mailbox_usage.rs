@@ -7,7 +7,7 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 use uuid::Uuid;
 
-use crate::query::mailbox_usage::MailboxLimit;
+use crate::query::operations::mailbox_usage::MailboxLimit;
 use crate::{Fault, query};
 
 /// Counts one email, or returns false if it is over the limit. With a `delivery`, it stops

@@ -43,8 +43,8 @@ pub(super) fn register(
         return insert(db, envelope, *person, display_name, email, password_hash);
     }
 
-    let group = query::group::by_id(db, form.group)?.ok_or_else(invalid_link)?;
-    group.check_seat(query::group::member_count(db, group.id)?)?;
+    let group = query::groups::by_id(db, form.group)?.ok_or_else(invalid_link)?;
+    group.check_seat(query::groups::member_count(db, group.id)?)?;
     if group.is_link_used_up() {
         let detail =
             "this link cannot create more accounts; sign in, or ask your coach for a new link";
@@ -65,8 +65,8 @@ fn has_joined_before(db: &Connection, form: &Registration) -> ApplyResult<bool> 
         return Ok(false);
     }
 
-    for (account, _) in query::sign_in_method::accounts_with_address(db, &form.email)? {
-        let role = query::group::access(db, account.id, Some(form.group))?.role;
+    for (account, _) in query::accounts::sign_in_method::accounts_with_address(db, &form.email)? {
+        let role = query::groups::access(db, account.id, Some(form.group))?.role;
         let is_identical = fold(account.own_name()) == fold(&form.display_name);
         if role == Some(GroupRole::Member) && (is_identical || form.is_separate.is_some()) {
             return Ok(true);
@@ -83,7 +83,7 @@ pub(super) fn prove_as_only_account(
     email: &Email,
 ) -> ApplyResult<()> {
     if people::existing(db, person)?.is_unconfirmed()
-        && query::address::owner(db, email.as_str())?.is_some()
+        && query::accounts::address::owner(db, email.as_str())?.is_some()
     {
         let detail = "you already have an account; sign in to that one, or use Forgot password";
         let key = ErrorKey::InviteeHasAccount;
@@ -93,7 +93,7 @@ pub(super) fn prove_as_only_account(
 }
 
 pub(super) fn check_typed_limits(db: &Connection, typed: &Email) -> ApplyResult<()> {
-    let mut accounts = query::person::by_sign_in_email(db, typed.as_str())?;
+    let mut accounts = query::accounts::person::by_sign_in_email(db, typed.as_str())?;
     // "Forgot password" sends nothing for a disabled account. Older nodes count it.
     if query::schema_version::current(db)? >= IDENTITY {
         accounts.retain(|(account, _)| !account.disabled);

@@ -24,7 +24,7 @@ pub(super) fn combine(
     into: PersonId,
 ) -> ApplyResult<()> {
     let main = people::existing(db, into)?;
-    let second = query::second_account::of(db, &main)?.into_iter().find(|it| it.id == from);
+    let second = query::groups::second_account::of(db, &main)?.into_iter().find(|it| it.id == from);
     let second =
         second.ok_or_else(|| Refusal::conflict("this account has just changed; try again"))?;
 

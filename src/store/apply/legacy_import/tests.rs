@@ -141,7 +141,8 @@ fn later_import_fills_in_an_email_but_cannot_take_another_accounts() {
     take(&store, vec![imported_person(2, "ada@example.org")], Vec::new());
     take(&store, vec![imported_person(1, "eve@example.org")], Vec::new());
     let email = |n| {
-        let person = store.read(|db| query::person::by_id(db, PersonId(uuid(n)))).unwrap();
+        let person =
+            store.read(|db| query::accounts::person::by_id(db, PersonId(uuid(n)))).unwrap();
         person.unwrap().email.as_str().to_owned()
     };
     assert_eq!((email(1).as_str(), email(2)), ("ada@example.org", format!("2{NO_ADDRESS}")));
@@ -162,7 +163,9 @@ fn external_identity_is_linked_only_to_an_account_created_for_it() {
     };
     let linked_person = |n: u128| {
         let subject = format!("old-{n}");
-        let known = store.read(|db| query::access_policy::identity(db, ISSUER, &subject)).unwrap();
+        let known = store
+            .read(|db| query::accounts::access_policy::identity(db, ISSUER, &subject))
+            .unwrap();
         known.map(|known| known.person)
     };
     let admin = NewPerson { role: Role::Admin, ..imported_person(9, "boss@example.org").person };
@@ -208,7 +211,7 @@ fn unowned_record_is_held_and_erased_with_its_probable_owner() {
     );
     let discard = || import(&store, Import::Discard { item: uuid(30) });
     assert!(matches!(discard(), CommandOutcome::Refused { .. }));
-    let due = |db: &Connection| query::legacy_import::due(db, Time(9 * DAY_MS), 9);
+    let due = |db: &Connection| query::operations::legacy_import::due(db, Time(9 * DAY_MS), 9);
     assert_eq!(store.read(due).unwrap(), [uuid(31)]);
     apply_at(&store, 9 * DAY_MS, PrivacyCommand::ReleaseHold { hold }.into());
     let erase = PrivacyCommand::Erase { person: PersonId(uuid(1)), receipt: uuid(90) }.into();
@@ -222,7 +225,8 @@ fn unowned_record_stays_until_assigned_discarded_or_expired() {
     let store = open(dir.path());
     take(&store, vec![without_email(1)], vec![session(20, Some(1))]);
     take(&store, Vec::new(), (30..34).map(unowned).collect());
-    let left = || store.read(|db| query::legacy_import::unowned(db, None, 9)).unwrap().1;
+    let left =
+        || store.read(|db| query::operations::legacy_import::unowned(db, None, 9)).unwrap().1;
     assert_eq!(left(), 4);
     let assign = || {
         let item = Box::new(session(30, None));

@@ -13,7 +13,7 @@ use rusqlite::{Connection, params};
 
 use crate::apply::outbox::emails::queue;
 use crate::apply::{ApplyResult, address, people};
-use crate::query::mail::accounts::{is_in_use, may_request_reset};
+use crate::query::accounts::account_emails::{is_in_use, may_request_reset};
 use crate::{audit, query};
 
 pub(in crate::apply) fn approve(

@@ -19,7 +19,7 @@ pub(super) fn add_to_link(
     round: &str,
     text: &str,
 ) -> ApplyResult<()> {
-    let link = query::booking::of_round(db, (position, person), round)?;
+    let link = query::hiring::booking::of_round(db, (position, person), round)?;
     let link = link.ok_or_else(|| Refusal::not_found("booking link"))?;
     let earlier: i64 = db
         .prepare_cached("SELECT count(*) FROM email_note WHERE person = ?1 AND position = ?2")?

@@ -12,7 +12,7 @@ use rusqlite::{Connection, Params};
 
 use crate::apply::ApplyResult;
 use crate::apply::outbox::lifecycle;
-use crate::query::mail::{self, facts};
+use crate::query::operations::mail::{self, facts};
 
 const WAITING: &str = "SELECT count(*) FROM delivery WHERE again_at IS NOT NULL";
 

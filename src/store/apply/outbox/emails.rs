@@ -14,13 +14,13 @@ use super::{send, series};
 use crate::apply::ApplyResult;
 use crate::apply::joining::mailbox_usage;
 use crate::query;
-use crate::query::appointment::invitation;
-use crate::query::mailbox_usage::MailboxLimit;
+use crate::query::hiring::appointment::invitation;
+use crate::query::operations::mailbox_usage::MailboxLimit;
 
 /// Queues an email, unless email is off. An unproven address gets only a few links that prove it.
 /// The id is derived, so that every node stores the same.
 pub(in crate::apply) fn queue(db: &Connection, at: Time, email: &QueuedEmail) -> ApplyResult<()> {
-    if !query::mail::known(db)? || invitation::email_enabled(db)? != Some(true) {
+    if !query::operations::mail::known(db)? || invitation::email_enabled(db)? != Some(true) {
         return Ok(());
     }
 
@@ -28,7 +28,8 @@ pub(in crate::apply) fn queue(db: &Connection, at: Time, email: &QueuedEmail) ->
     bytes.copy_from_slice(&Sha256::digest(serde_json::to_vec(email)?)[..10]);
     let id = Builder::from_unix_timestamp_millis(at.0.unsigned_abs(), &bytes).into_uuid();
 
-    if let Some(to) = query::person::by_id(db, email.to)?.filter(|to| to.is_unconfirmed()) {
+    if let Some(to) = query::accounts::person::by_id(db, email.to)?.filter(|to| to.is_unconfirmed())
+    {
         let limit = match email.event.as_str() {
             ADDRESS_CONFIRMATION => MailboxLimit::Confirmations,
             PASSWORD_FORGOT => MailboxLimit::Resets,
@@ -49,7 +50,7 @@ pub(in crate::apply) fn queue(db: &Connection, at: Time, email: &QueuedEmail) ->
         hook: None,
     };
     send(db, &[delivery], at)?;
-    let task = query::tasks::alerts::by_id(db, &email.reference)?;
+    let task = query::hiring::tasks::alerts::by_id(db, &email.reference)?;
     if task.is_some_and(|task| task.kind == AlertKind::Adjustment) {
         series::follow_request(db, (id, email), at)?;
     }

@@ -11,7 +11,7 @@ use uuid::Uuid;
 use super::{run, undelivered};
 use crate::Fault;
 use crate::apply::screening::told;
-use crate::query::mail::{self, LoggedEmail, facts};
+use crate::query::operations::mail::{self, LoggedEmail, facts};
 
 /// The entries that outlive their deliveries, for one person and position: far more than any real
 /// application has.

@@ -10,7 +10,7 @@ use uuid::Uuid;
 
 use super::{lifecycle, run};
 use crate::Fault;
-use crate::query::mail::rejections;
+use crate::query::hiring::rejection_emails;
 
 /// Cancels the rejection emails that a change to this person's applications has made untrue.
 pub(in crate::apply) fn cancel_void(
@@ -18,8 +18,8 @@ pub(in crate::apply) fn cancel_void(
     person: PersonId,
     now: Time,
 ) -> Result<(), Fault> {
-    for id in rejections::waiting(db, person, None)? {
-        if rejections::is_void(db, id)? {
+    for id in rejection_emails::waiting(db, person, None)? {
+        if rejection_emails::is_void(db, id)? {
             cancel(db, id, now)?;
         }
     }
@@ -32,8 +32,8 @@ pub(in crate::apply) fn cancel_held(
     (position, person): (PositionId, PersonId),
     now: Time,
 ) -> Result<(), Fault> {
-    for id in rejections::waiting(db, person, Some(position))? {
-        if rejections::intent(db, id)?.is_some_and(|intent| intent.send_at.is_some()) {
+    for id in rejection_emails::waiting(db, person, Some(position))? {
+        if rejection_emails::intent(db, id)?.is_some_and(|intent| intent.send_at.is_some()) {
             cancel(db, id, now)?;
         }
     }
@@ -45,7 +45,7 @@ pub(in crate::apply) fn position_reopened(
     db: &Connection,
     position: PositionId,
 ) -> Result<(), Fault> {
-    if !rejections::known(db)? {
+    if !rejection_emails::known(db)? {
         return Ok(());
     }
 

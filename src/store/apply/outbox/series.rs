@@ -9,8 +9,8 @@ use rusqlite::{Connection, Params, params};
 use uuid::Uuid;
 
 use super::lifecycle;
-use crate::Fault;
-use crate::query::{self, mail::facts};
+use crate::query::operations::mail::facts;
+use crate::{Fault, query};
 
 /// Replaces the waiting emails to a member about their appointment. If only its length changed,
 /// `paced_until` is its start.
@@ -20,7 +20,7 @@ pub(in crate::apply) fn follow_appointment(
     paced_until: Option<Time>,
     now: Time,
 ) -> Result<(), Fault> {
-    if !query::mail::has_lifecycle(db)? {
+    if !query::operations::mail::has_lifecycle(db)? {
         return Ok(());
     }
     let (interview, person) = (newest.interview.to_string(), newest.person);
@@ -68,7 +68,7 @@ fn replace(
     (mut due, now): (Time, Time),
 ) -> Result<(), Fault> {
     for id in waiting {
-        let turn = query::appointment::delivery_by_id(db, id)?.and_then(|one| one.again_at);
+        let turn = query::hiring::appointment::delivery_by_id(db, id)?.and_then(|one| one.again_at);
         if let Some(turn) = turn.filter(|turn| *turn > now) {
             due = due.min(turn);
             lifecycle::handle(db, id, EmailEvent::Merged(newest))?;

@@ -9,8 +9,8 @@ use rusqlite::{Connection, params};
 use uuid::Uuid;
 
 use super::run;
-use crate::Fault;
-use crate::query::{self, mail::LoggedEmail};
+use crate::query::operations::mail::LoggedEmail;
+use crate::{Fault, query};
 
 /// Opens the task. Unless `reopens`, one about this or a later email stays as it is.
 pub(super) fn raise(db: &Connection, logged: &LoggedEmail, reopens: bool) -> Result<(), Fault> {
@@ -49,7 +49,8 @@ fn assignee(db: &Connection, email: &QueuedEmail) -> Result<Option<PersonId>, Fa
     if email.position.is_some() {
         return Ok(email.by);
     }
-    let room = email.interview.map(|id| query::room::load(db, id)).transpose()?.flatten();
+    let room =
+        email.interview.map(|id| query::interviews::room::load(db, id)).transpose()?.flatten();
     if room.as_ref().is_some_and(|room| room.plan.kind == InterviewKind::Practice) {
         return Ok(email.by);
     }
@@ -58,11 +59,11 @@ fn assignee(db: &Connection, email: &QueuedEmail) -> Result<Option<PersonId>, Fa
         person.can_interview() && (is_member || person.role != Role::Interviewer)
     };
     for id in email.by.into_iter().chain(room.as_ref().map(|room| room.plan.owner)) {
-        if query::person::by_id(db, id)?.as_ref().is_some_and(has_access) {
+        if query::accounts::person::by_id(db, id)?.as_ref().is_some_and(has_access) {
             return Ok(Some(id));
         }
     }
-    Ok(query::mail::contact(db, None, None)?.map(|admin| admin.id))
+    Ok(query::operations::mail::contact(db, None, None)?.map(|admin| admin.id))
 }
 
 pub(super) fn pass_on(db: &Connection, logged: &LoggedEmail, newer: Uuid) -> Result<(), Fault> {

@@ -12,7 +12,7 @@ use rusqlite::{Connection, params};
 use super::{existing, revoke_all};
 use crate::apply::{ApplyResult, booking_links};
 use crate::query;
-use crate::query::booking::LinkScope;
+use crate::query::hiring::booking::LinkScope;
 
 /// Follows up a change to an account. Returns the account as it is afterwards.
 pub(in crate::apply) fn account_changed(
@@ -149,7 +149,7 @@ pub(in crate::apply) fn replace_links(
         LinkScope::Person(id),
         BookingEvent::GuestLinkReplaced(interview),
     )?;
-    if !query::position_access::known(db)? {
+    if !query::hiring::position_access::known(db)? {
         return revoke_all(db, id, at);
     }
     db.prepare_cached(

@@ -32,7 +32,8 @@ impl Attempt {
     pub(super) fn find(db: &Connection, room: &Room, answer: AnswerId) -> ApplyResult<Attempt> {
         let question = room.questions.iter().find(|one| one.answer_id == Some(answer));
         let question = question.ok_or_else(|| Refusal::not_found("answer"))?.id;
-        let (reasons, mut follow_ups) = (query::event::chosen(db, room.plan.id)?, Vec::new());
+        let (reasons, mut follow_ups) =
+            (query::interviews::event::chosen(db, room.plan.id)?, Vec::new());
         // A question comes after the one that it is about, so one pass finds them all.
         for later in &room.questions {
             if let Some(QuestionReason { rule, about: Some(about), .. }) = reasons.get(&later.id)
@@ -58,7 +59,7 @@ impl Attempt {
     ) -> ApplyResult<Event> {
         // Coaches and the readers of a link were never meant to see the earlier attempt.
         if self.uncovers_earlier(db, &room)? {
-            if !query::group::hand_in::leaves_out(db, room.plan.id, self.answer)? {
+            if !query::groups::hand_in::leaves_out(db, room.plan.id, self.answer)? {
                 hand_ins::withdraw(db, envelope.at, room.plan.id)?;
             }
             db.execute(
@@ -94,7 +95,7 @@ impl Attempt {
     /// Whether an earlier attempt takes this one's place in the report.
     fn uncovers_earlier(&self, db: &Connection, room: &Room) -> ApplyResult<bool> {
         let first = self.chain(self.question).last();
-        let mut attempts = query::interview::answers(db, room.plan.id)?;
+        let mut attempts = query::interviews::interview::answers(db, room.plan.id)?;
         attempts.retain(|one| self.chain(one.question_id).last() == first);
         Ok(matches!(&attempts[..], [_, .., latest] if latest.id == self.answer))
     }

@@ -17,10 +17,11 @@ pub(super) fn remove(
     interview: InterviewId,
     questions: &[QuestionId],
 ) -> ApplyResult<()> {
-    let (key, last) = (interview.to_string(), query::pad::current(db, interview)?.version);
+    let (key, last) =
+        (interview.to_string(), query::interviews::pad::current(db, interview)?.version);
     let (mut text, mut is_removed, mut inserted_bytes) = (Vec::new(), false, 0);
     for after in (0..last).step_by(limit::EVENTS_PAGE_MAX) {
-        for edit in query::pad::edits(db, interview, after, limit::EVENTS_PAGE_MAX)? {
+        for edit in query::interviews::pad::edits(db, interview, after, limit::EVENTS_PAGE_MAX)? {
             let (was_removed, length, version) = (is_removed, text.len(), edit.version as i64);
             is_removed = edit.question_id.map_or(was_removed, |id| questions.contains(&id));
             apply_stored(&mut text, &edit.changes);

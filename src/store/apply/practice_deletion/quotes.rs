@@ -8,7 +8,7 @@ use rusqlite::{Connection, params};
 
 use crate::apply::ApplyResult;
 use crate::query;
-use crate::query::interview::StoredAnswer;
+use crate::query::interviews::interview::StoredAnswer;
 
 /// The answers after one that can quote it: each is compared with the newest few. The rest allows
 /// for answers that were analysed at the same time.
@@ -35,7 +35,9 @@ pub(super) fn remove(db: &Connection, owner: &str, deleted: &[StoredAnswer]) -> 
         let (removed, kept): (Vec<_>, Vec<_>) = serde_json::from_str::<Vec<Conflict>>(&stored)?
             .into_iter()
             .partition(|conflict| texts.iter().any(|text| is_from(&conflict.a, text)));
-        if removed.is_empty() || query::legal_hold::newest_on(db, owner, &interview)?.is_some() {
+        if removed.is_empty()
+            || query::operations::legal_hold::newest_on(db, owner, &interview)?.is_some()
+        {
             continue;
         }
         for sql in REWRITES {

@@ -12,7 +12,8 @@ use serde_json::json;
 use uuid::Uuid;
 
 use crate::apply::{ApplyResult, erase, privacy};
-use crate::query::{self, application_retention};
+use crate::query;
+use crate::query::hiring::application_retention;
 
 /// The applications that one command deletes ahead of their position. Each has a CV and perhaps
 /// interviews, and other writes wait meanwhile.
@@ -44,7 +45,7 @@ pub(crate) fn expire(
 
     for person in people {
         if !erase_if_unused(db, at, receipt, person)?
-            && query::candidate_retention::is_unused(db, person)?
+            && query::hiring::candidate_retention::is_unused(db, person)?
         {
             erase::profiles::whole(db, person, counts)?;
         }
@@ -54,10 +55,10 @@ pub(crate) fn expire(
 
 fn candidates(db: &Connection, position: PositionId) -> ApplyResult<BTreeSet<PersonId>> {
     let mut people: BTreeSet<PersonId> =
-        query::position::applicants(db, position)?.iter().map(|one| one.person).collect();
+        query::hiring::position::applicants(db, position)?.iter().map(|one| one.person).collect();
     // Include candidates withdrawn after an interview. Older nodes do not delete them.
     if query::schema_version::current(db)? >= OPERATIONS {
-        people.extend(query::position::round_interviews(db, position)?.into_keys());
+        people.extend(query::hiring::position::round_interviews(db, position)?.into_keys());
     }
     Ok(people)
 }
@@ -69,15 +70,15 @@ fn keep_total(
     position: PositionId,
     people: &BTreeSet<PersonId>,
 ) -> ApplyResult<()> {
-    let has_history = query::position_access::known(db)?;
-    let has_total = has_history && query::position::total(db, position)?.is_some();
+    let has_history = query::hiring::position_access::known(db)?;
+    let has_total = has_history && query::hiring::position::total(db, position)?.is_some();
     if people.len() >= limit::TOTAL_OF_MIN && !has_total {
         let mut outcomes: BTreeMap<&str, usize> = BTreeMap::new();
-        for (_, outcome) in query::position::outcomes(db, Some(position))? {
+        for (_, outcome) in query::hiring::position::outcomes(db, Some(position))? {
             *outcomes.entry(outcome.as_str()).or_default() += 1;
         }
         let mut body = json!({"candidates": people.len(), "outcomes": outcomes});
-        for (status, count) in query::applicant_status::offer_totals(db, position)? {
+        for (status, count) in query::hiring::applicant_status::offer_totals(db, position)? {
             body[status] = count.into();
         }
         let body = body.to_string();
@@ -156,7 +157,7 @@ fn delete_interviews(
 /// Everyone who was ever added to an interview. Older nodes keep their accounts, so there is none
 /// until the schema version has a history.
 pub(super) fn guests_of(db: &Connection, interview: &str) -> ApplyResult<Vec<PersonId>> {
-    if !query::position_access::known(db)? {
+    if !query::hiring::position_access::known(db)? {
         return Ok(Vec::new());
     }
     let added = "SELECT DISTINCT data ->> 'person_id' FROM event
@@ -171,19 +172,19 @@ pub(super) fn erase_if_unused(
     receipt: Uuid,
     person: PersonId,
 ) -> ApplyResult<bool> {
-    if !query::person::only_visited(db, person)? {
+    if !query::accounts::person::only_visited(db, person)? {
         return Ok(false);
     }
-    if query::position_access::known(db)?
-        && (!query::application_history::positions(db, person)?.is_empty()
-            || query::privacy::is_held(db, person)?
-            || query::legal_hold::blocks_erasure(db, person)?)
+    if query::hiring::position_access::known(db)?
+        && (!query::hiring::application_history::positions(db, person)?.is_empty()
+            || query::operations::privacy::is_held(db, person)?
+            || query::operations::legal_hold::blocks_erasure(db, person)?)
     {
         return Ok(false);
     }
     let own = erase::person(db, person, Some(at))?;
     // An id derived from the sweep's tells backups that this is expiry, not a requested erasure.
-    let id = query::privacy::combined_receipt(receipt, person);
+    let id = query::operations::privacy::combined_receipt(receipt, person);
     privacy::write_receipt(db, at, id, Some(person), own)?;
     Ok(true)
 }
@@ -289,7 +290,7 @@ mod tests {
         assert!(matches!(expire(10 * DAY_MS), CommandOutcome::Erased { .. }));
         assert!(matches!(expire(11 * DAY_MS), CommandOutcome::Refused { .. }), "once is enough");
         let read = |db: &Connection| {
-            Ok((query::person::count(db)?, query::position::total(db, POSITION)?))
+            Ok((query::accounts::person::count(db)?, query::hiring::position::total(db, POSITION)?))
         };
         state.read(read).unwrap()
     }
@@ -339,7 +340,7 @@ mod tests {
         hire(&state, 0, InterviewCommand::Schedule { appointment, deliveries: Vec::new() });
         hire(&state, 0, PositionCommand::RemoveCandidate { position: POSITION, person: guest });
         assert_eq!(left(&state), (1, None));
-        let room = state.read(|db| query::room::load(db, interview)).unwrap();
+        let room = state.read(|db| query::interviews::room::load(db, interview)).unwrap();
         assert!(room.is_none(), "what was said there goes with them");
     }
 }

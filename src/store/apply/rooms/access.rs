@@ -40,11 +40,11 @@ pub(super) fn effective_actor(
     let Some(by) = envelope.by.filter(|_| plans) else {
         return Ok(envelope.by);
     };
-    if room.is_owner(by) || !query::scorecard::known(db)? {
+    if room.is_owner(by) || !query::hiring::scorecard::known(db)? {
         return Ok(envelope.by);
     }
-    let acting = |account| query::position_access::acting_in(db, room.plan.id, account);
-    let person = query::person::by_id(db, by)?.map(acting).transpose()?;
+    let acting = |account| query::hiring::position_access::acting_in(db, room.plan.id, account);
+    let person = query::accounts::person::by_id(db, by)?.map(acting).transpose()?;
     let arranges =
         |person| may(&person, AccessRequest::Room(RoomPermission::Arrange, room)).is_ok();
     Ok(Some(if person.is_some_and(arranges) { room.plan.owner } else { by }))
@@ -65,6 +65,6 @@ pub(super) fn declined(
     else {
         return Ok(None);
     };
-    let declined = query::privacy::declined(db, room.plan.id)?.contains(&by);
+    let declined = query::operations::privacy::declined(db, room.plan.id)?.contains(&by);
     Ok(declined.then(room_rules::declined))
 }

@@ -41,7 +41,7 @@ pub(in crate::apply) fn write_event(
     interview: InterviewId,
     event: &Event,
 ) -> ApplyResult<()> {
-    let (kind, data) = query::event::columns(&event.what)?;
+    let (kind, data) = query::interviews::event::columns(&event.what)?;
     db.prepare_cached(
         "INSERT INTO event (interview, seq, at, by, kind, data) VALUES (?1, ?2, ?3, ?4, ?5, ?6)",
     )?

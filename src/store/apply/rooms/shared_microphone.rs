@@ -81,12 +81,12 @@ fn is_shared(db: &Connection, room: &Room, envelope: &Envelope) -> Result<bool, 
 
     let interview = room.plan.id;
     let by_candidate = envelope.by.and_then(|by| room.part(by)) == Some(MemberRole::Candidate);
-    let hears_both = match query::appointment::format::of(db, interview)? {
+    let hears_both = match query::hiring::appointment::format::of(db, interview)? {
         InterviewFormat::OnSite => true,
         _ if by_candidate => false,
         InterviewFormat::Phone => true,
         // An interview outside a round has no format, but may have an address.
-        InterviewFormat::Video => query::appointment::of(db, interview)?
+        InterviewFormat::Video => query::hiring::appointment::of(db, interview)?
             .and_then(|stored| stored.appointment.place)
             .is_some_and(|place| !place.split_whitespace().any(is_link)),
     };

@@ -7,7 +7,8 @@ use rusqlite::{Connection, params};
 
 use super::Rows;
 use crate::apply::ApplyResult;
-use crate::query::{saved_question, schema_version};
+use crate::query::practice::saved_question;
+use crate::query::schema_version;
 
 /// Deletes the answers that a person kept for jobs that are gone. No retention period restarts.
 pub(in crate::apply) fn drop_for_deleted_jobs(

@@ -29,12 +29,13 @@ pub(in crate::apply) fn queue(
 ) -> ApplyResult<()> {
     let mut deliveries = Vec::new();
     for DecisionEmail { id, person, subject, text } in emails {
-        let latest = query::position::round_interviews_of(db, position, *person)?.pop();
+        let latest = query::hiring::position::round_interviews_of(db, position, *person)?.pop();
         let interview = latest.map(|latest| latest.interview);
-        if interview.is_none() && !query::position::has_applicant(db, position, *person)? {
+        if interview.is_none() && !query::hiring::position::has_applicant(db, position, *person)? {
             return Err(Refusal::not_found("candidate").into());
         }
-        let earlier = query::appointment::decision_email::to_candidate(db, position, *person)?;
+        let earlier =
+            query::hiring::appointment::decision_email::to_candidate(db, position, *person)?;
         if earlier.len() >= PER_CANDIDATE_MAX {
             let detail = format!(
                 "a candidate can be sent {PER_CANDIDATE_MAX} emails about one position; write to \
@@ -95,7 +96,7 @@ fn prepare(
     }
 
     let is_rejection = kind.is_some()
-        && query::mail::rejections::known(db)?
+        && query::hiring::rejection_emails::known(db)?
         && told::state(db, application, envelope.by)?.is_some();
     if is_rejection {
         outbox::rejections::cancel_held(db, application, envelope.at)?;

@@ -18,7 +18,7 @@ use uuid::Builder;
 
 use crate::apply::{ApplyResult, mail, outbox};
 use crate::query;
-use crate::query::appointment::invitation::{self, Recipient};
+use crate::query::hiring::appointment::invitation::{self, Recipient};
 
 /// How long after its start a cancelled invitation is kept: longer than any interview lasts.
 const CANCELLED_KEPT_MS: i64 = 24 * 60 * 60 * 1_000;
@@ -46,7 +46,7 @@ fn announce_changes(db: &Connection, envelope: &Envelope) -> ApplyResult<()> {
         emails.extend(update(db, interview, envelope.at)?);
     }
     db.prepare_cached("DELETE FROM stale_invitation")?.execute([])?;
-    if query::clock::is_trusted(db, envelope.at)? {
+    if query::operations::clock::is_trusted(db, envelope.at)? {
         db.prepare_cached("DELETE FROM invitation WHERE starts_at < ?1 AND event = 'cancelled'")?
             .execute([envelope.at.plus_ms(-CANCELLED_KEPT_MS).0])?;
     }
@@ -90,7 +90,7 @@ fn is_unrelated(command: &Command) -> bool {
 
 /// Brings one interview's invitations up to date, and returns the emails that announce it.
 fn update(db: &Connection, interview: InterviewId, now: Time) -> ApplyResult<Vec<Notice>> {
-    let room = query::room::load(db, interview)?;
+    let room = query::interviews::room::load(db, interview)?;
     if room.as_ref().is_some_and(|room| {
         room.state == InterviewState::Finished || room.plan.kind == InterviewKind::Practice
     }) {
@@ -100,11 +100,11 @@ fn update(db: &Connection, interview: InterviewId, now: Time) -> ApplyResult<Vec
     let mut sent = invitation::of(db, interview)?;
     let mut changes = Vec::new();
     let upcoming = room.filter(|room| !room.state.is_over());
-    if let (Some(room), Some(stored)) = (upcoming, query::appointment::of(db, interview)?) {
+    if let (Some(room), Some(stored)) = (upcoming, query::hiring::appointment::of(db, interview)?) {
         for (id, part) in room.members {
             let last = sent.remove(&id);
             // A disabled person catches up when their account is enabled again.
-            let person = query::person::by_id(db, id)?.filter(|person| !person.disabled);
+            let person = query::accounts::person::by_id(db, id)?.filter(|person| !person.disabled);
             let Some(person) = person else { continue };
             let details = InvitationDetails {
                 email: person.email.as_str().to_owned(),
@@ -128,7 +128,8 @@ fn update(db: &Connection, interview: InterviewId, now: Time) -> ApplyResult<Vec
     let mut emails = Vec::new();
     for (person, next, is_paced) in changes {
         store(db, (interview, person), &next)?;
-        let is_active = query::person::by_id(db, person)?.is_some_and(|person| !person.disabled);
+        let is_active =
+            query::accounts::person::by_id(db, person)?.is_some_and(|person| !person.disabled);
         if is_active && next.is_timely(now) {
             let email = delivery((interview, person), next.kind, next.sequence, now);
             emails.push((email, is_paced.then_some(next.details.starts_at)));

@@ -20,10 +20,13 @@ pub(super) fn change(
     (add, remove): (&[PersonId], &[PersonId]),
     lead: Option<PersonId>,
 ) -> ApplyResult<()> {
-    let room = query::room::load(db, interview)?.ok_or_else(|| Refusal::not_found("interview"))?;
-    let caller = envelope.by.map(|by| query::person::by_id(db, by)).transpose()?.flatten();
+    let room = query::interviews::room::load(db, interview)?
+        .ok_or_else(|| Refusal::not_found("interview"))?;
     let caller =
-        caller.map(|one| query::position_access::acting_in(db, interview, one)).transpose()?;
+        envelope.by.map(|by| query::accounts::person::by_id(db, by)).transpose()?.flatten();
+    let caller = caller
+        .map(|one| query::hiring::position_access::acting_in(db, interview, one))
+        .transpose()?;
     let caller = caller.as_ref().map(Actor::from).unwrap_or_default();
     may(caller, AccessRequest::Room(RoomPermission::Arrange, &room))?;
     if room.state.is_over() || room.started_at.is_some() {
@@ -32,7 +35,7 @@ pub(super) fn change(
     }
     let old_lead = room.plan.owner;
     // Older nodes refuse any change after the lead was erased, and all nodes must decide alike.
-    let needs_lead = room.part(old_lead).is_none() && query::staffing::known(db)?;
+    let needs_lead = room.part(old_lead).is_none() && query::hiring::staffing::known(db)?;
     let lead = lead.or(add.first().copied().filter(|_| needs_lead));
     let join = |person| RoomCommand::AddMember { person, part: MemberRole::Interviewer };
     // Removals come first, so that a full panel has space. The lead must hand over before leaving.

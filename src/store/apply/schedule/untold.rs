@@ -18,14 +18,15 @@ pub(super) fn raise(db: &Connection, envelope: &Envelope, email: &Delivery) -> R
         _ => return Ok(()),
     };
     let Some((person, author)) = email.person.zip(envelope.by) else { return Ok(()) };
-    let part = query::room::load(db, email.interview)?.and_then(|room| room.part(person));
+    let part =
+        query::interviews::room::load(db, email.interview)?.and_then(|room| room.part(person));
     if part != Some(MemberRole::Candidate) || author == person {
         return Ok(());
     }
     let subject = format!("{person}.{}", email.interview);
     alerts::clear(db, AlertKind::Changed, &subject)?;
     let alert = NewAlert {
-        position: query::appointment::of(db, email.interview)?
+        position: query::hiring::appointment::of(db, email.interview)?
             .and_then(|stored| stored.appointment.position),
         interview: Some(email.interview),
         assignee: Some(author),

@@ -29,7 +29,7 @@ pub(super) fn apply(
     let mut new = Vec::new();
     for &person in people {
         check_retention(db, from, person, envelope.at)?;
-        if !query::position::has_applicant(db, to, person)? {
+        if !query::hiring::position::has_applicant(db, to, person)? {
             new.push((person, agreement(db, from, person, agreed)?));
         }
     }
@@ -53,7 +53,9 @@ fn check_retention(
     person: PersonId,
     now: Time,
 ) -> ApplyResult<()> {
-    if query::application_retention::date(db, position, person)?.is_some_and(|date| date <= now) {
+    if query::hiring::application_retention::date(db, position, person)?
+        .is_some_and(|date| date <= now)
+    {
         let detail = "this position's retention period is over; ask the candidate to apply again";
         return Err(Refusal::conflict(detail).into());
     }
@@ -67,7 +69,9 @@ fn agreement(
     person: PersonId,
     agreed: bool,
 ) -> ApplyResult<&'static str> {
-    if query::intake::newest_form(db, from, person)?.is_some_and(|form| form.other_positions) {
+    if query::hiring::intake::newest_form(db, from, person)?
+        .is_some_and(|form| form.other_positions)
+    {
         return Ok(StandardText::AgreedOnForm.stored());
     }
     if agreed {
@@ -95,14 +99,18 @@ fn copy_profile(
     .execute(params![person, from, to, SOURCE, at.0])?;
 
     let mut old_files = Vec::new();
-    for rule in query::privacy::retention(db)?.iter().filter(|rule| rule.kind == RetentionKind::Cv)
+    for rule in query::operations::privacy::retention(db)?
+        .iter()
+        .filter(|rule| rule.kind == RetentionKind::Cv)
     {
-        let expired = query::candidate_retention::old_cv_scopes(db, person, (at, rule.days))?;
+        let expired =
+            query::hiring::candidate_retention::old_cv_scopes(db, person, (at, rule.days))?;
         if expired.contains(&Some(from.to_string())) {
             return Ok(());
         }
-        if query::documents::known(db)? {
-            old_files = query::candidate_retention::old_documents(db, person, (at, rule.days))?;
+        if query::hiring::documents::known(db)? {
+            old_files =
+                query::hiring::candidate_retention::old_documents(db, person, (at, rule.days))?;
         }
     }
 

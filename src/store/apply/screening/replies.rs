@@ -10,7 +10,7 @@ use rusqlite::{Connection, params};
 use uuid::Uuid;
 
 use crate::apply::{ApplyResult, outbox};
-use crate::query::screening::{mentions, replies};
+use crate::query::hiring::screening::{mentions, replies};
 
 /// Gives each of the [`replies::askers`] a task. A question causes one email at most, and none to
 /// an asker who owes a scorecard.

@@ -9,8 +9,9 @@ use rusqlite::{Connection, params};
 
 use super::Application;
 use crate::apply::{outbox, pipeline_index};
-use crate::query::mail::{LoggedEmail, rejections};
-use crate::query::screening::{known, told};
+use crate::query::hiring::rejection_emails;
+use crate::query::hiring::screening::{known, told};
+use crate::query::operations::mail::LoggedEmail;
 use crate::{Fault, query};
 
 /// Whether a candidate was told; `None` unless the viewer sees them as rejected.
@@ -20,8 +21,10 @@ pub(in crate::apply) fn state(
     viewer: Option<PersonId>,
 ) -> Result<Option<bool>, Fault> {
     let Some(viewer) = viewer else { return Ok(None) };
-    let Some(found) = query::pipeline::application(db, position, person)? else { return Ok(None) };
-    let placement = found.placement_for(viewer, &query::position::rounds(db, position)?);
+    let Some(found) = query::hiring::pipeline::application(db, position, person)? else {
+        return Ok(None);
+    };
+    let placement = found.placement_for(viewer, &query::hiring::position::rounds(db, position)?);
     Ok((placement.stage == PipelineStage::Rejected).then(|| !found.is_not_told(viewer, &placement)))
 }
 
@@ -80,7 +83,7 @@ pub(in crate::apply) fn email_changed(
         return Ok(());
     };
     let application = (position, logged.email.to);
-    let intent = rejections::intent(db, logged.id)?;
+    let intent = rejection_emails::intent(db, logged.id)?;
     if intent.is_some_and(|intent| intent.kind == WrittenKind::Other) {
         return Ok(());
     }

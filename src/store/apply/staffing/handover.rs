@@ -13,10 +13,10 @@ use rusqlite::{Connection, params};
 
 use super::panels;
 use crate::apply::{ApplyResult, RoomCache, booking_links, departures};
-use crate::audit;
-use crate::query::position::StoredPosition;
-use crate::query::staffing::vacancies::Panel;
-use crate::query::{self, position_access, position_access::owner};
+use crate::query::hiring::position::StoredPosition;
+use crate::query::hiring::position_access::{self, owner};
+use crate::query::hiring::staffing::vacancies::Panel;
+use crate::{audit, query};
 
 /// The reason that the debrief shows for a closed scorecard.
 const CLOSED: &str = "Closed by an admin in a handover.";
@@ -97,7 +97,7 @@ fn pass_position(
         }
     }
     if let Some(to) = part.interviewer
-        && query::booking::can_interview(db, id, to)?
+        && query::hiring::booking::can_interview(db, id, to)?
     {
         position.rounds.iter_mut().for_each(|round| replace(&mut round.interviewers, from, to));
         booking_links::replace_interviewer(db, envelope.at, Some(id), from, Some(to))?;
@@ -150,7 +150,7 @@ fn close_scorecard(
 }
 
 fn existing(db: &Connection, id: PositionId) -> ApplyResult<StoredPosition> {
-    Ok(query::position::by_id(db, id)?.ok_or_else(|| Refusal::not_found("position"))?)
+    Ok(query::hiring::position::by_id(db, id)?.ok_or_else(|| Refusal::not_found("position"))?)
 }
 
 fn save(db: &Connection, position: &Position) -> ApplyResult<()> {

@@ -11,9 +11,11 @@ use rusqlite::{Connection, params};
 
 use crate::apply::alerts::{self, NewAlert};
 use crate::apply::{ApplyResult, RoomCache, schedule};
-use crate::query::staffing::vacancies::{Panel, decline_subject, has_declined, vacancy_subject};
-use crate::query::staffing::{NO_PERSON, substitutes};
-use crate::query::tasks::messages;
+use crate::query::hiring::staffing::vacancies::{
+    Panel, decline_subject, has_declined, vacancy_subject,
+};
+use crate::query::hiring::staffing::{NO_PERSON, substitutes};
+use crate::query::hiring::tasks::messages;
 use crate::{audit, query};
 
 pub(super) fn upcoming(db: &Connection, id: InterviewId, viewer: PersonId) -> ApplyResult<Panel> {
@@ -43,7 +45,7 @@ pub(super) fn decline(
     };
     alerts::raise(db, envelope.at, &alert)?;
     // Changing one's mind back and forth must not fill the owner's mailbox.
-    let stored = query::tasks::alerts::by_id(db, &id)?;
+    let stored = query::hiring::tasks::alerts::by_id(db, &id)?;
     let mut sent = stored.map_or(Ok(Vec::new()), |alert| messages::emails(db, &alert))?;
     sent.retain(|email| email.state != EmailState::Skipped);
     let is_told = sent.iter().any(|email| !messages::may_email(&sent, email.to, envelope.at));

@@ -10,8 +10,9 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use crate::apply::ApplyResult;
-use crate::query::tasks::adjustments::{self, alert_id};
-use crate::query::{self, position_access};
+use crate::query;
+use crate::query::hiring::position_access;
+use crate::query::hiring::tasks::adjustments::{self, alert_id};
 
 /// Applies a request to every interview of an application that has not started.
 pub(in crate::apply) fn request(
@@ -52,7 +53,7 @@ pub(in crate::apply) fn request_in(
     wanted: &Adjustments,
 ) -> ApplyResult<()> {
     let interview = room.plan.id;
-    let before = query::guest_request::adjustments(db, interview, person)?;
+    let before = query::hiring::guest_request::adjustments(db, interview, person)?;
     store(db, at, (interview, person), wanted)?;
     let is_ahead = room.started_at.is_none() && !room.state.is_over();
     if !is_ahead || query::schema_version::current(db)? < BOOKING {
@@ -79,10 +80,10 @@ pub(in crate::apply) fn inherit(
         return Ok(());
     }
     // A later revision has the length that staff chose.
-    let new = query::appointment::of(db, interview)?.filter(|stored| stored.sequence == 0);
+    let new = query::hiring::appointment::of(db, interview)?.filter(|stored| stored.sequence == 0);
     let Some(appointment) = new.map(|stored| stored.appointment) else { return Ok(()) };
     let mut planned = None;
-    for person in query::interview::candidates(db, interview)? {
+    for person in query::interviews::interview::candidates(db, interview)? {
         let Some(position) = application_of(db, interview, person)? else { continue };
         let Some(found) = adjustments::of_application(db, position, person)? else { continue };
         store(db, at, (interview, person), &found.adjustments)?;
@@ -91,7 +92,7 @@ pub(in crate::apply) fn inherit(
             raise(db, at, person, (Some(position), None))?;
         }
         // Booked slots, and staff who know of the request, include the extra time already.
-        let rounds = query::position::rounds(db, position)?;
+        let rounds = query::hiring::position::rounds(db, position)?;
         let round = rounds.iter().find(|round| Some(&round.id) == appointment.round.as_ref());
         planned = round
             .map(|round| round.minutes)
@@ -108,7 +109,7 @@ fn application_of(
     person: PersonId,
 ) -> ApplyResult<Option<PositionId>> {
     let Some(position) = position_access::position_of(db, interview)? else { return Ok(None) };
-    let applies = query::position::has_applicant(db, position, person)?
+    let applies = query::hiring::position::has_applicant(db, position, person)?
         && !position_access::is_unassigned(db, interview, person)?;
     Ok(applies.then_some(position))
 }
@@ -160,7 +161,7 @@ fn set_length(
     interview: InterviewId,
     planned: Option<u32>,
 ) -> ApplyResult<()> {
-    let Some(stored) = query::appointment::of(db, interview)? else { return Ok(()) };
+    let Some(stored) = query::hiring::appointment::of(db, interview)? else { return Ok(()) };
     let (more_time, applied): (u32, u32) = db
         .prepare_cached(
             "SELECT coalesce(max(body ->> 'more_time'), 0),

@@ -7,8 +7,8 @@ use greenroom_domain::schema_version::EVIDENCE;
 use rusqlite::{Connection, params};
 
 use crate::apply::ApplyResult;
+use crate::query::hiring::tasks::messages::alert_id;
 use crate::query::schema_version;
-use crate::query::tasks::messages::alert_id;
 
 /// A candidate's message opens the alert. An interviewer's reply settles it, and so does the start.
 pub(in crate::apply) fn follow(db: &Connection, room: &Room, events: &[Event]) -> ApplyResult<()> {

@@ -36,7 +36,7 @@ fn first_node() -> Vec<ClusterCommand> {
 
 /// Counts with a cached statement, which must notice a change of the views.
 fn nodes(db: &Connection) -> Result<usize, Fault> {
-    Ok(query::node::active(db)?.len())
+    Ok(query::operations::node::active(db)?.len())
 }
 
 #[test]

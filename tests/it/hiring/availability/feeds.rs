@@ -11,7 +11,7 @@ use greenroom_clients::calendar::allowed_url;
 use greenroom_config::calendar::CalendarHost;
 use greenroom_domain::hiring::availability::{DAY_MS, Period};
 use greenroom_domain::time::Time;
-use greenroom_store::query::availability::free_time;
+use greenroom_store::query::hiring::availability::free_time;
 use serde_json::json;
 
 use super::{HOURS, calendar_file, day, every_day};

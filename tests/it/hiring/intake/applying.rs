@@ -84,7 +84,8 @@ impl Site {
     /// The same link as it would have been issued too long ago.
     fn expired(&self, token: &str) -> String {
         let db = Connection::open(self.org.node.data_dir().join("state.db")).unwrap();
-        let secrets = Secrets::of(&query::cluster::identity(&db).unwrap().unwrap()).unwrap();
+        let secrets =
+            Secrets::of(&query::operations::cluster::identity(&db).unwrap().unwrap()).unwrap();
         let mut link = ApplicationLink::open(&secrets, token).unwrap();
         for n in 0..token.len() {
             let other = if token[n..].starts_with('A') { "B" } else { "A" };

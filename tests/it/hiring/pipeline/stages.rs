@@ -1,6 +1,6 @@
 //! From New to Hired: groups, orders, marks, the timeline, imported columns and divided questions.
 
-use greenroom_store::query::fairness::open_decisions;
+use greenroom_store::query::hiring::fairness::open_decisions;
 use serde_json::{Value, json};
 
 use super::{act, add, column, decide, interview, page, set_status};

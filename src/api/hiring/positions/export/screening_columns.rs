@@ -5,8 +5,8 @@ use greenroom_domain::id::PersonId;
 use greenroom_domain::language::Language;
 use greenroom_export::{message, messages};
 use greenroom_store::Fault;
-use greenroom_store::query::pipeline::Application;
-use greenroom_store::query::screening::kept;
+use greenroom_store::query::hiring::pipeline::Application;
+use greenroom_store::query::hiring::screening::kept;
 use greenroom_store::query::{self, Connection};
 
 /// The title and the value of each cell.
@@ -17,7 +17,7 @@ pub(super) fn fields(
     viewer: PersonId,
     application: &Application,
 ) -> Result<Vec<(String, String)>, Fault> {
-    let form = query::intake::newest_form(db, position.id, application.person)?;
+    let form = query::hiring::intake::newest_form(db, position.id, application.person)?;
     let answers = form.into_iter().flat_map(|form| form.answers);
     let mut fields: Vec<_> = answers
         .map(|given| (given.question, messages::yes_or_no(language, &given.answer)))

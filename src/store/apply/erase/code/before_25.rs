@@ -38,7 +38,7 @@ pub(super) fn mask(db: &Connection, interview: InterviewId, person: &str) -> Res
     let mut copies = (query::schema_version::current(db)? >= EVIDENCE).then(Copies::default);
     // Bounded by the edits that a pad can have.
     loop {
-        let page = query::pad::edits(db, interview, version, limit::EVENTS_PAGE_MAX)?;
+        let page = query::interviews::pad::edits(db, interview, version, limit::EVENTS_PAGE_MAX)?;
         if page.is_empty() {
             break;
         }

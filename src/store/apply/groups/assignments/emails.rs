@@ -11,7 +11,7 @@ use rusqlite::{Connection, params};
 use crate::apply::ApplyResult;
 use crate::apply::outbox::emails::queue;
 use crate::query;
-use crate::query::group::roster::{self, RosterView};
+use crate::query::groups::roster::{self, RosterView};
 
 /// Counts apart from the assignments, so that deleting one does not allow another email.
 pub(super) fn announce(

@@ -1,0 +1,13 @@
+//! Accounts: people, sessions, sign-in, the directory and tokens.
+
+pub mod access_policy;
+pub mod account_emails;
+pub mod address;
+pub mod applicant_name;
+pub mod directory;
+pub mod password_request;
+pub mod person;
+pub mod sign_in_method;
+pub mod sign_in_policy;
+pub mod tokens_and_keys;
+pub mod totp;

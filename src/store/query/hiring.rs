@@ -1,0 +1,37 @@
+//! Hiring: positions, applications, screening, scheduling, scorecards and decisions.
+
+pub mod agenda;
+pub mod applicant_conflicts;
+pub mod applicant_status;
+pub mod application_history;
+pub mod application_retention;
+pub mod appointment;
+pub mod availability;
+pub mod booking;
+pub mod calendar_hosts;
+pub mod candidate_access;
+pub mod candidate_profile;
+pub mod candidate_retention;
+pub mod closing;
+pub mod documents;
+pub mod email_notes;
+pub mod fairness;
+pub mod funnel;
+pub mod guest_request;
+pub mod hiring_todos;
+pub mod intake;
+pub mod interview_start;
+pub mod pipeline;
+pub mod pipeline_index;
+pub mod position;
+pub mod position_access;
+pub mod position_questions;
+pub mod quota_checks;
+pub mod quote;
+pub mod rejection_emails;
+pub mod reminders;
+pub mod scorecard;
+pub mod screening;
+pub mod search;
+pub mod staffing;
+pub mod tasks;

@@ -1,0 +1,202 @@
+//! Which candidate profiles are due for deletion, and which a legal hold protects.
+
+use greenroom_domain::hiring::candidate_profile::UNUSED_PROFILE_DAYS;
+use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::time::Time;
+use rusqlite::{Connection, params};
+
+use super::position_access;
+use crate::query::Fault;
+
+const DAY_MS: i64 = 24 * 60 * 60 * 1_000;
+
+/// Profiles or CVs deleted by one command; each may have a file of several megabytes.
+const EXPIRED_MAX: i64 = 50;
+
+/// The condition that a hold covers candidate `c.person` or one of their interviews.
+const IS_HELD: &str = "EXISTS (SELECT 1 FROM hold WHERE ended_at IS NULL AND (person = c.person
+    OR interview IN (SELECT interview FROM member WHERE person = c.person)))";
+
+/// The condition that a hold covers the author of comment `k`.
+const AUTHOR_IS_HELD: &str = "k.by IN (SELECT person FROM hold WHERE ended_at IS NULL)";
+
+/// The condition that `c.person` has no application and is the candidate of no live interview.
+const IS_UNUSED: &str = "NOT EXISTS (SELECT 1 FROM applicant WHERE person = c.person)
+    AND NOT EXISTS (SELECT 1 FROM member AS m JOIN interview AS i ON i.id = m.interview
+        WHERE m.person = c.person AND m.part = 'candidate' AND i.kind = 'live')";
+
+/// The condition that no application or interview needs the row `c` of a position or an interview.
+const IS_ORPHAN: &str = "c.scope <> ''
+    AND NOT EXISTS (SELECT 1 FROM applicant WHERE person = c.person AND position = c.scope)
+    AND NOT EXISTS (SELECT 1 FROM member AS m LEFT JOIN appointment AS a USING (interview)
+        WHERE m.person = c.person AND m.part = 'candidate'
+        AND c.scope IN (m.interview, a.position))";
+
+/// The condition that the file `c` was uploaded until `?1`, and no interview is ahead.
+const IS_OLD: &str = "at <= ?1 AND NOT EXISTS (
+    SELECT 1 FROM member AS m JOIN interview AS i ON i.id = m.interview
+    WHERE m.person = c.person AND m.part = 'candidate' AND i.kind = 'live'
+    AND i.state IN ('scheduled', 'lobby', 'live'))";
+
+/// The rows `c` in which staff text names the person `?1`. In a colleague's text only the address
+/// or full name of a member of staff counts, and not if the candidate has the same name.
+pub(crate) fn mentions(table: &str, column: &str) -> String {
+    format!(
+        "FROM person AS p CROSS JOIN {table} AS c WHERE p.id = ?1 AND c.person <> ?1
+         AND (p.role <> 'candidate' OR p.demoted_at IS NOT NULL)
+         AND (instr(c.{column}, p.email) OR (instr(c.{column}, p.display_name)
+             AND (c.by = ?1 OR (instr(p.display_name, ' ')
+                 AND p.display_name <> (SELECT display_name FROM person WHERE id = c.person)))))"
+    )
+}
+
+/// The candidates whose data is due for deletion.
+#[derive(Clone, Debug, Default)]
+pub struct ProfilesDue {
+    /// Their CV is older than the rule for CVs allows, and no interview is ahead.
+    pub cvs: Vec<PersonId>,
+    /// They are no longer candidates, so their whole profile goes.
+    pub unused: Vec<PersonId>,
+}
+
+impl ProfilesDue {
+    /// Whether nothing is due.
+    pub fn is_empty(&self) -> bool {
+        self.cvs.is_empty() && self.unused.is_empty()
+    }
+}
+
+/// What is due now. `cv_days` is the retention period of CVs, if there is one.
+pub fn due(db: &Connection, now: Time, cv_days: Option<u32>) -> Result<ProfilesDue, Fault> {
+    let people = |from: &str, days: i64| -> Result<Vec<PersonId>, Fault> {
+        let sql =
+            format!("SELECT DISTINCT person FROM {from} AND NOT {IS_HELD} ORDER BY 1 LIMIT ?2");
+        let found = db
+            .prepare_cached(&sql)?
+            .query_map([now.plus_ms(-days * DAY_MS).0, EXPIRED_MAX], |row| row.get("person"))?
+            .collect::<Result<_, _>>()?;
+        Ok(found)
+    };
+    let unused = format!(
+        "candidate_profile AS c WHERE {IS_UNUSED} AND NOT EXISTS (
+             SELECT 1 FROM candidate_profile WHERE person = c.person AND updated_at > ?1)
+         AND NOT EXISTS (
+             SELECT 1 FROM candidate_comment AS k WHERE k.person = c.person AND {AUTHOR_IS_HELD})"
+    );
+    let files =
+        "(SELECT person, at FROM candidate_cv UNION ALL SELECT person, at FROM candidate_document)";
+    let old = format!("{files} AS c WHERE {IS_OLD}");
+    Ok(ProfilesDue {
+        cvs: cv_days.map(|days| people(&old, days.into())).transpose()?.unwrap_or_default(),
+        unused: people(&unused, UNUSED_PROFILE_DAYS)?,
+    })
+}
+
+/// The scopes of a candidate's CVs that are due for deletion; `None` until CVs have scopes.
+pub(crate) fn old_cv_scopes(
+    db: &Connection,
+    person: PersonId,
+    (now, days): (Time, u32),
+) -> Result<Vec<Option<String>>, Fault> {
+    let scope = if position_access::known(db)? { "scope" } else { "NULL" };
+    let found = db
+        .prepare_cached(&format!(
+            "SELECT {scope} FROM candidate_cv AS c WHERE {IS_OLD} AND person = ?2 ORDER BY 1"
+        ))?
+        .query_map(params![now.0 - i64::from(days) * DAY_MS, person], |row| row.get(0))?
+        .collect::<Result<_, _>>()?;
+    Ok(found)
+}
+
+/// A candidate's further files that are due for deletion.
+pub(crate) fn old_documents(
+    db: &Connection,
+    person: PersonId,
+    (now, days): (Time, u32),
+) -> Result<Vec<greenroom_domain::id::FileId>, Fault> {
+    let sql = format!(
+        "SELECT file FROM candidate_document AS c WHERE {IS_OLD} AND person = ?2 ORDER BY 1"
+    );
+    let found = db
+        .prepare_cached(&sql)?
+        .query_map(params![now.0 - i64::from(days) * DAY_MS, person], |row| row.get(0))?
+        .collect::<Result<_, _>>()?;
+    Ok(found)
+}
+
+/// The details and CVs that are due because their application or interview is gone.
+pub fn orphans(db: &Connection, now: Time) -> Result<Vec<(PersonId, String)>, Fault> {
+    if !position_access::known(db)? {
+        return Ok(Vec::new());
+    }
+    let sql = format!(
+        "SELECT person, scope FROM candidate_profile AS c
+         WHERE updated_at <= ?1 AND {IS_ORPHAN} AND NOT {IS_HELD} ORDER BY 1, 2 LIMIT ?2"
+    );
+    let found = db
+        .prepare_cached(&sql)?
+        .query_map([now.0 - UNUSED_PROFILE_DAYS * DAY_MS, EXPIRED_MAX], |row| {
+            Ok((row.get("person")?, row.get("scope")?))
+        })?
+        .collect::<Result<_, _>>()?;
+    Ok(found)
+}
+
+/// Whether a person has a profile that no application, interview or hold needs.
+pub fn is_unused(db: &Connection, person: PersonId) -> Result<bool, Fault> {
+    let sql = format!(
+        "SELECT EXISTS (SELECT 1 FROM candidate_profile AS c
+             WHERE person = ?1 AND {IS_UNUSED} AND NOT {IS_HELD})"
+    );
+    exists(db, &sql, &person.to_string())
+}
+
+/// Whether erasing a person would delete a comment on a held candidate, or one by a held author, or
+/// would change a text about a held candidate.
+pub fn blocks_erasure(db: &Connection, person: PersonId) -> Result<bool, Fault> {
+    for (table, column) in crate::tables::staff_texts() {
+        let sql = format!("SELECT EXISTS (SELECT 1 {} AND {IS_HELD})", mentions(table, column));
+        if position_access::known(db)? && exists(db, &sql, &person.to_string())? {
+            return Ok(true);
+        }
+    }
+    let sql = format!(
+        "SELECT EXISTS (SELECT 1 FROM candidate_comment AS c WHERE c.by = ?1 AND {IS_HELD})
+             OR EXISTS (SELECT 1 FROM candidate_comment AS k
+                        WHERE k.person = ?1 AND {AUTHOR_IS_HELD})"
+    );
+    exists(db, &sql, &person.to_string())
+}
+
+/// Whether deleting a position's candidates would delete such a comment, or history that is about
+/// or by a held person.
+pub fn blocks_expiry(db: &Connection, position: PositionId) -> Result<bool, Fault> {
+    let history = format!(
+        "SELECT EXISTS (SELECT 1 FROM application_event AS c WHERE position = ?1 AND {IS_HELD})
+             OR EXISTS (SELECT 1 FROM application_event AS k
+                        WHERE position = ?1 AND reason <> '' AND {AUTHOR_IS_HELD})"
+    );
+    if exists(db, &history, &position.to_string())? {
+        return Ok(true);
+    }
+    let sql = format!(
+        "SELECT EXISTS (SELECT 1 FROM candidate_comment AS c WHERE position = ?1 AND {IS_HELD})
+             OR EXISTS (SELECT 1 FROM candidate_comment AS k WHERE {AUTHOR_IS_HELD}
+                 AND (k.position = ?1
+                     OR k.person IN (SELECT person FROM applicant WHERE position = ?1)))"
+    );
+    exists(db, &sql, &position.to_string())
+}
+
+/// Whether a hold covers this comment's candidate or author.
+pub fn is_comment_held(db: &Connection, comment: uuid::Uuid) -> Result<bool, Fault> {
+    let sql = format!(
+        "SELECT EXISTS (SELECT 1 FROM candidate_comment AS c WHERE id = ?1 AND {IS_HELD})
+             OR EXISTS (SELECT 1 FROM candidate_comment AS k WHERE id = ?1 AND {AUTHOR_IS_HELD})"
+    );
+    exists(db, &sql, &comment.to_string())
+}
+
+fn exists(db: &Connection, sql: &str, id: &str) -> Result<bool, Fault> {
+    Ok(db.prepare_cached(sql)?.query_row([id], |row| row.get(0))?)
+}

@@ -1,0 +1,123 @@
+//! Queries for the adverse impact report.
+
+use std::collections::BTreeMap;
+
+use greenroom_domain::hiring::candidate_requests::Demographics;
+use greenroom_domain::hiring::scorecard::HiringDecision;
+use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::schema_version::BOOKING;
+use greenroom_domain::time::Time;
+use rusqlite::{Connection, OptionalExtension, params};
+
+use super::application_history;
+use super::scorecard::ARE_ALL_IN;
+use crate::query::operations::privacy::NOBODY;
+use crate::query::{Fault, optional_time, schema_version, time, word};
+
+/// A decision that is the viewer's own, or that no scorecard is still blind to.
+#[derive(Clone, Copy)]
+pub struct OpenDecision {
+    /// The position.
+    pub position: PositionId,
+    /// The candidate.
+    pub person: PersonId,
+    /// The decision on them.
+    pub outcome: HiringDecision,
+    /// The candidate's answers, if they gave any.
+    pub answers: Option<Demographics>,
+    /// When the last of the decision, its scorecards and the answers came in.
+    pub since: Time,
+}
+
+/// The open decisions of one position or of all, in the order in which they were made.
+pub fn open_decisions(
+    db: &Connection,
+    viewer: PersonId,
+    position: Option<PositionId>,
+) -> Result<Vec<OpenDecision>, Fault> {
+    // Two statements, because a condition that fits both cases cannot use the index.
+    let filter = if position.is_some() { "= ?1" } else { "IS NOT NULL AND ?1 IS NULL" };
+    // `o` says that all cards were in until an interviewer was added, which closes nothing again.
+    let mut statement = db.prepare_cached(&format!(
+        "SELECT a.position, m.person, d.outcome, g.body, max(d.at, coalesce(g.at, 0), coalesce(
+             (SELECT max(submitted_at) FROM scorecard WHERE interview = d.interview AND d.by <> ?2
+              AND submitted_at <= coalesce(o.at, submitted_at)), 0)) AS since
+         FROM decision AS d
+         JOIN appointment AS a ON a.interview = d.interview AND a.position {filter}
+         JOIN member AS m ON m.interview = d.interview AND m.part = 'candidate'
+         LEFT JOIN demographics AS g ON g.person = m.person
+         LEFT JOIN early_look AS o
+             ON o.interview = d.interview AND o.person = '{NOBODY}' AND o.at >= d.at
+         WHERE d.by = ?2 OR o.at IS NOT NULL OR {ARE_ALL_IN} ORDER BY d.at, d.number"
+    ))?;
+    let (mut rows, mut found) =
+        (statement.query(params![position, Some(viewer.to_string())])?, Vec::new());
+    while let Some(row) = rows.next()? {
+        let body: Option<String> = row.get("body")?;
+        let answers: Option<Demographics> = body.map(|b| serde_json::from_str(&b)).transpose()?;
+        found.push(OpenDecision {
+            position: row.get("position")?,
+            person: row.get("person")?,
+            outcome: word(row, "outcome")?,
+            answers: answers.filter(|one| one.sex.is_some() || one.ethnicity.is_some()),
+            since: time(row, "since")?,
+        });
+    }
+    if schema_version::current(db)? >= BOOKING {
+        found.extend(implied_offers(db, viewer, &found)?);
+    }
+    Ok(found)
+}
+
+/// A candidate who was hired or declined an offer was selected, whatever the last decision says.
+/// Undoing that status is a further entry, so that what a viewer was shown never changes.
+fn implied_offers(
+    db: &Connection,
+    viewer: PersonId,
+    decisions: &[OpenDecision],
+) -> Result<Vec<OpenDecision>, Fault> {
+    let latest: BTreeMap<(PositionId, PersonId), &OpenDecision> =
+        decisions.iter().map(|item| ((item.position, item.person), item)).collect();
+    let mut statement = db.prepare_cached(
+        "SELECT e.position, e.person, e.at,
+             max(e.at, coalesce((SELECT max(s.submitted_at) FROM interview_candidate AS c
+                 CROSS JOIN appointment AS a USING (interview) CROSS JOIN scorecard AS s
+                 WHERE c.person = e.person AND a.position = e.position
+                 AND s.interview = c.interview AND s.person = ?1), 0)) AS since,
+             (SELECT min(at) FROM application_event
+              WHERE person = e.person AND position = e.position AND number > e.number
+              AND kind IN ('reinstated', 'rejected', 'applied')) AS undone_at
+         FROM application_event AS e WHERE e.kind IN ('hired', 'offer_declined')
+         ORDER BY e.position, e.at",
+    )?;
+    let mut rows = statement.query([viewer])?;
+    let mut offers = Vec::new();
+    while let Some(row) = rows.next()? {
+        let Some(&&last) = latest.get(&(row.get("position")?, row.get("person")?)) else {
+            continue;
+        };
+        if matches!(last.outcome, HiringDecision::Advance | HiringDecision::Offer) {
+            continue;
+        }
+        let application = (last.position, last.person);
+        if !application_history::owes_scorecard(db, application, viewer, time(row, "at")?)? {
+            let since = time(row, "since")?.max(last.since);
+            offers.push(OpenDecision { outcome: HiringDecision::Offer, since, ..last });
+            let undone_at = optional_time(row, "undone_at")?;
+            offers.extend(undone_at.map(|at| OpenDecision { since: at.max(since), ..last }));
+        }
+    }
+    Ok(offers)
+}
+
+/// Up to when a person has been shown a position's decisions.
+pub fn cutoff(
+    db: &Connection,
+    person: PersonId,
+    position: PositionId,
+) -> Result<Option<Time>, Fault> {
+    let found = db
+        .prepare_cached("SELECT at FROM fairness_cutoff WHERE person = ?1 AND position = ?2")?
+        .query_row(params![person, position], |row| time(row, "at"));
+    Ok(found.optional()?)
+}

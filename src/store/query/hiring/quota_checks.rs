@@ -1,0 +1,81 @@
+//! Checks whether an organisation, a position or a panel can take more people.
+
+use greenroom_domain::command::{AccountCommand, Batch, Command, PositionCommand};
+use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::interviews::interview::MemberRole;
+use greenroom_domain::interviews::room::{Room, RoomCommand};
+use greenroom_domain::interviews::room_rules::decide;
+use greenroom_domain::limit;
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::schema_version::BATCHES;
+use rusqlite::Connection;
+
+use super::{appointment, position};
+use crate::query::accounts::person;
+use crate::query::{Fault, schema_version};
+
+/// Why the organisation cannot take this many new accounts, if it cannot.
+pub fn of_organisation(db: &Connection, new: usize) -> Result<Option<Refusal>, Fault> {
+    let detail = format!("an organisation has at most {} people", limit::PEOPLE_MAX);
+    Ok((person::count(db)? + new > limit::PEOPLE_MAX).then(|| Refusal::conflict(detail)))
+}
+
+/// Why a position cannot take these candidates, if it cannot.
+pub fn of_position(
+    db: &Connection,
+    id: PositionId,
+    people: &[PersonId],
+) -> Result<Option<Refusal>, Fault> {
+    if position::by_id(db, id)?.is_none_or(|known| known.closed_at.is_some()) {
+        return Ok(Some(Refusal::conflict("there is no such position, or it is closed")));
+    }
+    // Earlier schema versions count existing candidates twice, and a replay must decide alike.
+    let only_new = schema_version::current(db)? >= BATCHES;
+    let mut count = position::applicant_count(db, id)?;
+    for person in people {
+        count += usize::from(!(only_new && position::has_applicant(db, id, *person)?));
+    }
+    let detail = format!("a position has at most {} candidates", limit::CANDIDATES_MAX);
+    Ok((count > limit::CANDIDATES_MAX).then(|| Refusal::conflict(detail)))
+}
+
+/// Why a round's interview cannot take the interviewer that this command adds, if it cannot.
+pub fn of_panel(
+    db: &Connection,
+    room: &Room,
+    room_command: &RoomCommand,
+) -> Result<Option<Refusal>, Fault> {
+    let RoomCommand::AddMember { part: MemberRole::Interviewer, .. } = room_command else {
+        return Ok(None);
+    };
+    let panel = room.members.values().filter(|part| **part == MemberRole::Interviewer).count();
+    // Earlier schema versions have no such limit, and a replay must decide alike.
+    if panel < limit::INTERVIEWERS_MAX || schema_version::current(db)? < BATCHES {
+        return Ok(None);
+    }
+    let of_round = appointment::of(db, room.plan.id)?.and_then(|one| one.appointment.position);
+    let max = limit::INTERVIEWERS_MAX;
+    let detail = format!("a round has at most {max} interviewers; remove one, or add an observer");
+    Ok(of_round.map(|_| Refusal::new(RefusalCode::RoomFull, detail)))
+}
+
+/// The refusal that a batch would meet now, as far as reading can tell. For schema versions below
+/// [`BATCHES`], where its commands are proposed one by one.
+pub fn of_batch(db: &Connection, batch: &Batch) -> Result<Option<Refusal>, Fault> {
+    let accounts = batch
+        .before
+        .iter()
+        .filter(|one| matches!(one, Command::Account(AccountCommand::Create { .. })));
+    let refusal = match &batch.main {
+        Command::Position(PositionCommand::AddCandidates { position, people }) => {
+            of_position(db, *position, people)?
+        }
+        // The handler has checked the caller's rights; only the room's state is in question.
+        Command::Room { interview, act: room_command } => {
+            crate::query::interviews::room::load(db, *interview)?
+                .and_then(|room| decide(&room, Some(room.plan.owner), room_command).err())
+        }
+        _ => None,
+    };
+    Ok(refusal.or(of_organisation(db, accounts.count())?))
+}

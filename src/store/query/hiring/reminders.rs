@@ -1,0 +1,101 @@
+//! Finds the reminders that are due.
+
+use greenroom_domain::interviews::interview::MemberRole;
+use greenroom_domain::limit;
+use greenroom_domain::time::Time;
+use rusqlite::{Connection, params};
+
+use super::appointment::invitation::Recipient;
+use super::hiring_todos;
+use crate::query::Fault;
+use crate::query::accounts::person;
+
+/// The members to remind of interviews that start within `notice_ms`. One who was invited or
+/// updated within that time needs no reminder.
+pub fn interview_reminders(
+    db: &Connection,
+    now: Time,
+    notice_ms: i64,
+    items_max: usize,
+) -> Result<Vec<Recipient>, Fault> {
+    let mut statement = db.prepare_cached(
+        "SELECT n.interview, n.person FROM invitation AS n CROSS JOIN interview AS i
+         CROSS JOIN person AS p
+         WHERE n.starts_at > ?1 AND n.starts_at <= ?1 + ?2 AND n.changed_at < n.starts_at - ?2
+         AND NOT n.reminded AND n.event <> 'cancelled'
+         AND i.id = n.interview AND i.state IN ('scheduled', 'lobby')
+         AND p.id = n.person AND NOT p.disabled AND p.email NOT LIKE '%.invalid'
+         ORDER BY n.starts_at",
+    )?;
+    let rows = statement.query_map([now.0, notice_ms], recipient)?;
+    first(rows, items_max, |(interview, member)| {
+        // A candidate is never reminded of an interview that is going to be cancelled.
+        let part = person::visit(db, member, interview)?.map(|(part, _)| part);
+        let viewer = (part != Some(MemberRole::Candidate)).then_some(member);
+        Ok(!hiring_todos::is_moot_for(db, interview, viewer)?
+            && !super::staffing::vacancies::has_declined(db, interview, member)?)
+    })
+}
+
+/// The interviews that finished between `?1` and `?2`.
+const FINISHED: &str = "SELECT id, finished_at AS ended_at FROM interview
+    WHERE finished_at IS NOT NULL AND kind = 'live' AND finished_at BETWEEN ?1 AND ?2
+    AND state = 'finished'";
+
+/// Those, and the phone and on-site interviews whose time ended then. They need no room.
+fn ended(db: &Connection) -> Result<String, Fault> {
+    if !super::appointment::format::known(db)? {
+        return Ok(FINISHED.to_owned());
+    }
+    let longest_ms = limit::INTERVIEW_MINUTES_MAX * 60_000;
+    Ok(format!(
+        "{FINISHED} UNION ALL SELECT a.interview, a.starts_at + a.minutes * 60000
+         FROM appointment AS a CROSS JOIN interview AS n
+         WHERE a.starts_at BETWEEN ?1 - {longest_ms} AND ?2 AND a.format IS NOT NULL
+         AND a.starts_at + a.minutes * 60000 BETWEEN ?1 AND ?2
+         AND n.id = a.interview AND n.state IN ('scheduled', 'lobby')"
+    ))
+}
+
+/// The interviewers to remind of their scorecards for interviews that ended between two times.
+pub fn scorecard_reminders(
+    db: &Connection,
+    (from, to): (Time, Time),
+    items_max: usize,
+) -> Result<Vec<Recipient>, Fault> {
+    let ended = ended(db)?;
+    let mut statement = db.prepare_cached(&format!(
+        "SELECT m.interview, m.person FROM ({ended}) AS i CROSS JOIN member AS m
+         CROSS JOIN person AS p
+         WHERE m.interview = i.id AND m.part = 'interviewer'
+         AND NOT EXISTS (SELECT 1 FROM scorecard_reminder
+                         WHERE interview = i.id AND person = m.person)
+         AND NOT EXISTS (SELECT 1 FROM scorecard
+                         WHERE interview = i.id AND person = m.person AND state <> 'draft')
+         AND p.id = m.person AND NOT p.disabled AND p.email NOT LIKE '%.invalid'
+         AND p.role IN ('interviewer', 'manager', 'admin')
+         ORDER BY i.ended_at"
+    ))?;
+    let rows = statement.query_map(params![from.0, to.0], recipient)?;
+    first(rows, items_max, |(interview, person)| hiring_todos::owes_card(db, interview, person))
+}
+
+fn recipient(row: &rusqlite::Row<'_>) -> Result<Recipient, rusqlite::Error> {
+    Ok((row.get("interview")?, row.get("person")?))
+}
+
+fn first(
+    rows: impl Iterator<Item = Result<Recipient, rusqlite::Error>>,
+    items_max: usize,
+    is_due: impl Fn(Recipient) -> Result<bool, Fault>,
+) -> Result<Vec<Recipient>, Fault> {
+    let mut due = Vec::new();
+    for row in rows {
+        let recipient = row?;
+        if due.len() == items_max {
+            break;
+        }
+        due.extend(is_due(recipient)?.then_some(recipient));
+    }
+    Ok(due)
+}

@@ -1,0 +1,72 @@
+//! What guest sessions did, and which of a guest's links is current.
+
+use greenroom_domain::id::{InterviewId, PersonId, SessionId};
+use greenroom_domain::schema_version::ACCESS;
+use rusqlite::{Connection, OptionalExtension, params};
+
+use crate::query::accounts::sign_in_method;
+use crate::query::{Fault, schema_version};
+
+/// How often a guest's link to an interview was replaced. Only a link with this number works.
+pub fn link_generation(
+    db: &Connection,
+    interview: InterviewId,
+    person: PersonId,
+) -> Result<u32, Fault> {
+    let generation = db
+        .prepare_cached("SELECT generation FROM guest_link WHERE interview = ?1 AND person = ?2")?
+        .query_row(params![interview, person], |row| row.get(0))
+        .optional()?;
+    Ok(generation.unwrap_or(0))
+}
+
+/// The number for a link that is handed out. An account of a provider or directory gets none,
+/// although an admin's unused reset link makes it look like a guest's.
+pub fn offered_generation(
+    db: &Connection,
+    interview: InterviewId,
+    person: PersonId,
+) -> Result<Option<u32>, Fault> {
+    if !sign_in_method::identities(db, person)?.is_empty() {
+        return Ok(None);
+    }
+    link_generation(db, interview, person).map(Some)
+}
+
+/// Whether consent is given now, by a guest session other than the one that last declined it.
+pub fn consent_reversed(
+    db: &Connection,
+    interview: InterviewId,
+    person: PersonId,
+) -> Result<bool, Fault> {
+    if schema_version::current(db)? < ACCESS {
+        return Ok(false);
+    }
+    let reversed = db
+        .prepare_cached(
+            "WITH own AS (SELECT * FROM consent WHERE interview = ?1 AND person = ?2)
+             SELECT EXISTS (SELECT 1 FROM own AS now, own AS declined
+                 WHERE now.number = (SELECT max(number) FROM own) AND now.given
+                 AND declined.number = (SELECT max(number) FROM own WHERE NOT given)
+                 AND now.guest_session IS NOT NULL
+                 AND now.guest_session IS NOT declined.guest_session)",
+        )?
+        .query_row(params![interview, person], |row| row.get(0))?;
+    Ok(reversed)
+}
+
+/// Whether a person has demographic answers that this guest session (`None`: a sign-in to the
+/// account) must not read. Staff can copy links, so answers open only for the credential that
+/// saved them.
+pub fn hides_demographics(
+    db: &Connection,
+    person: PersonId,
+    guest_session: Option<SessionId>,
+) -> Result<bool, Fault> {
+    let column = if schema_version::current(db)? < ACCESS { "NULL" } else { "reader" };
+    let reader: Option<Option<String>> = db
+        .prepare_cached(&format!("SELECT {column} FROM demographics WHERE person = ?1"))?
+        .query_row([person], |row| row.get(0))
+        .optional()?;
+    Ok(reader.is_some_and(|reader| reader != guest_session.map(|id| id.to_string())))
+}

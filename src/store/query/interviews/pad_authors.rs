@@ -1,0 +1,38 @@
+//! Finds the pads in which an erasure has to mask a person's code.
+
+use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::limit;
+use rusqlite::Connection;
+
+use crate::query::Fault;
+
+/// Replaying this much of a pad's history costs about as much as one more edit.
+const BYTES_PER_EDIT: i64 = 200;
+
+/// The pads that still have the person's code, in groups that one command can mask. Interviews
+/// that are deleted with the person are left out.
+pub fn unmasked(db: &Connection, person: PersonId) -> Result<Vec<Vec<InterviewId>>, Fault> {
+    let mut groups: Vec<Vec<InterviewId>> = Vec::new();
+    let mut statement = db.prepare_cached(&format!(
+        "SELECT interview, p.version + p.history_bytes / {BYTES_PER_EDIT} AS edits
+         FROM pad_author AS a CROSS JOIN pad AS p USING (interview)
+         WHERE a.person = ?1 AND a.masked_edits IS NULL AND ?1 IS NOT (
+             SELECT group_concat(m.person) FROM member AS m
+             WHERE m.interview = a.interview AND m.part = 'candidate')
+         ORDER BY interview"
+    ))?;
+    let mut rows = statement.query([person])?;
+    let mut edits_in_group = 0;
+    while let Some(row) = rows.next()? {
+        let (interview, edits) = (row.get("interview")?, row.get::<_, i64>("edits")? as u64);
+        edits_in_group += edits;
+        match groups.last_mut() {
+            Some(group) if edits_in_group <= limit::PAD_EDITS_MASKED_MAX => group.push(interview),
+            _ => {
+                groups.push(vec![interview]);
+                edits_in_group = edits;
+            }
+        }
+    }
+    Ok(groups)
+}

@@ -1,0 +1,19 @@
+//! Operations: the cluster, backups, mail, retention, erasure and audit.
+
+pub mod acme;
+pub mod clock;
+pub mod cluster;
+pub mod ended_links;
+pub mod legacy_import;
+pub mod legal_hold;
+pub mod log_access;
+pub mod mail;
+pub mod mailbox_usage;
+pub mod metrics_history;
+pub mod node;
+pub mod offsite;
+pub mod outbox;
+pub mod personal_data;
+pub mod privacy;
+pub mod stats;
+pub mod system_alerts;

@@ -1,0 +1,94 @@
+//! Queries for the emailed links that a restore or recovery ends.
+//!
+//! They ignore statuses and decisions, because a hidden rejection must have no visible effect. The
+//! email of a suspended booking link is skipped when it is rendered.
+
+use greenroom_domain::accounts::person::BY_INTERVIEW;
+use greenroom_domain::id::PersonId;
+use greenroom_domain::limit;
+use greenroom_domain::operations::EndedLinkKind;
+use greenroom_domain::time::Time;
+use rusqlite::{Connection, params};
+
+use crate::query::{Fault, time, word};
+
+/// One person's link.
+#[derive(Clone, Debug)]
+pub struct EndedLink {
+    /// Who has it.
+    pub person: PersonId,
+    /// Their name.
+    pub name: String,
+    /// Their email address.
+    pub email: String,
+    /// What it is for.
+    pub kind: EndedLinkKind,
+    /// The id of its interview or booking link; empty for an invitation.
+    pub subject: String,
+    /// When a new one is of no more use.
+    pub until: Time,
+}
+
+/// The links that people rely on now.
+pub fn in_use(db: &Connection, now: Time) -> Result<Vec<EndedLink>, Fault> {
+    let week = now.plus_ms(limit::INVITE_SECONDS * 1_000).0;
+    let end = "(SELECT starts_at + minutes * 60000 FROM appointment WHERE interview = i.id)";
+    let links = format!(
+        "SELECT id AS person, 'invitation' AS kind, '' AS subject, {week} AS until FROM person
+         WHERE password_hash IS NULL AND invite_expires_at > ?1 AND invite_expires_at <> {never}
+         UNION ALL SELECT g.id, iif({end} IS NULL, 'unscheduled', 'interview'), i.id,
+             coalesce({end}, {week})
+         FROM interview AS i JOIN member AS m ON m.interview = i.id
+         JOIN person AS g ON g.id = m.person
+         WHERE i.kind = 'live' AND i.state IN ('scheduled', 'lobby', 'live')
+         AND (g.password_hash IS NULL AND g.invite_expires_at IS NOT NULL OR EXISTS (
+             SELECT 1 FROM booking_link AS b
+             WHERE b.interview = i.id AND b.person = g.id AND ended_at IS NULL))
+         UNION ALL SELECT person, 'booking', id, expires_at FROM booking_link
+         WHERE ended_at IS NULL AND booked_at IS NULL AND withdrawn_at IS NULL",
+        never = BY_INTERVIEW.0
+    );
+    select(db, &links, now, crate::query::ALL)
+}
+
+/// The ended links that have not been sent again.
+pub fn unsent(db: &Connection, now: Time) -> Result<Vec<EndedLink>, Fault> {
+    select(db, "SELECT * FROM ended_link WHERE sent_at IS NULL", now, crate::query::ALL)
+}
+
+/// The next of those that an email can replace.
+pub fn to_send(db: &Connection, now: Time, items_max: usize) -> Result<Vec<EndedLink>, Fault> {
+    let links = "SELECT * FROM ended_link WHERE sent_at IS NULL AND kind <> 'unscheduled'";
+    select(db, links, now, items_max)
+}
+
+/// Whether the email that was queued for this person at this time replaces an ended link.
+pub fn is_replacement(db: &Connection, person: PersonId, queued_at: Time) -> Result<bool, Fault> {
+    let sql = "SELECT 1 FROM ended_link WHERE person = ?1 AND sent_at = ?2";
+    Ok(db.prepare_cached(sql)?.exists(params![person, queued_at.0])?)
+}
+
+fn select(
+    db: &Connection,
+    links: &str,
+    now: Time,
+    items_max: usize,
+) -> Result<Vec<EndedLink>, Fault> {
+    let mut statement = db.prepare(&format!(
+        "SELECT l.*, p.display_name, p.email FROM ({links}) AS l
+         CROSS JOIN person AS p ON p.id = l.person WHERE l.until > ?1 AND NOT p.disabled
+         ORDER BY l.person, l.kind, l.subject LIMIT ?2"
+    ))?;
+    let items_max = i64::try_from(items_max).unwrap_or(i64::MAX);
+    let rows = statement.query_map([now.0, items_max], |row| {
+        Ok(EndedLink {
+            person: row.get("person")?,
+            name: row.get("display_name")?,
+            email: row.get("email")?,
+            kind: word(row, "kind")?,
+            subject: row.get("subject")?,
+            until: time(row, "until")?,
+        })
+    })?;
+    Ok(rows.collect::<Result<_, _>>()?)
+}

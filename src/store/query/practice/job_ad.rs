@@ -1,0 +1,91 @@
+//! Reads job ads and the practices that were made for them.
+
+use greenroom_domain::id::{InterviewId, JobAdId, PersonId, QuestionKey};
+use greenroom_domain::practice::job_ad::{JobAd, JobPractice};
+use greenroom_domain::schema_version::IDENTITY;
+use greenroom_domain::time::Time;
+use rusqlite::{Connection, OptionalExtension, Row, params};
+
+use crate::query::{Fault, schema_version, time};
+
+/// Ads that one retention command deletes. The job repeats the command until none is due.
+const EXPIRED_MAX: i64 = 200;
+
+/// A person's ads, newest first.
+pub fn of(db: &Connection, person: PersonId) -> Result<Vec<JobAd>, Fault> {
+    let mut statement =
+        db.prepare_cached("SELECT * FROM job_ad WHERE person = ?1 ORDER BY id DESC")?;
+    let rows = statement.query_map([person], job_ad)?;
+    Ok(rows.collect::<Result<_, _>>()?)
+}
+
+/// One ad, if it is this person's.
+pub fn find(db: &Connection, person: PersonId, ad: JobAdId) -> Result<Option<JobAd>, Fault> {
+    let mut statement = db.prepare_cached("SELECT * FROM job_ad WHERE id = ?1 AND person = ?2")?;
+    Ok(statement.query_row(params![ad, person], job_ad).optional()?)
+}
+
+/// The id of the kit that an ad's owner chose as its role.
+pub fn role(db: &Connection, ad: JobAdId) -> Result<Option<String>, Fault> {
+    if schema_version::current(db)? < IDENTITY {
+        return Ok(None);
+    }
+    let sql = "SELECT kit_id FROM job_plan WHERE job_ad = ?1 AND kit_id IS NOT NULL";
+    Ok(db.prepare_cached(sql)?.query_row([ad], |row| row.get(0)).optional()?)
+}
+
+/// The questions that an ad's owner added to its list or removed. `None` without a record.
+pub fn chosen(db: &Connection, ad: JobAdId) -> Result<Option<Vec<QuestionKey>>, Fault> {
+    if schema_version::current(db)? < IDENTITY {
+        return Ok(None);
+    }
+
+    let sql = "SELECT chosen_ids FROM job_plan WHERE job_ad = ?1 AND chosen_ids IS NOT NULL";
+    let ids: Option<String> = db.query_row(sql, [ad], |row| row.get(0)).optional()?;
+    Ok(ids.map(|ids| serde_json::from_str(&ids)).transpose()?)
+}
+
+/// The questions of a practice, if it was made for an ad.
+pub fn practice(db: &Connection, interview: InterviewId) -> Result<Option<JobPractice>, Fault> {
+    let body = column(db, "SELECT body FROM job_practice WHERE interview = ?1", interview)?;
+    Ok(body.map(|body| serde_json::from_str(&body)).transpose()?)
+}
+
+/// The text of the ad that a practice was made for.
+pub fn ad_text(db: &Connection, interview: InterviewId) -> Result<Option<String>, Fault> {
+    column(db, "SELECT ad_text FROM job_practice WHERE interview = ?1", interview)
+}
+
+/// The newest practices for an ad that were started.
+pub fn started(db: &Connection, ad: JobAdId, items_max: u32) -> Result<Vec<JobPractice>, Fault> {
+    let mut statement = db.prepare_cached(
+        "SELECT p.body FROM job_practice AS p JOIN interview AS i ON i.id = p.interview
+         WHERE p.job_ad = ?1 AND i.started_at IS NOT NULL ORDER BY p.interview DESC LIMIT ?2",
+    )?;
+    let rows = statement.query_map(params![ad, items_max], |row| row.get(0))?;
+    rows.map(|body: Result<String, _>| Ok(serde_json::from_str(&body?)?)).collect()
+}
+
+/// Ads that have not changed since `before` and whose owner is under no legal hold.
+pub(in crate::query) fn due(db: &Connection, before: Time) -> Result<Vec<JobAdId>, Fault> {
+    let mut statement = db.prepare_cached(
+        "SELECT id FROM job_ad AS a WHERE updated_at <= ?1
+           AND NOT EXISTS (SELECT 1 FROM hold WHERE ended_at IS NULL AND person = a.person)
+         ORDER BY updated_at, id LIMIT ?2",
+    )?;
+    let rows = statement.query_map([before.0, EXPIRED_MAX], |row| row.get("id"))?;
+    Ok(rows.collect::<Result<_, _>>()?)
+}
+
+fn column(db: &Connection, sql: &str, interview: InterviewId) -> Result<Option<String>, Fault> {
+    Ok(db.prepare_cached(sql)?.query_row([interview], |row| row.get(0)).optional()?)
+}
+
+fn job_ad(row: &Row<'_>) -> Result<JobAd, rusqlite::Error> {
+    Ok(JobAd {
+        id: row.get("id")?,
+        title: row.get("title")?,
+        text: row.get("text")?,
+        updated_at: time(row, "updated_at")?,
+    })
+}
