@@ -1,4 +1,4 @@
-// A simulated server and network for the code pad. It follows src/store/apply/pad.rs and
+// A simulated server and network for the code pad. It follows src/store/apply/interviews/pad.rs and
 // src/room/edit_queue.rs. tests/browser/pad-network.mjs runs the same client against real nodes.
 import assert from 'node:assert/strict';
 import { byteLength, toText } from '../src/realtime/pad/changes.ts';

@@ -7,8 +7,8 @@ use greenroom_domain::command::{
 use greenroom_domain::refusal::Refusal;
 use rusqlite::Connection;
 
-use super::access_policies::{set_rate_limits, sign_in_external};
-use super::held_versions::preserving;
+use super::accounts::access_policies::{set_rate_limits, sign_in_external};
+use super::operations::held_versions::preserving;
 use super::*;
 
 pub(super) fn dispatch(
@@ -23,7 +23,7 @@ pub(super) fn dispatch(
             .inspect_err(|_| rooms.clear()),
         _ => preserving(db, rooms, envelope, single),
     }?;
-    schedule::invitations::reconcile(db, envelope).inspect_err(|_| rooms.clear())?;
+    hiring::schedule::invitations::reconcile(db, envelope).inspect_err(|_| rooms.clear())?;
     Ok(applied)
 }
 
@@ -31,60 +31,64 @@ fn single(db: &Connection, rooms: &mut RoomCache, envelope: &Envelope) -> ApplyR
     let outcome = match &envelope.command {
         Command::Batch(_) => Err(Refusal::conflict("batches cannot be nested").into()),
         Command::Account(step) => account(db, envelope, step),
-        Command::Acme(step) => acme::apply(db, envelope, step),
-        Command::Application(step) => applications::apply(db, envelope, step),
+        Command::Acme(step) => operations::acme::apply(db, envelope, step),
+        Command::Application(step) => hiring::applications::apply(db, envelope, step),
         Command::Assignment(step) => groups::assignments::apply(db, envelope, step),
         Command::Cluster(step) => cluster(db, rooms, envelope, step),
-        Command::Coaching(step) => coaching::apply(db, envelope, step),
-        Command::ContentCheck(step) => content_checks::apply(db, step),
+        Command::Coaching(step) => practice::coaching::apply(db, envelope, step),
+        Command::ContentCheck(step) => interviews::content_checks::apply(db, step),
         Command::Cv(step) => cv(db, envelope, step),
-        Command::Delivery(step) => mail::apply_delivery(db, envelope.at, step),
-        Command::Document(step) => documents::apply(db, envelope, step),
-        Command::Format(step) => formats::apply(db, envelope, step),
+        Command::Delivery(step) => operations::mail::apply_delivery(db, envelope.at, step),
+        Command::Document(step) => hiring::documents::apply(db, envelope, step),
+        Command::Format(step) => hiring::formats::apply(db, envelope, step),
         Command::Group(step) => groups::apply(db, envelope, step),
         Command::HandIn(step) => groups::hand_ins::apply(db, envelope, step),
-        Command::JobAd(step) => job_ads::apply(db, envelope, step),
-        Command::Joining(step) => joining::apply(db, rooms, envelope, step),
-        Command::Key(step) => tokens_and_keys::apply(db, envelope, step),
-        Command::Kit(step) => kits::apply(db, envelope, step),
-        Command::Language(step) => spoken_language::apply(db, step),
-        Command::LegacyImport(step) => legacy_import::apply(db, envelope, step),
+        Command::JobAd(step) => practice::job_ads::apply(db, envelope, step),
+        Command::Joining(step) => groups::joining::apply(db, rooms, envelope, step),
+        Command::Key(step) => accounts::tokens_and_keys::apply(db, envelope, step),
+        Command::Kit(step) => interviews::kits::apply(db, envelope, step),
+        Command::Language(step) => interviews::spoken_language::apply(db, step),
+        Command::LegacyImport(step) => operations::legacy_import::apply(db, envelope, step),
         Command::Locale(step) => language::apply(db, envelope, step),
-        Command::Operations(step) => operations::apply(db, rooms, envelope, step),
-        Command::Outbox(step) => outbox::apply(db, envelope, step),
-        Command::Outline(step) => outlines::apply(db, envelope, step),
-        Command::Pad(step) => pad::apply(db, rooms, envelope, step),
-        Command::Pipeline(step) => pipeline::apply(db, rooms, envelope, step),
-        Command::Position(step) => hiring::apply(db, envelope, step),
-        Command::Practice(step) => practices::apply(db, envelope, step),
-        Command::Privacy(step) => privacy::apply(db, rooms, envelope, step),
-        Command::Profile(step) => candidate_profile::apply(db, envelope, None, step),
-        Command::Question(step) => saved_questions::apply(db, envelope, step),
-        Command::Quote(step) => quotes::apply(db, envelope, step),
-        Command::Round(step) => rounds::apply(db, envelope, step),
-        Command::Schedule(step) => schedule::apply(db, rooms, envelope, step),
+        Command::Operations(step) => operations::installation::apply(db, rooms, envelope, step),
+        Command::Outbox(step) => operations::outbox::apply(db, envelope, step),
+        Command::Outline(step) => interviews::outlines::apply(db, envelope, step),
+        Command::Pad(step) => interviews::pad::apply(db, rooms, envelope, step),
+        Command::Pipeline(step) => hiring::pipeline::apply(db, rooms, envelope, step),
+        Command::Position(step) => hiring::positions::apply(db, envelope, step),
+        Command::Practice(step) => practice::practices::apply(db, envelope, step),
+        Command::Privacy(step) => operations::privacy::apply(db, rooms, envelope, step),
+        Command::Profile(step) => hiring::candidate_profile::apply(db, envelope, None, step),
+        Command::Question(step) => practice::saved_questions::apply(db, envelope, step),
+        Command::Quote(step) => hiring::quotes::apply(db, envelope, step),
+        Command::Round(step) => hiring::rounds::apply(db, envelope, step),
+        Command::Schedule(step) => hiring::schedule::apply(db, rooms, envelope, step),
         Command::Scoring(step) => scoring(db, envelope, step),
-        Command::Screening(step) => screening::apply(db, envelope, step),
+        Command::Screening(step) => hiring::screening::apply(db, envelope, step),
         Command::Session(step) => session(db, envelope, step),
-        Command::ShareLink(step) => shares::apply(db, envelope, step),
-        Command::SignInMethod(step) => sign_in_methods::apply(db, envelope, step),
-        Command::Staffing(step) => staffing::apply(db, rooms, envelope, step),
+        Command::ShareLink(step) => interviews::shares::apply(db, envelope, step),
+        Command::SignInMethod(step) => accounts::sign_in_methods::apply(db, envelope, step),
+        Command::Staffing(step) => hiring::staffing::apply(db, rooms, envelope, step),
         // These can also return events of a room.
         Command::Room { interview, act } => {
-            return rooms::room_command(db, rooms, envelope, *interview, act);
+            return interviews::rooms::room_command(db, rooms, envelope, *interview, act);
         }
-        Command::Availability(step) => return availability::apply(db, rooms, envelope, step),
-        Command::Booking(step) => return booking::apply(db, rooms, envelope, step),
-        Command::Intake(step) => return intake::apply(db, rooms, envelope, step),
-        Command::Interview(step) => return interviews::apply(db, rooms, envelope, step),
-        Command::Mail(step) => return mail::apply(db, rooms, envelope, step),
+        Command::Availability(step) => {
+            return hiring::availability::apply(db, rooms, envelope, step);
+        }
+        Command::Booking(step) => return hiring::booking::apply(db, rooms, envelope, step),
+        Command::Intake(step) => return hiring::intake::apply(db, rooms, envelope, step),
+        Command::Interview(step) => return interviews::interview::apply(db, rooms, envelope, step),
+        Command::Mail(step) => return operations::mail::apply(db, rooms, envelope, step),
         Command::PracticePrivacy(step) => {
-            return practice_deletion::apply(db, rooms, envelope, step);
+            return practice::practice_deletion::apply(db, rooms, envelope, step);
         }
         Command::Revision(step) => return revision::apply(db, rooms, envelope, step),
-        Command::Task(step) => return tasks::apply(db, rooms, envelope, step),
-        Command::Speaker(step) => return speakers::apply(db, rooms, envelope, step),
-        Command::TranscriptFile(step) => return transcript_files::apply(db, rooms, envelope, step),
+        Command::Task(step) => return hiring::tasks::apply(db, rooms, envelope, step),
+        Command::Speaker(step) => return interviews::speakers::apply(db, rooms, envelope, step),
+        Command::TranscriptFile(step) => {
+            return interviews::transcript_files::apply(db, rooms, envelope, step);
+        }
     };
     Ok(outcome?.into())
 }
@@ -126,30 +130,30 @@ fn cluster(
 ) -> ApplyResult<CommandOutcome> {
     match command {
         ClusterCommand::Initialize { cluster_id, signing_key, link_key } => {
-            people::bootstrap(db, envelope, *cluster_id, signing_key, link_key)
+            accounts::people::bootstrap(db, envelope, *cluster_id, signing_key, link_key)
         }
         ClusterCommand::StoreCa { certificate, key, node, public_key } => {
-            nodes::store_ca(db, envelope, certificate, key, *node, public_key)
+            operations::nodes::store_ca(db, envelope, certificate, key, *node, public_key)
         }
         ClusterCommand::InviteNode { token, expires_at } => {
-            nodes::invite(db, envelope, *token, *expires_at)
+            operations::nodes::invite(db, envelope, *token, *expires_at)
         }
         ClusterCommand::AdmitNode { token, public_key, cluster, http } => {
-            nodes::admit(db, envelope, *token, public_key, cluster, http)
+            operations::nodes::admit(db, envelope, *token, public_key, cluster, http)
         }
         ClusterCommand::SetNodeAddress { node, cluster, http } => {
-            nodes::update_address(db, envelope, *node, cluster, http)
+            operations::nodes::update_address(db, envelope, *node, cluster, http)
         }
-        ClusterCommand::RemoveNode { node } => nodes::retire(db, envelope, *node),
+        ClusterCommand::RemoveNode { node } => operations::nodes::retire(db, envelope, *node),
         ClusterCommand::Reinitialize { cluster_id, reason, loss } => {
-            nodes::reinitialize(db, envelope, *cluster_id, reason, loss)
+            operations::nodes::reinitialize(db, envelope, *cluster_id, reason, loss)
         }
         ClusterCommand::RewindClock(rewind) => {
             rooms.clear();
-            clock_rewind::rewind_clock(db, envelope, rewind.to)
+            operations::clock_rewind::rewind_clock(db, envelope, rewind.to)
         }
         ClusterCommand::SetRateLimits { rules } => set_rate_limits(db, envelope, rules),
-        ClusterCommand::RecordMetrics(minute) => metrics_history::store(db, minute),
+        ClusterCommand::RecordMetrics(minute) => operations::metrics_history::store(db, minute),
         // A room's rows may differ in another schema version.
         ClusterCommand::Upgrade { to } => {
             rooms.clear();
@@ -169,15 +173,15 @@ fn account(
 ) -> ApplyResult<CommandOutcome> {
     match command {
         AccountCommand::SetUp { organisation, admin, session } => {
-            people::set_up(db, envelope, organisation, admin, session)
+            accounts::people::set_up(db, envelope, organisation, admin, session)
         }
-        AccountCommand::Create { person } => people::add(db, envelope, person),
+        AccountCommand::Create { person } => accounts::people::add(db, envelope, person),
         AccountCommand::Update { person, display_name, email, role, disabled } => {
             let (name, email) = (display_name.as_deref(), email.as_ref());
-            people::change(db, envelope, *person, name, email, *role, *disabled)
+            accounts::people::change(db, envelope, *person, name, email, *role, *disabled)
         }
         AccountCommand::RenewInvite { person, expires_at } => {
-            people::renew_invite(db, envelope, *person, *expires_at)
+            accounts::people::renew_invite(db, envelope, *person, *expires_at)
         }
         AccountCommand::AcceptInvite {
             person,
@@ -187,28 +191,40 @@ fn account(
             session,
         } => {
             let name = display_name.as_deref();
-            people::accept(db, envelope, *person, *generation, name, password_hash, session)
+            accounts::people::accept(
+                db,
+                envelope,
+                *person,
+                *generation,
+                name,
+                password_hash,
+                session,
+            )
         }
         AccountCommand::ChangePassword { person, password_hash, keep } => {
-            credentials::change_password(db, envelope, *person, password_hash, *keep)
+            accounts::credentials::change_password(db, envelope, *person, password_hash, *keep)
         }
         AccountCommand::BeginTotp { person, secret } => {
-            credentials::begin(db, envelope, *person, secret)
+            accounts::credentials::begin(db, envelope, *person, secret)
         }
         AccountCommand::ConfirmTotp { person, step, recovery } => {
-            credentials::confirm(db, envelope, *person, *step, recovery)
+            accounts::credentials::confirm(db, envelope, *person, *step, recovery)
         }
-        AccountCommand::RemoveTotp { person } => credentials::remove(db, envelope, *person),
+        AccountCommand::RemoveTotp { person } => {
+            accounts::credentials::remove(db, envelope, *person)
+        }
         AccountCommand::SyncExternal { identity, person } => {
             sign_in_external(db, envelope, identity, person)
         }
         AccountCommand::SetDirectoryStatus { person, subject, status } => {
-            directory::set_status(db, envelope, *person, subject, status)
+            accounts::directory::set_status(db, envelope, *person, subject, status)
         }
         AccountCommand::CreateCalendarFeed { calendar } => {
-            credentials::set_calendar_feed(db, envelope, Some(*calendar))
+            accounts::credentials::set_calendar_feed(db, envelope, Some(*calendar))
         }
-        AccountCommand::RevokeCalendarFeed {} => credentials::set_calendar_feed(db, envelope, None),
+        AccountCommand::RevokeCalendarFeed {} => {
+            accounts::credentials::set_calendar_feed(db, envelope, None)
+        }
     }
 }
 
@@ -218,30 +234,34 @@ fn session(
     command: &SessionCommand,
 ) -> ApplyResult<CommandOutcome> {
     match command {
-        SessionCommand::SignIn { session } => people::open_session(db, envelope, session),
+        SessionCommand::SignIn { session } => accounts::people::open_session(db, envelope, session),
         SessionCommand::Refresh { session, generation, expires_at } => {
-            people::refresh_session(db, envelope.at, *session, *generation, *expires_at)
+            accounts::people::refresh_session(db, envelope.at, *session, *generation, *expires_at)
         }
-        SessionCommand::Revoke { session } => people::close_session(db, envelope, *session),
+        SessionCommand::Revoke { session } => {
+            accounts::people::close_session(db, envelope, *session)
+        }
         SessionCommand::SignInWithFactor { session, factor } => {
-            credentials::open_session_with_factor(db, envelope, session, factor)
+            accounts::credentials::open_session_with_factor(db, envelope, session, factor)
         }
         SessionCommand::CreateToken { session, name, read_only } => {
-            tokens_and_keys::open(db, envelope, session, name, *read_only)
+            accounts::tokens_and_keys::open(db, envelope, session, name, *read_only)
         }
         SessionCommand::RecordProof { session, method, used_factor } => {
-            sign_in_policy::record_proof(db, envelope, *session, *method, *used_factor)
+            accounts::sign_in_policy::record_proof(db, envelope, *session, *method, *used_factor)
         }
         SessionCommand::Renew { session, expires_at } => {
-            sign_in_policy::renew(db, envelope.at, *session, *expires_at)
+            accounts::sign_in_policy::renew(db, envelope.at, *session, *expires_at)
         }
-        SessionCommand::InitializePolicy { policy } => sign_in_policy::store(db, policy),
+        SessionCommand::InitializePolicy { policy } => accounts::sign_in_policy::store(db, policy),
         SessionCommand::SetPolicy { policy, session } => {
-            sign_in_policy::change(db, envelope, policy, *session)
+            accounts::sign_in_policy::change(db, envelope, policy, *session)
         }
-        SessionCommand::AllowRecovery { person } => sign_in_policy::allow_recovery(db, *person),
+        SessionCommand::AllowRecovery { person } => {
+            accounts::sign_in_policy::allow_recovery(db, *person)
+        }
         SessionCommand::RecordTokenUse { day, tokens } => {
-            tokens_and_keys::record_uses(db, *day, tokens)
+            accounts::tokens_and_keys::record_uses(db, *day, tokens)
         }
     }
 }
@@ -249,7 +269,7 @@ fn session(
 fn cv(db: &Connection, envelope: &Envelope, command: &CvCommand) -> ApplyResult<CommandOutcome> {
     match command {
         CvCommand::SetContext { person, context } => {
-            people::set_context(db, envelope.at, *person, context)
+            accounts::people::set_context(db, envelope.at, *person, context)
         }
         CvCommand::StoreChunk { person, file, number, content } => {
             uploaded_files::store_part(db, envelope, *person, *file, *number, content)
@@ -257,7 +277,9 @@ fn cv(db: &Connection, envelope: &Envelope, command: &CvCommand) -> ApplyResult<
         CvCommand::FinishUpload { person, file, text } => {
             uploaded_files::store_cv(db, envelope, *person, file, text)
         }
-        CvCommand::SetCareer(update) => cv_corrections::update_career(db, envelope, update),
+        CvCommand::SetCareer(update) => {
+            practice::cv_corrections::update_career(db, envelope, update)
+        }
     }
 }
 
@@ -268,14 +290,21 @@ fn scoring(
 ) -> ApplyResult<CommandOutcome> {
     match command {
         ScoringCommand::StoreCalibration { version, sha256, toml, golden } => {
-            calibrations::put(db, envelope, version, sha256, toml, golden)
+            interviews::calibrations::put(db, envelope, version, sha256, toml, golden)
         }
-        ScoringCommand::StoreLlmReview(read) => llm_reviews::store(db, envelope, read),
+        ScoringCommand::StoreLlmReview(read) => practice::llm_reviews::store(db, envelope, read),
         ScoringCommand::RateReport { feedback, interview, accurate, note } => {
-            shares::feedback(db, envelope, *feedback, *interview, *accurate, note.as_deref())
+            interviews::shares::feedback(
+                db,
+                envelope,
+                *feedback,
+                *interview,
+                *accurate,
+                note.as_deref(),
+            )
         }
         ScoringCommand::ActivateCalibration { version } => {
-            calibrations::activate(db, envelope, version)
+            interviews::calibrations::activate(db, envelope, version)
         }
     }
 }

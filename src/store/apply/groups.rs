@@ -4,6 +4,7 @@ pub(super) mod assignments;
 mod comments;
 mod deletion;
 pub(super) mod hand_ins;
+pub(super) mod joining;
 pub(super) mod members;
 pub(super) mod receipts;
 mod saved_comments;
@@ -22,7 +23,8 @@ use greenroom_domain::search::fold;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
-use super::{ApplyResult, people};
+use super::ApplyResult;
+use super::accounts::people;
 use crate::audit;
 use crate::query::{self, groups};
 
@@ -140,7 +142,7 @@ fn check_share(db: &Connection, person: &Person, role: GroupRole) -> ApplyResult
 fn allow(db: &Connection, envelope: &Envelope, person: PersonId, allowed: bool) -> ApplyResult<()> {
     let account = people::existing(db, person)?;
     let (sql, action) = if allowed {
-        super::joining::registration::check_promotion(db, &account)?;
+        super::groups::joining::registration::check_promotion(db, &account)?;
         ("INSERT OR IGNORE INTO coach VALUES (?1)", "coach.allow")
     } else {
         ("DELETE FROM coach WHERE person = ?1", "coach.revoke")

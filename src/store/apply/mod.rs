@@ -7,90 +7,23 @@
 //!
 //! **Invariant:** the idempotency record is written in the same transaction as the effect.
 
-mod access_policies;
-mod acme;
-mod address;
-mod alerts;
-mod applicant_name;
-mod application_history;
-mod application_retention;
-mod application_state;
-mod applications;
-mod availability;
-mod booking;
-mod booking_links;
-mod calendar_hosts;
-mod calibrations;
-mod candidate_profile;
-pub(crate) mod clock_return;
-mod clock_rewind;
-mod coaching;
-mod content_checks;
-mod credentials;
-mod cv_corrections;
-mod departures;
-mod directory;
-mod dispatch;
-mod documents;
-mod ended_links;
-pub(super) mod erase;
-mod file_store;
-mod formats;
-mod funnel;
+// The areas, which ARCHITECTURE.md describes.
+mod accounts;
 mod groups;
-mod guests;
-mod held_versions;
 mod hiring;
-mod idempotency;
-mod intake;
 mod interviews;
-mod job_ads;
-mod joining;
-mod key_rotation;
-mod kits;
+pub(crate) mod operations;
+mod practice;
+
+// What all areas need.
+mod dispatch;
+mod file_store;
+mod idempotency;
 mod language;
-mod legacy_import;
-mod llm_reviews;
-mod mail;
-mod metrics_history;
-mod nodes;
-mod notebook;
-mod operations;
-mod outbox;
-mod outlines;
-mod pad;
-mod people;
-mod pipeline;
-mod pipeline_index;
-mod practice_deletion;
-mod practices;
-mod privacy;
-mod quotes;
 mod revision;
-mod room_budgets;
-mod room_cache;
-mod room_history;
-mod rooms;
-mod round_progress;
-mod rounds;
-mod saved_questions;
-mod schedule;
 mod schema_version;
-mod scorecards;
-mod screening;
-mod search_index;
-mod shares;
-mod sign_in_methods;
-mod sign_in_policy;
-mod speakers;
-mod spoken_language;
-mod staffing;
-mod tasks;
 #[cfg(test)]
 mod tests;
-mod tokens_and_keys;
-mod transcript_files;
-mod transcript_import;
 mod uploaded_files;
 
 use greenroom_domain::command::{Command, CommandOutcome, ENVELOPE_VERSION, Envelope};
@@ -101,7 +34,7 @@ use rusqlite::{Connection, Transaction};
 
 use self::dispatch::dispatch;
 use self::idempotency::{recall, remember};
-pub(super) use self::room_cache::RoomCache;
+pub(super) use self::interviews::room_cache::RoomCache;
 use super::{Fault, query};
 
 /// Why a command was aborted.
@@ -151,8 +84,8 @@ pub(super) fn apply(
     }
     let refusal = match dispatch(tx, rooms, envelope) {
         Ok(applied) => {
-            pipeline_index::follow(tx, envelope, &applied)?;
-            intake::follow(tx, envelope)?;
+            hiring::pipeline_index::follow(tx, envelope, &applied)?;
+            hiring::intake::follow(tx, envelope)?;
             if let (Some(idempotency), Some(outcome)) = (&envelope.once, &applied.outcome) {
                 remember(tx, idempotency, outcome, envelope.at)?;
             }

@@ -29,7 +29,7 @@ pub(super) fn apply(
         RevisionCommand::RevisePage { position } => revise_page(db, *position)?,
         RevisionCommand::Reopen { position } => {
             reopen(db, envelope, *position)?;
-            super::outbox::rejections::position_reopened(db, *position)?;
+            super::hiring::rejection_emails::position_reopened(db, *position)?;
         }
     }
     Ok(Applied { outcome: Some(CommandOutcome::Done), events: None })
@@ -84,7 +84,7 @@ fn reopen(db: &Connection, envelope: &Envelope, position: PositionId) -> ApplyRe
         let detail = "retention has deleted this position's candidates; open a new position";
         return Err(Refusal::conflict(detail).into());
     }
-    super::application_retention::before_reopening(db, position)?;
+    super::hiring::application_retention::before_reopening(db, position)?;
     let sql = "UPDATE position SET closed_at = NULL WHERE id = ?1 AND closed_at IS NOT NULL";
     if db.prepare_cached(sql)?.execute([position])? == 0 {
         return Err(Refusal::conflict("this position is already open").into());

@@ -19,7 +19,8 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 
 use super::super::query;
-use super::{ApplyResult, file_store, people};
+use super::accounts::people;
+use super::{ApplyResult, file_store};
 
 pub(super) fn store_part(
     db: &Connection,

@@ -32,12 +32,12 @@ use rusqlite::Connection;
 pub use space::{needed_bytes, work_bytes};
 pub use verify::{BackupCheck, Verification};
 
-use super::apply::erase;
 use super::file_store::FileStore;
 use super::query::stored_files;
 use super::schema::{empty_views, hexadecimal};
 use super::state::{markers, open_for_queries};
 use super::{Fault, audit, query, snapshot};
+use crate::apply::operations::erase;
 
 /// A backup that is not saved yet. Dropping it frees its disk space.
 pub struct PendingBackup {

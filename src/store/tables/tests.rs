@@ -1,7 +1,7 @@
 //! Tests that the declarations fit the schema.
 
 use super::*;
-use crate::apply::erase;
+use crate::apply::operations::erase;
 use crate::query::operations::personal_data;
 use crate::schema::{self, FIRST, NEWEST};
 

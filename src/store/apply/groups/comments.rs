@@ -14,7 +14,7 @@ use rusqlite::{Connection, params};
 
 use super::receipts;
 use crate::apply::ApplyResult;
-use crate::apply::outbox::emails::queue;
+use crate::apply::operations::outbox::emails::queue;
 use crate::query::groups;
 
 /// A hand-in on which a coach may comment.

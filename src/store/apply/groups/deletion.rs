@@ -6,7 +6,7 @@ use greenroom_domain::refusal::Refusal;
 use rusqlite::Connection;
 
 use crate::apply::ApplyResult;
-use crate::apply::joining::invitations;
+use crate::apply::groups::joining::invitations;
 use crate::query::groups::group_invitation;
 
 const IN_GROUP: &str = "assignment IN (SELECT id FROM assignment WHERE group_id = ?1)";

@@ -12,8 +12,9 @@ use rusqlite::{Connection, params};
 
 use super::{assignments, caller, insert, receipts};
 use crate::Fault;
-use crate::apply::joining::invitations;
-use crate::apply::{ApplyResult, people};
+use crate::apply::ApplyResult;
+use crate::apply::accounts::people;
+use crate::apply::groups::joining::invitations;
 use crate::query::groups;
 
 /// The condition that a row is the work of person `?1` in group `?2`.

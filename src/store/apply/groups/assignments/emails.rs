@@ -9,7 +9,7 @@ use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, params};
 
 use crate::apply::ApplyResult;
-use crate::apply::outbox::emails::queue;
+use crate::apply::operations::outbox::emails::queue;
 use crate::query;
 use crate::query::groups::roster::{self, RosterView};
 

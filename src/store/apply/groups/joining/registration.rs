@@ -1,0 +1,151 @@
+//! Creates the accounts of a group's join page.
+//!
+//! **Invariant:** the form never depends on a proven address outside the group, which could reveal
+//! an application or a member of staff.
+
+use greenroom_domain::accounts::address::Proof;
+use greenroom_domain::accounts::person::{Person, Role};
+use greenroom_domain::command::{Envelope, NewPerson};
+use greenroom_domain::error_key::ErrorKey;
+use greenroom_domain::groups::joining::{
+    ACCOUNTS_MAX, ACCOUNTS_PER_ADDRESS_MAX, ADDRESS_CONFIRMATION, Registration,
+};
+use greenroom_domain::groups::{GroupRole, invalid_link};
+use greenroom_domain::id::PersonId;
+use greenroom_domain::operations::mail::QueuedEmail;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::schema_version::IDENTITY;
+use greenroom_domain::search::fold;
+use greenroom_domain::text_validation::Email;
+use rusqlite::{Connection, params};
+
+use crate::apply::ApplyResult;
+use crate::apply::accounts::{address, people};
+use crate::apply::operations::outbox::emails::queue;
+use crate::query;
+
+pub(super) fn register(
+    db: &Connection,
+    envelope: &Envelope,
+    form: &Registration,
+) -> ApplyResult<()> {
+    if has_joined_before(db, form)? {
+        let detail = "this address has joined before, with another password; try again, sign in \
+            or use Forgot password, or send separate_account if that was not you";
+        return Err(Refusal::conflict(detail)
+            .about("password")
+            .with_key(ErrorKey::JoinedBefore)
+            .into());
+    }
+
+    // Nothing that strangers did with the group's link may stop an invited person.
+    let Registration { person, display_name, email, password_hash, .. } = form;
+    if form.is_invited {
+        return insert(db, envelope, *person, display_name, email, password_hash);
+    }
+
+    let group = query::groups::by_id(db, form.group)?.ok_or_else(invalid_link)?;
+    group.check_seat(query::groups::member_count(db, group.id)?)?;
+    if group.is_link_used_up() {
+        let detail =
+            "this link cannot create more accounts; sign in, or ask your coach for a new link";
+        return Err(Refusal::conflict(detail).with_key(ErrorKey::JoinLinkUsedUp).into());
+    }
+    check_typed_limits(db, email)?;
+
+    let count = "UPDATE coaching_group SET link_accounts = link_accounts + 1 WHERE id = ?1";
+    db.prepare_cached(count)?.execute([group.id])?;
+    insert(db, envelope, *person, display_name, email, password_hash)?;
+    queue(db, envelope.at, &QueuedEmail::new(ADDRESS_CONFIRMATION, *person))
+}
+
+/// Whether a member of this group has the address. A client that cannot ask "Was that you?" must
+/// still let the owner in, so it is only kept from adding an identical member.
+fn has_joined_before(db: &Connection, form: &Registration) -> ApplyResult<bool> {
+    if form.is_separate.unwrap_or(form.is_invited) {
+        return Ok(false);
+    }
+
+    for (account, _) in query::accounts::sign_in_method::accounts_with_address(db, &form.email)? {
+        let role = query::groups::access(db, account.id, Some(form.group))?.role;
+        let is_identical = fold(account.own_name()) == fold(&form.display_name);
+        if role == Some(GroupRole::Member) && (is_identical || form.is_separate.is_some()) {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+/// Proves an address for the holder of its mailbox, unless that would give them a second account.
+pub(super) fn prove_as_only_account(
+    db: &Connection,
+    envelope: &Envelope,
+    person: PersonId,
+    email: &Email,
+) -> ApplyResult<()> {
+    if people::existing(db, person)?.is_unconfirmed()
+        && query::accounts::address::owner(db, email.as_str())?.is_some()
+    {
+        let detail = "you already have an account; sign in to that one, or use Forgot password";
+        let key = ErrorKey::InviteeHasAccount;
+        return Err(Refusal::conflict(detail).about("email").with_key(key).into());
+    }
+    address::prove(db, envelope, person, email, &Proof::Account)
+}
+
+pub(super) fn check_typed_limits(db: &Connection, typed: &Email) -> ApplyResult<()> {
+    let mut accounts = query::accounts::person::by_sign_in_email(db, typed.as_str())?;
+    // "Forgot password" sends nothing for a disabled account. Older nodes count it.
+    if query::schema_version::current(db)? >= IDENTITY {
+        accounts.retain(|(account, _)| !account.disabled);
+    }
+    if accounts.len() >= ACCOUNTS_PER_ADDRESS_MAX {
+        let detail = "this address was used to join too often; if it is yours, use Forgot \
+            password, then join with the new password";
+        return Err(Refusal::field("email", detail).with_key(ErrorKey::JoinedTooOften).into());
+    }
+
+    let count = "SELECT count(*) FROM person WHERE sign_in_email IS NOT NULL";
+    if db.query_row(count, [], |row| row.get::<_, u32>(0))? as usize >= ACCOUNTS_MAX {
+        let detail = "too many accounts have an unconfirmed address; ask an admin to invite you";
+        return Err(Refusal::field("email", detail).with_key(ErrorKey::TooManyUnconfirmed).into());
+    }
+    Ok(())
+}
+
+/// Adds an account whose address is only typed.
+pub(super) fn insert(
+    db: &Connection,
+    envelope: &Envelope,
+    id: PersonId,
+    display_name: &str,
+    typed: &Email,
+    password_hash: &str,
+) -> ApplyResult<()> {
+    let placeholder = Email::new("email", &format!("{id}@unconfirmed.invalid"));
+    let new = NewPerson {
+        id,
+        email: placeholder.map_err(Refusal::from)?,
+        display_name: display_name.to_owned(),
+        role: Role::Candidate,
+        password_hash: Some(password_hash.to_owned()),
+        invite_expires_at: None,
+    };
+    people::add(db, envelope, &new)?;
+
+    db.prepare_cached("UPDATE person SET sign_in_email = ?2 WHERE id = ?1")?
+        .execute(params![id, typed.as_str()])?;
+    Ok(())
+}
+
+/// Refuses to make staff or a coach of an account that anyone could have created. Older nodes
+/// allow it, and all nodes must decide alike.
+pub(in crate::apply) fn check_promotion(db: &Connection, person: &Person) -> ApplyResult<()> {
+    if !person.is_unconfirmed() || query::schema_version::current(db)? < IDENTITY {
+        return Ok(());
+    }
+
+    let detail = "this address is not confirmed, so the account may belong to another person; \
+        ask them to confirm it, or add the person to invite them";
+    Err(Refusal::conflict(detail).about("role").with_key(ErrorKey::RoleNeedsAddress).into())
+}

@@ -1,0 +1,167 @@
+//! Stores the default retention period of applications, and the period that each candidate was
+//! told.
+
+use greenroom_domain::command::{CommandOutcome, Envelope};
+use greenroom_domain::hiring::application_lifecycle::ApplicationChange;
+use greenroom_domain::hiring::application_retention::{check, deletion_date};
+use greenroom_domain::hiring::intake::CandidateWithCv;
+use greenroom_domain::hiring::pipeline::CandidateStatus::{OfferDeclined, Rejected, Withdrawn};
+use greenroom_domain::hiring::position::Position;
+use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::operations::privacy::{RetentionKind, RetentionRule};
+use greenroom_domain::time::Time;
+use rusqlite::{Connection, params};
+
+use crate::apply::ApplyResult;
+use crate::query::hiring::application_retention::{default_days, known, period, promises, told};
+use crate::{audit, query};
+
+pub(in crate::apply) fn set_default(
+    db: &Connection,
+    envelope: &Envelope,
+    days: Option<u32>,
+) -> ApplyResult<CommandOutcome> {
+    days.map(check).transpose()?;
+
+    if is_lengthened(default_days(db)?, days) {
+        let sql = "SELECT id FROM position
+                   WHERE closed_at IS NOT NULL AND body ->> 'retention_days' IS NULL";
+        for position in db.prepare_cached(sql)?.query_map([], |row| row.get(0))? {
+            keep_shown_dates(db, position?)?;
+        }
+    }
+
+    let sql = "INSERT OR REPLACE INTO retention (kind, days) VALUES ('application', ?1)";
+    db.execute(sql, [days.unwrap_or(0)])?;
+
+    let period = days.map_or_else(|| "none".to_owned(), |days| days.to_string());
+    audit::record(db, envelope, "retention.set", format!("application {period}"))?;
+    Ok(CommandOutcome::Done)
+}
+
+fn is_lengthened(old: Option<u32>, new: Option<u32>) -> bool {
+    old.is_some_and(|old| new.is_none_or(|new| new > old))
+}
+
+/// Once a position is closed, its interviews' pages show their candidates a date, however they were
+/// added. This stores it before a change that would postpone it.
+fn keep_shown_dates(db: &Connection, position: PositionId) -> ApplyResult<()> {
+    let period = period(db, position)?;
+    if !known(db)? || period.end().is_none() {
+        return Ok(());
+    }
+
+    let interviews = query::hiring::position::round_interviews(db, position)?;
+    let sql = "INSERT OR REPLACE INTO retention_promise (position, person, days)
+               VALUES (?1, ?2, ?3)";
+    for (person, told) in told(db, position)? {
+        if interviews.contains_key(&person) && deletion_date(period, told) == period.end() {
+            db.prepare_cached(sql)?.execute(params![position, person, period.days])?;
+        }
+    }
+    Ok(())
+}
+
+/// The same for the date that those pages take from the rule for live interviews.
+pub(in crate::apply) fn before_new_rules(
+    db: &Connection,
+    rules: &[RetentionRule],
+) -> ApplyResult<()> {
+    let days = |rules: &[RetentionRule]| {
+        rules.iter().find(|rule| rule.kind == RetentionKind::Live).map(|rule| rule.days)
+    };
+    let old = days(&query::operations::privacy::retention(db)?);
+
+    if known(db)? && is_lengthened(old, days(rules)) {
+        let sql = "UPDATE interview SET promised_days = ?1
+                   WHERE kind = 'live' AND finished_at IS NOT NULL
+                   AND (promised_days IS NULL OR promised_days > ?1)";
+        db.execute(sql, [old])?;
+    }
+    Ok(())
+}
+
+/// Stores the period of the form that was just stored, if one was. A second form joins the first
+/// one's record, so the shorter period stays.
+pub(super) fn promise(
+    db: &Connection,
+    at: Time,
+    candidate: &CandidateWithCv,
+    days: Option<u32>,
+) -> ApplyResult<()> {
+    if !known(db)? {
+        return Ok(());
+    }
+
+    let person =
+        query::accounts::person::by_email(db, candidate.email.as_str())?.map(|(one, _)| one.id);
+    db.prepare_cached(
+        "INSERT INTO retention_promise (position, person, days)
+         SELECT position, person, ?4 FROM application_form
+         WHERE position = ?1 AND person = ?2 AND at = ?3
+         ON CONFLICT DO UPDATE SET days = coalesce(min(days, ?4), days, ?4)",
+    )?
+    .execute(params![candidate.position, person, at.0, days])?;
+    Ok(())
+}
+
+/// Forms from older schema versions have a stored period only if their notice stated another than
+/// the position's. The rest get the position's before it changes, which moves no date.
+pub(super) fn cover_older_forms(db: &Connection, position: &Position) -> ApplyResult<()> {
+    if known(db)? {
+        db.prepare_cached(
+            "INSERT OR IGNORE INTO retention_promise (position, person, days)
+             SELECT position, person, ?2 FROM application_form WHERE position = ?1
+             AND person IN (SELECT person FROM application_event WHERE position = ?1)",
+        )?
+        .execute(params![position.id, position.retention_days])?;
+    }
+    Ok(())
+}
+
+/// Keeps the days counting for the applicants who are no longer being considered.
+pub(in crate::apply) fn before_reopening(db: &Connection, position: PositionId) -> ApplyResult<()> {
+    let Some(stored) = query::hiring::position::by_id(db, position)? else { return Ok(()) };
+    let Some(closed_at) = stored.closed_at else { return Ok(()) };
+    cover_older_forms(db, &stored.position)?;
+    keep_shown_dates(db, position)?;
+
+    for (person, told) in promises(db, position)? {
+        let application = (position, person);
+        if told.closed_at.is_none()
+            && !query::hiring::pipeline::is_active(db, application, &stored.position.rounds)?
+        {
+            count_from(db, application, Some(closed_at))?;
+        }
+    }
+    Ok(())
+}
+
+/// The days of an applicant who is considered again count from the next closing.
+pub(super) fn follow(
+    db: &Connection,
+    application: (PositionId, PersonId),
+    change: ApplicationChange<'_>,
+) -> ApplyResult<()> {
+    let ends = matches!(
+        change,
+        ApplicationChange::SetStatus(Some(Rejected | Withdrawn | OfferDeclined), _)
+            | ApplicationChange::Withdraw(_)
+            | ApplicationChange::Remove
+    );
+    if ends || !known(db)? {
+        return Ok(());
+    }
+
+    count_from(db, application, None)
+}
+
+fn count_from(
+    db: &Connection,
+    (position, person): (PositionId, PersonId),
+    closed_at: Option<Time>,
+) -> ApplyResult<()> {
+    let sql = "UPDATE retention_promise SET closed_at = ?3 WHERE position = ?1 AND person = ?2";
+    db.prepare_cached(sql)?.execute(params![position, person, closed_at.map(|at| at.0)])?;
+    Ok(())
+}

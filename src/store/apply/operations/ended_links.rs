@@ -1,0 +1,87 @@
+//! Records the links that a restore or recovery ends, and emails new ones.
+
+use greenroom_domain::command::Envelope;
+use greenroom_domain::hiring::booking::LINK_EMAIL;
+use greenroom_domain::limit;
+use greenroom_domain::operations::mail::QueuedEmail;
+use greenroom_domain::operations::{EndedLinkKind, RESENT_LINKS_MAX, clock_jump};
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::time::Time;
+use rusqlite::{Connection, params};
+
+use super::outbox;
+use crate::apply::ApplyResult;
+use crate::apply::accounts::people;
+use crate::apply::hiring::schedule;
+use crate::query::hiring::appointment::invitation;
+use crate::query::operations::ended_links::{self, EndedLink};
+use crate::{audit, query};
+
+/// Call it before the keys are rotated. The restored alerts belong to the old cluster, so they go.
+pub(super) fn record(db: &Connection, at: Time) -> ApplyResult<()> {
+    if !query::stored_files::known(db)? {
+        return Ok(());
+    }
+    // The age of an old backup is a clock jump, which still needs its confirmation.
+    db.execute("DELETE FROM system_alert WHERE instr(key, ?1) <> 1", [clock_jump::KEY_PREFIX])?;
+    let mut insert =
+        db.prepare("INSERT OR REPLACE INTO ended_link VALUES (?1, ?2, ?3, ?4, NULL)")?;
+    for EndedLink { person, kind, subject, until, .. } in ended_links::in_use(db, at)? {
+        insert.execute(params![person, kind.as_str(), subject, until.0])?;
+    }
+    Ok(())
+}
+
+pub(super) fn resend(db: &Connection, envelope: &Envelope) -> ApplyResult<()> {
+    if invitation::email_enabled(db)? != Some(true) {
+        let detail = "email is not set up; set it up under Integrations, then send the links";
+        return Err(Refusal::conflict(detail).into());
+    }
+    let links = ended_links::to_send(db, envelope.at, RESENT_LINKS_MAX)?;
+    for link in &links {
+        send(db, envelope, link)?;
+        db.prepare_cached(
+            "UPDATE ended_link SET sent_at = ?4 WHERE person = ?1 AND kind = ?2 AND subject = ?3",
+        )?
+        .execute(params![link.person, link.kind.as_str(), link.subject, envelope.at.0])?;
+    }
+    Ok(audit::record(db, envelope, "cluster.links_sent", links.len().to_string())?)
+}
+
+pub(super) fn dismiss(db: &Connection, envelope: &Envelope) -> ApplyResult<()> {
+    let links = db.execute("DELETE FROM ended_link WHERE sent_at IS NULL", [])?;
+    Ok(audit::record(db, envelope, "cluster.links_dismissed", links)?)
+}
+
+/// Queues the email that carried the link, unless the link is not needed any more.
+fn send(db: &Connection, envelope: &Envelope, link: &EndedLink) -> ApplyResult<()> {
+    match link.kind {
+        EndedLinkKind::Invitation => {
+            // The person may have been invited again since the restore.
+            let person = people::existing(db, link.person)?;
+            if person.joined || person.is_invited(envelope.at) {
+                return Ok(());
+            }
+            let expires_at = envelope.at.plus_ms(limit::INVITE_SECONDS * 1_000);
+            people::renew_invite(db, envelope, link.person, expires_at)?;
+            crate::apply::accounts::account_emails::approve(db, envelope, link.person, true)
+        }
+        EndedLinkKind::Interview => link.subject.parse().map_or(Ok(()), |interview| {
+            schedule::invitations::repeat(db, (interview, link.person), envelope.at)
+        }),
+        EndedLinkKind::Booking => {
+            let found = link.subject.parse().ok().map(|id| query::hiring::booking::by_id(db, id));
+            let Some(booking) = found.transpose()?.flatten() else { return Ok(()) };
+            let email = QueuedEmail {
+                position: Some(booking.position),
+                round: Some(booking.round.clone()),
+                candidate: Some(booking.person),
+                reference: booking.id.to_string(),
+                by: booking.by,
+                ..QueuedEmail::new(LINK_EMAIL, booking.person)
+            };
+            outbox::emails::queue(db, envelope.at, &email)
+        }
+        EndedLinkKind::Unscheduled => Ok(()),
+    }
+}

@@ -1,0 +1,9 @@
+//! Practice: jobs, CVs, plans, own questions and attempts.
+
+pub(super) mod coaching;
+pub(super) mod cv_corrections;
+pub(super) mod job_ads;
+pub(super) mod llm_reviews;
+pub(super) mod practice_deletion;
+pub(super) mod practices;
+pub(super) mod saved_questions;
