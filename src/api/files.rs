@@ -25,7 +25,7 @@ pub(crate) async fn store<T>(
     with: Option<Command>,
 ) -> Result<bool, ApiError> {
     if content.size() > CV_FILE_BYTES_MAX {
-        crate::cv_upload::require_schema(app).await?;
+        crate::hiring::application_files::require_schema(app).await?;
     }
     if !app.replica.has_file_store().await? {
         return Ok(false);

@@ -4,6 +4,7 @@ pub(crate) mod assignments;
 pub(crate) mod comments;
 pub(crate) mod export;
 pub(crate) mod hand_ins;
+pub(crate) mod joining;
 pub(crate) mod own_answers;
 pub(crate) mod own_work;
 pub(crate) mod people;

@@ -5,7 +5,7 @@ use std::io::Read;
 use std::path::{Path, PathBuf};
 use std::time::Instant;
 
-use greenroom_api::speech::{about, transcript};
+use greenroom_api::interviews::speech::{about, transcript};
 use greenroom_clients::transcription;
 use greenroom_config::models::ModelKind;
 use greenroom_config::settings::Settings;

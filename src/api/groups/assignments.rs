@@ -33,7 +33,7 @@ use utoipa::ToSchema;
 
 use super::roster::RosterCounts;
 use super::{assignment_for, created, group_for, path_id, questions};
-use crate::interview_context::moment;
+use crate::interviews::interview_context::moment;
 use crate::practice::key_points::{ChosenKeyPoints, KeyPointChoice};
 
 /// A new assignment with 1 to 20 questions.

@@ -31,7 +31,7 @@ use utoipa::ToSchema;
 
 use super::own_work::{OwnAssignment, own_assignment};
 use super::{assignment_for, group_for, path_id, stage};
-use crate::interview_context::room_of;
+use crate::interviews::interview_context::room_of;
 use crate::interviews::room_commands;
 
 /// Your work on one assignment.

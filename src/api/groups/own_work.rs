@@ -29,8 +29,8 @@ use utoipa::ToSchema;
 
 use super::hand_ins::HandInRound;
 use super::settings::coaches;
-use crate::colleague::Colleague;
-use crate::interview_context::{interview_id, room_of};
+use crate::hiring::colleague::Colleague;
+use crate::interviews::interview_context::{interview_id, room_of};
 use crate::interviews::room_commands;
 
 /// An assignment, as a member sees it. Its `due_at` includes their extension.

@@ -19,8 +19,8 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::{group_for, path_id};
-use crate::colleague::Colleague;
-use crate::interview_context::moment;
+use crate::hiring::colleague::Colleague;
+use crate::interviews::interview_context::moment;
 
 /// A member, as their coaches see them.
 #[derive(Serialize, ToSchema)]

@@ -28,7 +28,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::{group_for, path_id};
-use crate::job_ads::nothing_to_ask;
+use crate::practice::job_ads::nothing_to_ask;
 use crate::practice::key_points;
 use crate::practice::questions::rubric::QuestionRubric;
 use crate::practice::questions::scope::question_in;

@@ -27,8 +27,8 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::{created, join_url, path_id};
-use crate::colleague::Colleague;
-use crate::joining::admission::Admission;
+use crate::groups::joining::admission::Admission;
+use crate::hiring::colleague::Colleague;
 
 /// A new group.
 #[derive(Deserialize, ToSchema)]

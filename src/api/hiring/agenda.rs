@@ -22,7 +22,7 @@ use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::interview_context::scorecards::names;
+use crate::interviews::interview_context::scorecards::names;
 
 /// The longest period: a month in any time zone.
 const DAYS_MAX: i64 = 32;

@@ -27,7 +27,7 @@ use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::interview_context::scorecards::{kit_of, names};
+use crate::interviews::interview_context::scorecards::{kit_of, names};
 
 /// Filters interviews by kit and date.
 #[derive(Deserialize)]

@@ -23,10 +23,10 @@ use greenroom_store::query::interviews::interview::StoredAnswer;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::interview_context::scorecards::{card_access, kit_of};
-use crate::interview_context::speech::{self, SpokenAnswer};
-use crate::interview_context::{interview_id, room_for};
-use crate::kits::catalog::{KitDefinition, whole};
+use crate::interviews::interview_context::scorecards::{card_access, kit_of};
+use crate::interviews::interview_context::speech::{self, SpokenAnswer};
+use crate::interviews::interview_context::{interview_id, room_for};
+use crate::interviews::kits::catalog::{KitDefinition, whole};
 
 const ABOUT: &str = "Greenroom highlights these passages to help you find them again. It does not \
      rate the candidate: use your scorecards for that.";
@@ -217,7 +217,8 @@ pub(crate) async fn kit(
                 competencies: competencies.clone(),
             })
             .collect();
-        let extras = kit.as_ref().map(|kit| crate::kits::extras::of(db, kit)).transpose()?;
+        let extras =
+            kit.as_ref().map(|kit| crate::interviews::kits::extras::of(db, kit)).transpose()?;
         let kit = kit.zip(extras).map(|(kit, extras)| whole(&kit, &extras));
         Ok(InterviewKitResponse { kit, questions, assigned })
     };

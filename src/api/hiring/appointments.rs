@@ -32,9 +32,9 @@ use super::appointment_view::{AppointmentResponse, EmailDisplay, of, view};
 use super::panel;
 use super::positions::{existing, position_id};
 use super::scheduling::{Invitations, completion, new_interview, resume};
-use crate::interview_context::appointment::{AppointmentInput, checked};
-use crate::interview_context::spoken_language::for_new_interview;
-use crate::interview_context::{interview_id, room_for};
+use crate::interviews::interview_context::appointment::{AppointmentInput, checked};
+use crate::interviews::interview_context::spoken_language::for_new_interview;
+use crate::interviews::interview_context::{interview_id, room_for};
 use crate::interviews::room_commands::unexpected_outcome;
 
 /// The time, place and panel of an interview.

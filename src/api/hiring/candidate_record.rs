@@ -36,10 +36,10 @@ use utoipa::ToSchema;
 
 use super::appointment_view::PositionReference;
 use super::positions::{existing, position_id};
-use crate::interview_context::consents::{self, ConsentRecord};
-use crate::interview_context::quotes;
-use crate::interview_context::scorecards::{self, ScorecardResponse, kit_of, names};
-use crate::interview_context::speech::{self, SpokenAnswer};
+use crate::interviews::interview_context::consents::{self, ConsentRecord};
+use crate::interviews::interview_context::quotes;
+use crate::interviews::interview_context::scorecards::{self, ScorecardResponse, kit_of, names};
+use crate::interviews::interview_context::speech::{self, SpokenAnswer};
 
 /// The output format.
 #[derive(Deserialize)]

@@ -25,8 +25,8 @@ use utoipa::ToSchema;
 
 use super::scorecards::reason;
 use super::{expectation, notification_log};
-use crate::interview_context::interview_id;
-use crate::interview_context::scorecards::{CardAccess, card_access, names};
+use crate::interviews::interview_context::interview_id;
+use crate::interviews::interview_context::scorecards::{CardAccess, card_access, names};
 
 /// A decision.
 #[derive(Deserialize, ToSchema)]

@@ -21,7 +21,7 @@ use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::interview_context::moment;
+use crate::interviews::interview_context::moment;
 
 /// A time that is being considered for an interview.
 #[derive(Deserialize)]

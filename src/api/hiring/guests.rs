@@ -40,8 +40,8 @@ use serde_json::{Value, json};
 use utoipa::ToSchema;
 
 use super::bodies::{AdjustmentsBody, DemographicsBody};
-use crate::interview_context::scorecards::{card_access, names};
-use crate::interview_context::{interview_id, room_for};
+use crate::interviews::interview_context::scorecards::{card_access, names};
+use crate::interviews::interview_context::{interview_id, room_for};
 
 const ABOUT_DEMOGRAPHICS: &str = "This form is optional. Interviewers can never see your answers. \
     The organisation sees only totals over many candidates, to check that it treats people \

@@ -20,9 +20,11 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 
 use super::scorecards::own_view;
-use crate::interview_context::interview_id;
-use crate::interview_context::quotes::QuoteRange;
-use crate::interview_context::scorecards::{CardAccess, OwnScorecardResponse, card_access};
+use crate::interviews::interview_context::interview_id;
+use crate::interviews::interview_context::quotes::QuoteRange;
+use crate::interviews::interview_context::scorecards::{
+    CardAccess, OwnScorecardResponse, card_access,
+};
 
 /// One speaker's words, to cite as evidence.
 #[derive(Deserialize, ToSchema)]

@@ -21,8 +21,8 @@ use greenroom_services::notify::{reminders, templates};
 use greenroom_store::query;
 
 use super::notification_log;
-use crate::interview_context::appointment::pinned;
-use crate::interview_context::planned_question;
+use crate::interviews::interview_context::appointment::pinned;
+use crate::interviews::interview_context::planned_question;
 use crate::interviews::room_commands::command;
 
 /// Builds the emails that a command has to carry at schema versions whose state machine does not

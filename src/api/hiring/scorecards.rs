@@ -28,12 +28,12 @@ use utoipa::ToSchema;
 
 use super::bodies::CardPatchBody;
 use super::notification_log;
-use crate::interview_context::interview_id;
-use crate::interview_context::quotes::{self, ScorecardQuote};
-use crate::interview_context::scorecards::{
+use crate::interviews::held;
+use crate::interviews::interview_context::interview_id;
+use crate::interviews::interview_context::quotes::{self, ScorecardQuote};
+use crate::interviews::interview_context::scorecards::{
     self, CardAccess, OwnScorecardResponse, ScorecardState, card_access, names,
 };
-use crate::interviews::held;
 
 /// The reason for declining to rate, or for opening scorecards early.
 #[derive(Deserialize, ToSchema)]

@@ -24,7 +24,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::decisions::decided;
-use crate::interview_context::scorecards::names;
+use crate::interviews::interview_context::scorecards::names;
 
 const HOUR_MS: i64 = 60 * 60 * 1_000;
 

@@ -18,7 +18,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::room_commands::{command, unexpected_outcome};
-use crate::interview_context::{interview_id, room_of};
+use crate::interviews::interview_context::{interview_id, room_of};
 
 /// A chat message.
 #[derive(Deserialize, ToSchema)]

@@ -22,8 +22,8 @@ use greenroom_store::query;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::interview_context::consents::{self, ConsentRecord};
-use crate::interview_context::{interview_id, room_for, room_of};
+use crate::interviews::interview_context::consents::{self, ConsentRecord};
+use crate::interviews::interview_context::{interview_id, room_for, room_of};
 use crate::language;
 
 /// A candidate's response to the consent statement.

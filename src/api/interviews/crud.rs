@@ -31,11 +31,13 @@ use greenroom_store::query::interviews::interview::InterviewSummary as Interview
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::interview_context::appointment::{AppointmentInput, checked, pinned};
-use crate::interview_context::view::{view_after, view_for};
-use crate::interview_context::{interview_id, moment, planned_question, spoken_language};
-use crate::kits::catalog;
-use crate::me::account;
+use crate::accounts::me::account;
+use crate::interviews::interview_context::appointment::{AppointmentInput, checked, pinned};
+use crate::interviews::interview_context::view::{view_after, view_for};
+use crate::interviews::interview_context::{
+    interview_id, moment, planned_question, spoken_language,
+};
+use crate::interviews::kits::catalog;
 
 /// A new interview.
 #[derive(Deserialize, ToSchema)]

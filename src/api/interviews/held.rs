@@ -16,8 +16,8 @@ use greenroom_services::app::SharedApp;
 use greenroom_store::query;
 
 use super::room_commands::command;
-use crate::interview_context::interview_id;
-use crate::interview_context::view::{view_after, view_for};
+use crate::interviews::interview_context::interview_id;
+use crate::interviews::interview_context::view::{view_after, view_for};
 
 pub(crate) async fn mark(
     State(app): State<SharedApp>,

@@ -32,7 +32,7 @@ use serde::Serialize;
 use serde_json::{Value, json};
 use utoipa::ToSchema;
 
-use crate::interview_context::{interview_id, room_for};
+use crate::interviews::interview_context::{interview_id, room_for};
 use crate::interviews::room_commands::QuestionBody;
 use crate::language;
 

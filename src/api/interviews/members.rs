@@ -31,7 +31,7 @@ use greenroom_store::{Fault, query};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::interview_context::{interview_id, room_for, room_of};
+use crate::interviews::interview_context::{interview_id, room_for, room_of};
 use crate::interviews::room_commands::{command, unexpected_outcome};
 
 /// A participant to add, by account id or email address.

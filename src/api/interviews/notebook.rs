@@ -21,8 +21,8 @@ use greenroom_store::query::interviews::notebook::{HeldNotes, NotebookEntry};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::interview_context::scorecards::card_access;
-use crate::interview_context::{interview_id, room_for};
+use crate::interviews::interview_context::scorecards::card_access;
+use crate::interviews::interview_context::{interview_id, room_for};
 
 /// In place of a question's id: the notes on the whole interview.
 const GENERAL: &str = "general";

@@ -16,8 +16,8 @@ use greenroom_room::view::InterviewView;
 use greenroom_services::app::SharedApp;
 
 use super::room_commands::{command, unexpected_outcome};
-use crate::interview_context::view::view_after;
-use crate::interview_context::{interview_id, room_of};
+use crate::interviews::interview_context::view::view_after;
+use crate::interviews::interview_context::{interview_id, room_of};
 
 pub(crate) async fn join(
     State(app): State<SharedApp>,

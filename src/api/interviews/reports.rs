@@ -31,8 +31,8 @@ use greenroom_store::{Fault, query};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::interview_context::scorecards::card_access;
-use crate::interview_context::{interview_id, room_for, room_of, speech};
+use crate::interviews::interview_context::scorecards::card_access;
+use crate::interviews::interview_context::{interview_id, room_for, room_of, speech};
 use crate::practice::review::{self, Reader};
 
 /// The export format.

@@ -33,10 +33,10 @@ use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 use utoipa::ToSchema;
 
-use crate::interview_context::scorecards::card_access;
-use crate::interview_context::view::view_after;
-use crate::interview_context::{interview_id, room_for, room_of};
-use crate::ws;
+use crate::interviews::interview_context::scorecards::card_access;
+use crate::interviews::interview_context::view::view_after;
+use crate::interviews::interview_context::{interview_id, room_for, room_of};
+use crate::interviews::ws;
 
 /// A question.
 #[derive(Deserialize, ToSchema)]

@@ -35,7 +35,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use self::view::SharedView;
-use crate::interview_context::{interview_id, room_for};
+use crate::interviews::interview_context::{interview_id, room_for};
 use crate::interviews::reports;
 
 /// A new share link.

@@ -21,7 +21,7 @@ use greenroom_store::query;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::interview_context::{interview_id, room_of, spoken_language};
+use crate::interviews::interview_context::{interview_id, room_of, spoken_language};
 
 /// An interview's own language.
 #[derive(Deserialize, ToSchema)]

@@ -23,7 +23,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::progress::newest;
-use crate::interview_context::{interview_id, room_for, room_of};
+use crate::interviews::interview_context::{interview_id, room_for, room_of};
 
 /// The question that the coach asked.
 #[derive(Serialize, ToSchema)]

@@ -22,7 +22,7 @@ use greenroom_services::content::checker_since;
 use greenroom_services::jobs::report;
 
 use super::review::{self, Reader};
-use crate::interview_context::{interview_id, room_for};
+use crate::interviews::interview_context::{interview_id, room_for};
 
 /// The ids of the practice and the answer, and the index of the key point.
 type PointPath = (String, String, String);

@@ -13,7 +13,7 @@ use greenroom_services::app::SharedApp;
 use greenroom_services::jobs::report;
 use greenroom_store::query;
 
-use crate::interview_context::interview_id;
+use crate::interviews::interview_context::interview_id;
 
 /// Reports that are built again before the response. The report job's sweep finds any others.
 const REBUILT_MAX: usize = 50;

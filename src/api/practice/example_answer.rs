@@ -15,7 +15,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::answer_in;
-use crate::interview_context::{interview_id, room_for};
+use crate::interviews::interview_context::{interview_id, room_for};
 
 /// The LLM's expected response.
 #[derive(Deserialize)]

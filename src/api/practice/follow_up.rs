@@ -20,7 +20,7 @@ use utoipa::ToSchema;
 
 use super::follow_up_choice::choose;
 use super::{answer_in, key_points, review};
-use crate::interview_context::{interview_id, room_for};
+use crate::interviews::interview_context::{interview_id, room_for};
 
 /// The result of the person's self-check.
 #[derive(Deserialize, ToSchema)]

@@ -14,7 +14,7 @@ use serde_json::json;
 use utoipa::ToSchema;
 
 use super::review;
-use crate::interview_context::{interview_id, room_for};
+use crate::interviews::interview_context::{interview_id, room_for};
 
 const PROMPT: &str = "You edit an answer that a person gave in a practice job interview. The user \
     message is a JSON object with the \"question\", the \"answer\", an optional \"reply\" to a \

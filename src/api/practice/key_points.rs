@@ -31,7 +31,7 @@ use utoipa::ToSchema;
 
 use super::answers::content_of;
 use super::review::{self, Reader, has_points};
-use crate::interview_context::{interview_id, room_for};
+use crate::interviews::interview_context::{interview_id, room_for};
 
 /// A person's own key points. Each costs one pass of the model over the answer.
 const OWN_POINTS_MAX: usize = 8;

@@ -16,7 +16,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::selection;
-use crate::kits::code;
+use crate::interviews::kits::code;
 
 /// An answer, its feedback and a follow-up question.
 const MINUTES_PER_QUESTION: usize = 3;

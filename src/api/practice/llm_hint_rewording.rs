@@ -24,7 +24,7 @@ use serde_json::json;
 use utoipa::ToSchema;
 
 use super::answer_in;
-use crate::interview_context::{interview_id, room_for};
+use crate::interviews::interview_context::{interview_id, room_for};
 
 /// The LLM's expected response.
 #[derive(Deserialize)]

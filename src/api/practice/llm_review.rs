@@ -27,7 +27,7 @@ use serde_json::{Value, json};
 use utoipa::ToSchema;
 
 use super::answer_in;
-use crate::interview_context::{interview_id, room_for};
+use crate::interviews::interview_context::{interview_id, room_for};
 
 /// The prompt. It asks for each part separately with a quote, because small models that are asked
 /// for one verdict call everything answered.

@@ -24,7 +24,7 @@ use greenroom_store::query::interviews::interview::StoredAnswer;
 use greenroom_store::{Fault, query};
 
 use super::answers::{AnswerReader, PracticeAnswers, content_of};
-use crate::interview_context::{interview_id, room_for};
+use crate::interviews::interview_context::{interview_id, room_for};
 
 /// Who reads a review.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -12,7 +12,7 @@ use greenroom_services::app::SharedApp;
 use greenroom_store::query;
 use greenroom_store::query::practice::practice_series;
 
-use crate::kits::{catalog, code};
+use crate::interviews::kits::{catalog, code};
 
 /// A kit with all of its practice questions, and the questions of the person's next practice.
 pub(super) async fn next(

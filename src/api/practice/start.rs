@@ -35,8 +35,8 @@ use utoipa::ToSchema;
 use super::answers::AnswerReader;
 use super::{answer_in, key_points, selection};
 use crate::groups::{assignment_for, path_id};
-use crate::interview_context::view::view_after;
-use crate::interview_context::{interview_id, planned_question, room_for};
+use crate::interviews::interview_context::view::view_after;
+use crate::interviews::interview_context::{interview_id, planned_question, room_for};
 
 /// Answers whose questions are asked last: about six practices.
 const ANSWERS_REMEMBERED: usize = 100;

@@ -7,11 +7,15 @@ use greenroom_http::router::access::{Audit, Tokens};
 use greenroom_http::router::query::{CURSOR, LIMIT, PAGED, SEARCH, STALE, flag, text};
 use greenroom_http::router::{Route, delete, get, patch, post, put};
 
-use crate::auth::{account_security, cookies, invite, oidc, setup, sign_in, sign_in_policy};
-use crate::mail::{forgot_password, password_reset, time_zone};
-use crate::me::{account, parsed_cv};
+use crate::accounts::auth::{
+    account_security, cookies, invite, oidc, setup, sign_in, sign_in_policy,
+};
+use crate::accounts::me::account;
+use crate::accounts::people::{accounts, api_tokens, privacy, search};
+use crate::accounts::{forgot_password, password_reset};
+use crate::operations::mail::time_zone;
 use crate::page_language;
-use crate::people::{accounts, api_tokens, privacy, search};
+use crate::practice::parsed_cv;
 
 pub(super) fn table() -> Vec<Route> {
     [authentication(), session_rules(), own_account(), people()].into_iter().flatten().collect()

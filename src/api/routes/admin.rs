@@ -8,15 +8,15 @@ use greenroom_http::router::query::{CURSOR, LIMIT, PAGED, STALE, custom, flag, t
 use greenroom_http::router::{Route, delete, get, post, put};
 use serde_json::json;
 
-use crate::admin::{
-    audit, backups, calibrations, certificate, clock, cluster, config_warnings, consent_texts,
-    damaged_files, doctor, ended_links, features, health, legacy_import, metrics_history, offsite,
-    overview, purpose, rate_limits, retention, signing_keys, stats, upgrade,
-};
+use crate::docs;
 use crate::hiring::notification_log;
-use crate::mail::server;
-use crate::services::{retry, self_test};
-use crate::{docs, models, services};
+use crate::operations::mail::server;
+use crate::operations::services::{retry, self_test};
+use crate::operations::{
+    audit, backups, calibrations, certificate, clock, cluster, config_warnings, consent_texts,
+    damaged_files, doctor, ended_links, features, health, legacy_import, metrics_history, models,
+    offsite, overview, purpose, rate_limits, retention, services, signing_keys, stats, upgrade,
+};
 
 pub(super) fn table() -> Vec<Route> {
     [monitoring(), nodes(), settings(), recovery(), records()].into_iter().flatten().collect()

@@ -16,11 +16,11 @@ use greenroom_http::router::{Route, delete, get, patch, post, put};
 
 use super::{BY_APPLICATION, ONLY_ADDS, UPLOAD};
 use crate::hiring::candidate_profile::{comments, cv, documents};
-use crate::hiring::{candidate_profile, candidate_record, candidates, guest_links, guests};
-use crate::intake::{
+use crate::hiring::intake::{
     applications, candidate_list, careers_page, cv_import, description_preview, legal, openings,
     own_application, page,
 };
+use crate::hiring::{candidate_profile, candidate_record, candidates, guest_links, guests};
 use crate::people_list;
 
 const APPLICATION_PAGE: &str = "/api/v1/positions/{id}/application-page";

@@ -10,14 +10,14 @@ use greenroom_http::router::{Route, delete, get, post, put};
 use serde_json::{Value, json};
 
 use super::{BOUND, NO_LINKS, UPLOAD};
+use crate::interviews::outline::key_points;
+use crate::interviews::pad::{questions, runs, tasks};
+use crate::interviews::transcript_import::removal;
 use crate::interviews::{
-    chat, consent, crud, held, interviewer_feedback, members, notebook, observers, reports,
-    room_commands, share_links, transcription,
+    calls, chat, consent, crud, held, interviewer_feedback, members, notebook, observers, outline,
+    pad, recording_import, reports, room_commands, share_links, speech, transcript_import,
+    transcription, ws,
 };
-use crate::outline::key_points;
-use crate::pad::{questions, runs, tasks};
-use crate::transcript_import::removal;
-use crate::{calls, outline, pad, recording_import, speech, transcript_import, ws};
 
 const SPEAKERS: &str = "A JSON object from speaker label to person id, or to null to leave it out";
 const RECORDING: &str = "/api/v1/interviews/{id}/recording";

@@ -8,9 +8,9 @@ use greenroom_http::router::access::{Audit, Tokens};
 use greenroom_http::router::query::PAGED;
 use greenroom_http::router::{Route, delete, get, post};
 
-use crate::joining::{account, confirmation, invitations};
-use crate::mail::forgot_password;
-use crate::tasks::password_requests;
+use crate::accounts::forgot_password;
+use crate::groups::joining::{account, confirmation, invitations};
+use crate::hiring::tasks::password_requests;
 
 pub(super) fn table() -> Vec<Route> {
     vec![

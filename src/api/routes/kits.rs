@@ -9,7 +9,7 @@ use greenroom_http::router::query::{PAGED, Parameter, STALE, count, text};
 use greenroom_http::router::{Route, delete, get, post, put};
 
 use super::WITH_DRAFT;
-use crate::kits::{catalog, drafts, import, library, question_list};
+use crate::interviews::kits::{catalog, drafts, import, library, question_list};
 
 const VERSION: Parameter = count("version", "Defaults to the latest version");
 

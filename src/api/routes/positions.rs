@@ -12,10 +12,10 @@ use serde_json::{Value, json};
 
 use super::BY_LANGUAGE;
 use crate::hiring::positions::{closing, export, moves, pipeline, review, screening, status};
+use crate::hiring::staffing::owner;
 use crate::hiring::{agreement, decision_emails, fairness, funnel, position_answers, positions};
-use crate::mail::templates;
+use crate::operations::mail::templates;
 use crate::spreadsheet;
-use crate::staffing::owner;
 
 const LANGUAGE: Parameter = custom("language", "Defaults to `en`", language_schema);
 const OWNER: &str = "/api/v1/positions/{id}/owner";

@@ -8,13 +8,13 @@ use greenroom_http::router::query::{CURSOR, LIMIT, PAGED, Parameter, STALE, text
 use greenroom_http::router::{Route, delete, get, patch, post, put};
 
 use super::NO_BODY;
-use crate::job_ads::{practices, requirements};
+use crate::interviews::content;
+use crate::practice::job_ads::{practices, requirements};
 use crate::practice::questions::{detail, job_list, job_role, kept, list, preparation, saved};
 use crate::practice::{
-    coach, corrections, cv, deletion, example_answer, follow_up, history, improved_answer,
+    coach, corrections, cv, deletion, example_answer, follow_up, history, improved_answer, job_ads,
     key_points, kit_list, llm_hint_rewording, llm_review, progress, review, start,
 };
-use crate::{content, job_ads};
 
 const CLAIM: &str = "/api/v1/interviews/{id}/answers/{answer_id}/claims/{point}";
 const DENIAL: &str = "/api/v1/interviews/{id}/answers/{answer_id}/denials/{point}";

@@ -10,12 +10,11 @@ use greenroom_http::router::query::{CURSOR, LIMIT, STALE, count, flag, id, text,
 use greenroom_http::router::{Route, delete, get, patch, post, put};
 
 use super::{BOUND, NO_LINKS};
-use crate::availability::{calendar, days_off, hosts, hours, week};
-use crate::booking::{links, page, requests, reserve};
-use crate::hiring::{agenda, appointments, calendar_feed, double_booking, todo_list};
-use crate::staffing::{handover, substitutes};
-use crate::tasks;
-use crate::tasks::alerts;
+use crate::hiring::availability::{calendar, days_off, hosts, hours, week};
+use crate::hiring::booking::{links, page, requests, reserve};
+use crate::hiring::staffing::{handover, substitutes};
+use crate::hiring::tasks::alerts;
+use crate::hiring::{agenda, appointments, calendar_feed, double_booking, tasks, todo_list};
 
 const HOSTS: &str = "/api/v1/admin/calendar-hosts";
 const DAYS_OFF: &str = "/api/v1/days-off";

@@ -6,9 +6,9 @@ use greenroom_http::router::access::{Audit, Tokens};
 use greenroom_http::router::query::PAGED;
 use greenroom_http::router::{Route, get, post};
 
-use crate::auth::{link, oidc};
-use crate::me::sign_in_methods;
-use crate::people::{duplicates, issuers};
+use crate::accounts::auth::{link, oidc};
+use crate::accounts::me::sign_in_methods;
+use crate::accounts::people::{duplicates, issuers};
 
 pub(super) fn table() -> Vec<Route> {
     vec![

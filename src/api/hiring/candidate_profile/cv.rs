@@ -29,9 +29,9 @@ use serde::Deserialize;
 
 use super::responses::{CandidateCv, CandidateResponse, InterviewCv, InterviewCvsResponse};
 use super::{ApplicationQuery, Visible, document_list, managed, removed, scoped, view, visible};
-use crate::cv_upload::{self, Sender};
-use crate::interview_context::scorecards::names;
-use crate::interview_context::{interview_id, room_for, room_of};
+use crate::hiring::application_files::{self, Sender};
+use crate::interviews::interview_context::scorecards::names;
+use crate::interviews::interview_context::{interview_id, room_for, room_of};
 use crate::practice::cv as files;
 
 /// Lets a PDF be shown. Browsers wrap it in a page with an inline style and an embedded
@@ -306,8 +306,8 @@ pub(super) async fn store(
         check_upload(app, person, scopes.clone()).await?;
         let sender = if interview.is_some() { Sender::Candidate } else { Sender::Staff };
         let upload = &write.body.file;
-        let parsed = cv_upload::parse(sender, upload).await?;
-        let (file, text) = cv_upload::stage_coverage(app, write, parsed).await?;
+        let parsed = application_files::parse(sender, upload).await?;
+        let (file, text) = application_files::stage_coverage(app, write, parsed).await?;
 
         let content = upload.content.clone();
         if !crate::files::store(app, write, (&file, content), Some(person), None).await? {

@@ -18,7 +18,7 @@ use greenroom_store::query::hiring::candidate_profile;
 
 use super::responses::{CandidateResponse, InterviewCvsResponse};
 use super::{ApplicationQuery, Visible, cv, managed, removed, scoped, view};
-use crate::document_change::{DocumentChange, ReplacesQuery};
+use crate::hiring::document_change::{DocumentChange, ReplacesQuery};
 
 pub(crate) async fn upload(
     State(app): State<SharedApp>,

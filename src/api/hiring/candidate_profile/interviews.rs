@@ -20,7 +20,7 @@ use super::responses::{
     ProfileScorecard, ProfileScorecardContent,
 };
 use crate::hiring::decisions::decided;
-use crate::interview_context::scorecards::{self, CardAccess, kit_of, names};
+use crate::interviews::interview_context::scorecards::{self, CardAccess, kit_of, names};
 
 /// An interview, and its share of the rest of the page.
 pub(super) struct InterviewEntry {

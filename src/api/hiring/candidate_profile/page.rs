@@ -19,7 +19,7 @@ use super::responses::{
     CandidateResponse, TimelineEmail,
 };
 use super::{Visible, interviews};
-use crate::interview_context::scorecards::names;
+use crate::interviews::interview_context::scorecards::names;
 
 /// The page; `None` if the person has just been erased.
 pub(super) fn read(

@@ -18,7 +18,7 @@ use utoipa::ToSchema;
 use uuid::Uuid;
 
 use super::document_list::CandidateDocument;
-use crate::interview_context::scorecards::ScorecardState;
+use crate::interviews::interview_context::scorecards::ScorecardState;
 
 /// What the caller may see of a candidate. An interviewer gets only the name, the CV and their own
 /// interviews.

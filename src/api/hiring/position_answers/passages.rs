@@ -8,8 +8,8 @@ use greenroom_store::query::{self, Connection};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::interview_context::scorecards::names;
-use crate::interview_context::speech::{link_to, offset_ms};
+use crate::interviews::interview_context::scorecards::names;
+use crate::interviews::interview_context::speech::{link_to, offset_ms};
 
 /// The text of one candidate's answer: about a quarter of an hour of speech.
 const ANSWER_CHARS_MAX: usize = 12_000;

@@ -29,7 +29,7 @@ use greenroom_store::query::{self, ALL, Connection};
 
 use super::filter::PipelineQuery;
 use super::{existing, position_id};
-use crate::interview_context::scorecards::names;
+use crate::interviews::interview_context::scorecards::names;
 use crate::spreadsheet::{FormatQuery, Separator};
 
 /// The number of columns of each round.

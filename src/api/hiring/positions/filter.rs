@@ -22,7 +22,7 @@ use greenroom_store::query::hiring::screening::kept;
 use greenroom_store::query::{self, Connection};
 use serde::Deserialize;
 
-use crate::intake::candidate_list::complete_index;
+use crate::hiring::intake::candidate_list::complete_index;
 
 /// The filter and the order of a pipeline or its export.
 #[derive(Deserialize)]

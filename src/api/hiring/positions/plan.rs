@@ -30,9 +30,9 @@ use utoipa::ToSchema;
 use super::access::AccessChange;
 use super::responses::KitUpdate;
 use super::rounds::{PositionRound, set_formats};
-use crate::interview_context::appointment::pinned;
-use crate::interview_context::spoken_language;
-use crate::kits::catalog;
+use crate::interviews::interview_context::appointment::pinned;
+use crate::interviews::interview_context::spoken_language;
+use crate::interviews::kits::catalog;
 use crate::language;
 
 /// A position.

@@ -26,7 +26,7 @@ use super::row::{PipelineCandidate, candidates};
 use super::{existing, position_id};
 use crate::hiring::expectation;
 use crate::hiring::scheduling::cancel;
-use crate::interview_context::scorecards::names;
+use crate::interviews::interview_context::scorecards::names;
 
 /// A status for one or more candidates.
 #[derive(Deserialize, ToSchema)]

@@ -19,7 +19,7 @@ use super::responses::{
     PositionResponse, PositionState, PositionSummary, ScorecardCount, StageCount,
 };
 use super::rounds::PositionRound;
-use crate::interview_context::scorecards::names;
+use crate::interviews::interview_context::scorecards::names;
 
 pub(super) fn summary(
     db: &Connection,

@@ -9,7 +9,7 @@ use greenroom_domain::interviews::kit::Competency;
 use greenroom_insight::reports::competency_coverage::CoverageStatus;
 use greenroom_insight::reports::report::{Report, TimelineEntry};
 
-use crate::interview_context::speech::SpokenAnswer;
+use crate::interviews::interview_context::speech::SpokenAnswer;
 
 /// Lists the answers in the timeline, and counts their questions and competencies as answered.
 pub(super) fn add(report: &mut Report, spoken: &[SpokenAnswer], competencies: &[Competency]) {

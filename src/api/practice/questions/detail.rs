@@ -24,7 +24,7 @@ use super::refresh;
 use super::rubric::QuestionRubric;
 use super::scope::{Scope, ScopeQuery, question_in};
 use super::view::{CueNotes, PracticeQuestion};
-use crate::interview_context::{interview_id, room_for};
+use crate::interviews::interview_context::{interview_id, room_for};
 
 /// Attempts on one page. Each may need a practice to be read.
 const ATTEMPTS_MAX: usize = 10;

@@ -20,7 +20,7 @@ use super::rubric::QuestionRubric;
 use super::scope::{job_in, question_in};
 use super::suggestion::Suggested;
 use super::{job_role, refresh, suggestion};
-use crate::kits::role_choice::RoleChoice;
+use crate::interviews::kits::role_choice::RoleChoice;
 use crate::practice::job_reason::JobQuestionReason;
 
 /// A job's list, and what can be swapped in.

@@ -26,7 +26,7 @@ use utoipa::ToSchema;
 use super::scope::job_in;
 use super::suggestion::Suggested;
 use super::{job_list, refresh, suggestion};
-use crate::kits::role_choice;
+use crate::interviews::kits::role_choice;
 
 /// Every suggested list has had at least this many questions of its role.
 const OF_ROLE_MIN: usize = 2;

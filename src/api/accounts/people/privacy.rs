@@ -1,0 +1,257 @@
+//! Handlers that export and erase a person's data.
+
+use std::collections::BTreeMap;
+
+use axum::Json;
+use axum::extract::{Path, State};
+use axum::http::{Extensions, header};
+use axum::response::{IntoResponse, Response};
+use greenroom_cluster::fresh;
+use greenroom_domain::command::{AuditedAction, Command, CommandOutcome, PrivacyCommand};
+use greenroom_domain::id::PersonId;
+use greenroom_domain::interviews::pad::MaskCode;
+use greenroom_domain::interviews::room::RoomCommand;
+use greenroom_domain::operations::privacy::under_hold;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::schema_version::{self, ACCESS, TRUST};
+use greenroom_domain::time::Time;
+use greenroom_export::personal_data::DataExportError;
+use greenroom_http::audit::record_audit;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::download::stream_of;
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::{NoContent, Reply};
+use greenroom_http::write::{EmptyBody, WriteOutcome, WriteRequest};
+use greenroom_services::app::SharedApp;
+use greenroom_store::{Fault, query};
+use serde::Serialize;
+use utoipa::ToSchema;
+use uuid::Uuid;
+
+use crate::accounts::auth::cookies;
+
+/// The receipt for erasing the caller's account.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct AccountErasureResponse {
+    #[schema(value_type = String)]
+    receipt_id: Uuid,
+    erased_at: Time,
+    /// The number of deleted records, by type.
+    counts: BTreeMap<String, u64>,
+    /// Whether removal from the data files is waiting for free disk space.
+    files_wait_for_room: bool,
+}
+
+/// What an erasure would end.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct ErasurePreviewResponse {
+    /// The titles of the positions for which the person awaits an answer.
+    open_applications: Vec<String>,
+    /// Whether the person has both an account and an applicant's record, which are erased together.
+    has_other_record: bool,
+    /// Whether a second account has the same proven address. It is not erased.
+    has_duplicate: bool,
+    /// The lines with an unknown or guessed speaker that are erased from interviews that stay. They
+    /// may be this person's words, or another's.
+    uncertain_lines: u64,
+}
+
+/// Exports all of the caller's data as a ZIP file.
+pub(crate) async fn export(
+    State(app): State<SharedApp>,
+    caller: Caller,
+    extensions: Extensions,
+) -> Result<Response, ApiError> {
+    let person = caller.person()?.id;
+    for record in records(&app, person).await? {
+        crate::files::repair_all_of(&app, record).await?;
+    }
+
+    let archive = app.takeout.of(person).await.map_err(|why| match why {
+        DataExportError::Busy(_) | DataExportError::TooLarge => {
+            ApiError::from(Refusal::conflict(why.to_string()))
+        }
+        DataExportError::Fault(fault) => ApiError::Fault(fault),
+    })?;
+    // Only now, so that a refused export leaves no audit row.
+    record_audit(&app, &caller, &extensions, AuditedAction::DataExport, person.to_string()).await?;
+    let name = format!("attachment; filename=\"greenroom-{person}.zip\"");
+    let headers = [
+        (header::CONTENT_TYPE, "application/zip".to_owned()),
+        (header::CONTENT_LENGTH, archive.bytes.to_string()),
+        (header::CONTENT_DISPOSITION, name),
+        (header::CACHE_CONTROL, "private, no-store".to_owned()),
+    ];
+    Ok((headers, stream_of(archive.into_reader())).into_response())
+}
+
+pub(crate) async fn preview_own(
+    State(app): State<SharedApp>,
+    caller: Caller,
+) -> Result<Json<ErasurePreviewResponse>, ApiError> {
+    let person = caller.person()?.id;
+    preview(State(app), caller, Path(person.to_string())).await
+}
+
+pub(crate) async fn preview(
+    State(app): State<SharedApp>,
+    caller: Caller,
+    Path(id): Path<String>,
+) -> Result<Json<ErasurePreviewResponse>, ApiError> {
+    let person: PersonId = id.parse().map_err(|_| Refusal::not_found("person"))?;
+    let known = app.replica.read(move |db| query::accounts::person::by_id(db, person)).await?;
+    known.ok_or_else(|| Refusal::not_found("person"))?;
+
+    let records = records(&app, person).await?;
+    let staff = caller.person().ok().map(|caller| caller.id).filter(|id| !records.contains(id));
+    let read = move |db: &query::Connection| {
+        let mut open_applications = Vec::new();
+        let mut uncertain_lines = 0;
+        for record in &records {
+            uncertain_lines += query::interviews::uncertain_lines::erased_with(db, *record)?;
+            open_applications
+                .extend(query::hiring::pipeline::open_applications(db, *record, staff)?);
+        }
+        Ok(ErasurePreviewResponse {
+            open_applications,
+            uncertain_lines,
+            has_other_record: query::groups::second_account::count_listed(db, &records)? > 1,
+            has_duplicate: query::accounts::address::has_duplicate(db, person)?,
+        })
+    };
+    Ok(Json(app.replica.read(read).await?))
+}
+
+/// Erases the caller.
+pub(crate) async fn erase_me(
+    State(app): State<SharedApp>,
+    write: WriteRequest<EmptyBody>,
+) -> Result<Reply<AccountErasureResponse>, ApiError> {
+    let person = write.caller.person()?.id;
+    let done = erase(&app, &write, person).await?;
+    let CommandOutcome::Erased { receipt, at, counts } = &done.outcome else {
+        return Err(Refusal::not_found("person").into());
+    };
+
+    let receipt_id = *receipt;
+    let erased_at = *at;
+    let mut counts = counts.clone();
+    let others = app
+        .replica
+        .read(move |db| query::operations::privacy::erased_with(db, receipt_id, erased_at));
+    for (kind, count) in others.await?.into_iter().flatten() {
+        *counts.entry(kind).or_default() += count;
+    }
+
+    let body = AccountErasureResponse {
+        receipt_id,
+        erased_at,
+        counts,
+        // The data is inaccessible at once, but leaves the disk only when its files are rewritten.
+        files_wait_for_room: !app.replica.has_room_to_scrub(),
+    };
+    let mut response = done.reply(Json(body));
+    cookies::forget_cookies(response.headers_mut());
+    Ok(response)
+}
+
+/// Erases a person. Admins find the receipt in the list of erasures.
+pub(crate) async fn erase_person(
+    State(app): State<SharedApp>,
+    Path(id): Path<String>,
+    write: WriteRequest<EmptyBody>,
+) -> Result<NoContent, ApiError> {
+    let person: PersonId = id.parse().map_err(|_| Refusal::not_found("person"))?;
+    let done = erase(&app, &write, person).await?;
+    Ok(done.no_content())
+}
+
+async fn records(app: &SharedApp, id: PersonId) -> Result<Vec<PersonId>, Fault> {
+    app.replica.read(move |db| query::accounts::address::records(db, id)).await
+}
+
+/// Erases all of a person's records, or none.
+async fn erase(
+    app: &SharedApp,
+    write: &WriteRequest<EmptyBody>,
+    person: PersonId,
+) -> Result<WriteOutcome, ApiError> {
+    let records = records(app, person).await?;
+    let mut cancellations = Vec::new();
+    for record in &records {
+        cancellations
+            .extend(greenroom_services::notify::emails::before_erasure(app, *record).await?);
+    }
+
+    let command = async || {
+        let mut is_refused = false;
+        for &record in &records {
+            app.replica.read(move |db| check_records(db, record)).await??;
+            is_refused |= app.replica.read(move |db| will_be_refused(db, record)).await?;
+        }
+
+        let main: Uuid = fresh();
+        for &record in &records {
+            if !is_refused {
+                prepare(app, write, record).await?;
+            }
+            if record != person {
+                let receipt = query::operations::privacy::combined_receipt(main, record);
+                write.staged.before(PrivacyCommand::Erase { person: record, receipt }.into());
+            }
+        }
+        Ok(PrivacyCommand::Erase { person, receipt: main }.into())
+    };
+    let done = write.run(app, command).await?;
+    greenroom_services::notify::sealed_queue::send_cancellations(app, cancellations);
+    Ok(done)
+}
+
+/// Ends the interviews that no one else could end after the erasure, and masks the person's code.
+async fn prepare(
+    app: &SharedApp,
+    write: &WriteRequest<EmptyBody>,
+    person: PersonId,
+) -> Result<(), ApiError> {
+    let ended =
+        app.replica.read(move |db| query::hiring::staffing::workload::ended_by_erasure(db, person));
+    for interview in ended.await? {
+        // One that cannot be ended is already over.
+        for act in [RoomCommand::Cancel {}, RoomCommand::Finish {}] {
+            let act = Command::Room { interview, act: Box::new(act) };
+            match write.prepare_as(app, person, act).await {
+                Ok(()) => break,
+                Err(ApiError::Refused(_)) => {}
+                Err(error) => return Err(error),
+            }
+        }
+    }
+
+    // Other writes are applied between these commands. The erasure masks the last group.
+    let groups =
+        app.replica.read(move |db| query::interviews::pad_authors::unmasked(db, person)).await?;
+    for _ in 1..groups.len() {
+        write.prepare(app, PrivacyCommand::MaskCode(MaskCode { person }).into()).await?;
+    }
+    Ok(())
+}
+
+fn will_be_refused(db: &query::Connection, person: PersonId) -> Result<bool, Fault> {
+    let Some(known) = query::accounts::person::by_id(db, person)? else { return Ok(true) };
+    Ok(query::accounts::person::is_last_admin(db, &known)?
+        || query::schema_version::current(db)? < TRUST
+        || query::operations::privacy::is_held(db, person)?)
+}
+
+/// Refuses an erasure that would damage hiring records, before any interview is ended for it.
+fn check_records(db: &query::Connection, person: PersonId) -> Result<Result<(), Refusal>, Fault> {
+    if query::operations::legal_hold::blocks_erasure(db, person)? {
+        return Ok(Err(under_hold()));
+    }
+    // An older schema version would delete the scorecards together with their author.
+    let version = query::schema_version::current(db)?;
+    if version < ACCESS && query::hiring::scorecard::has_submitted(db, person)? {
+        return Ok(Err(Refusal::conflict(schema_version::too_low(ACCESS, version))));
+    }
+    Ok(Ok(()))
+}

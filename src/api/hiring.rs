@@ -1,0 +1,37 @@
+//! Hiring: positions, applications, screening, scheduling, scorecards and decisions.
+
+pub(super) mod agenda;
+pub(super) mod agreement;
+pub(super) mod answer_evidence;
+pub(crate) mod application_files;
+mod appointment_view;
+pub(super) mod appointments;
+pub(crate) mod availability;
+mod bodies;
+pub(crate) mod booking;
+pub(super) mod calendar_feed;
+pub(super) mod candidate_profile;
+pub(super) mod candidate_record;
+pub(super) mod candidates;
+pub(crate) mod colleague;
+pub(super) mod decision_emails;
+pub(super) mod decisions;
+pub(crate) mod document_change;
+pub(super) mod double_booking;
+mod expectation;
+pub(super) mod fairness;
+pub(super) mod funnel;
+pub(super) mod guest_links;
+pub(super) mod guests;
+pub(crate) mod intake;
+pub(super) mod notification_log;
+pub(super) mod panel;
+pub(super) mod position_answers;
+pub(super) mod positions;
+pub(super) mod quotes;
+pub(crate) mod rename_limit;
+pub(super) mod scheduling;
+pub(super) mod scorecards;
+pub(crate) mod staffing;
+pub(crate) mod tasks;
+pub(super) mod todo_list;

@@ -1,0 +1,140 @@
+//! The Today page: everything that needs the caller, and their next interviews.
+
+pub(crate) mod alerts;
+pub(crate) mod interviews;
+pub(crate) mod password_requests;
+mod screening;
+mod waiting;
+
+use axum::Json;
+use axum::extract::{Query, State};
+use greenroom_domain::accounts::person::Role;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::extract::pagination::Paging;
+use greenroom_services::app::SharedApp;
+use greenroom_services::app::system_tasks::SystemTask;
+use greenroom_store::query::Connection;
+use greenroom_store::query::hiring::tasks::positions;
+use greenroom_store::query::hiring::{application_retention, closing};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+/// Items of each kind unless the request asks for more: about one screen.
+const ITEMS: usize = 20;
+
+/// The length of the lists.
+#[derive(Deserialize)]
+pub(crate) struct TodayQuery {
+    limit: Option<usize>,
+}
+
+/// What needs the caller.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct TodayResponse {
+    /// Urgent tasks, newest first.
+    alerts: Vec<alerts::AlertResponse>,
+    /// Scorecards, decisions, disputes and panels to complete, oldest first.
+    tasks: Vec<interviews::InterviewTask>,
+    /// Candidates who wait, by position and stage.
+    waiting: Vec<waiting::WaitingGroup>,
+    /// Closed positions that still have active candidates. Absent if there is none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    closings: Vec<waiting::ClosingTask>,
+    /// Positions whose rejected candidates have not all been told. Absent if there is none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    not_told: Vec<screening::NotToldTask>,
+    /// Comments that ask the caller, oldest first. Absent if there is none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    mentions: Vec<screening::MentionTask>,
+    /// Unread replies to the caller's questions, oldest first. Absent if there is none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    replies: Vec<screening::ReplyTask>,
+    /// The caller's next interviews, soonest first.
+    upcoming: Vec<interviews::TodayInterview>,
+    /// Whether a larger `limit` may return more.
+    more: bool,
+    /// For admins, why the ACME certificate could not be ordered.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    certificate: Option<CertificateTask>,
+    /// For admins, the problems of the installation. Absent if there is none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    system: Vec<SystemTask>,
+    /// For admins, the people who cannot sign in, oldest first. Absent if there is none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    password_requests: Vec<password_requests::PasswordRequest>,
+    /// For admins, true while stored applications need a default retention period. Else absent.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    choose_retention: bool,
+}
+
+/// A failed certificate order.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct CertificateTask {
+    what: String,
+    fix: String,
+}
+
+pub(crate) async fn today(
+    State(app): State<SharedApp>,
+    caller: Caller,
+    Query(params): Query<TodayQuery>,
+) -> Result<Json<TodayResponse>, ApiError> {
+    let viewer = caller.person()?.clone();
+    let now = app.replica.now();
+    let limit = Paging::of(params.limit.or(Some(ITEMS)), None).limit()?;
+    let problem = match app.acme.get() {
+        Some(acme) if viewer.role == Role::Admin => acme.status().await?.problem,
+        _ => None,
+    };
+    let certificate = problem.map(|found| CertificateTask { what: found.what, fix: found.fix });
+
+    let mut system = Vec::new();
+    if viewer.role == Role::Admin {
+        system = app.system_tasks.all();
+        system.extend(crate::operations::services::mail_delay::task(&app, viewer.id).await?);
+    }
+
+    let read = move |db: &Connection| {
+        let own = positions::of(db, &viewer)?;
+        // One more than fits shows whether there are more.
+        let mut alerts = alerts::list(db, &viewer, &own, limit + 1)?;
+        let mut waiting = waiting::list(db, viewer.id, &own, now, limit + 1)?;
+        let mut upcoming = interviews::upcoming(db, viewer.id, now, limit + 1)?;
+        let (tasks, more_tasks) = interviews::tasks(db, &viewer, &own, now, limit)?;
+        let closed = closing::unfinished(db, viewer.id, now)?;
+        let mut not_told = screening::not_told(db, viewer.id, &own, &closed)?;
+        let mut mentions = screening::mentions(db, viewer.id, limit + 1)?;
+        let mut replies = screening::replies(db, viewer.id, limit + 1)?;
+        let mut closings = waiting::closings(closed);
+        let longest = alerts.len().max(waiting.len()).max(upcoming.len()).max(closings.len());
+        let mut password_requests = password_requests::list(db, &viewer, now, limit + 1)?;
+        let longest = longest.max(password_requests.len()).max(replies.len());
+        let more = more_tasks || longest.max(not_told.len()).max(mentions.len()) > limit;
+        password_requests.truncate(limit);
+        not_told.truncate(limit);
+        mentions.truncate(limit);
+        replies.truncate(limit);
+        closings.truncate(limit);
+        alerts.truncate(limit);
+        waiting.truncate(limit);
+        upcoming.truncate(limit);
+        Ok(TodayResponse {
+            alerts,
+            tasks,
+            waiting,
+            closings,
+            not_told,
+            mentions,
+            replies,
+            upcoming,
+            more,
+            certificate,
+            system,
+            password_requests,
+            choose_retention: viewer.role == Role::Admin
+                && application_retention::needs_choice(db, Some(viewer.id))?,
+        })
+    };
+    Ok(Json(app.replica.read(read).await?))
+}

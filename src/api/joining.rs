@@ -1,7 +1,0 @@
-//! How people get into a group: its join page, confirming an address, and a coach's list.
-
-pub(crate) mod account;
-pub(crate) mod admission;
-pub(crate) mod confirmation;
-pub(crate) mod invitations;
-pub(crate) mod second_account;

@@ -1,8 +1,0 @@
-//! Handlers for the mail server, email templates, password resets and readers' time zones.
-
-pub(crate) mod forgot_password;
-pub(crate) mod password_reset;
-pub(crate) mod server;
-mod template_preview;
-pub(crate) mod templates;
-pub(crate) mod time_zone;
