@@ -14,13 +14,13 @@ pub mod practice;
 // What all areas need.
 pub mod assets;
 mod docs;
-mod files;
 mod language;
 pub mod openapi;
 mod page_language;
 mod people_list;
 mod routes;
 mod spreadsheet;
+pub mod uploads;
 
 use std::sync::LazyLock;
 

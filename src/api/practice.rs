@@ -3,7 +3,7 @@
 pub(crate) mod answers;
 pub(crate) mod coach;
 pub(crate) mod corrections;
-pub mod cv;
+pub(crate) mod cv;
 pub(crate) mod deletion;
 pub(crate) mod example_answer;
 pub(crate) mod follow_up;

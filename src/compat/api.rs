@@ -6,6 +6,6 @@ pub mod openapi {
 }
 pub mod practice {
     pub mod cv {
-        pub use greenroom_api::practice::cv::sort;
+        pub use greenroom_api::uploads::text::sort;
     }
 }

@@ -117,8 +117,9 @@ pub mod query {
     pub mod candidate_profile {
         pub use crate::compat::queries::details;
         pub use greenroom_store::query::hiring::candidate_profile::{
-            APPLICATION_CV, StoredChange, StoredComment, StoredCv, changes, comments, cv, known,
+            StoredChange, StoredComment, StoredCv, changes, comments, cv, known,
         };
+        pub use greenroom_store::query::uploaded_file::APPLICATION_CV;
     }
     pub mod candidate_retention {
         pub use greenroom_store::query::hiring::candidate_retention::{

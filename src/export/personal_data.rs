@@ -11,7 +11,7 @@ use greenroom_insight::StopSignal;
 use greenroom_insight::reports::report::Report;
 use greenroom_room::analysis_pool::AnalysisPool;
 use greenroom_runtime::pool::{Pool, PoolFull, PoolPermit, Requester, RequesterId};
-use greenroom_store::query::hiring::candidate_profile::APPLICATION_CV;
+use greenroom_store::query::uploaded_file::APPLICATION_CV;
 use greenroom_store::query::{self, Connection};
 use greenroom_store::{Fault, backup};
 use serde_json::Value;

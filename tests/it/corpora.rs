@@ -5,7 +5,7 @@ use std::path::Path;
 
 use bytes::Bytes;
 use futures_util::FutureExt;
-use greenroom_api::practice::cv;
+use greenroom_api::uploads::text;
 use greenroom_auth::external_token::{ExpectedClaims, IssuerKeys, peek};
 use greenroom_config::settings::Settings;
 use greenroom_domain::time::Time;
@@ -119,7 +119,7 @@ async fn uploads_are_classified_or_rejected_with_a_4xx_status() {
         let end = bytes.iter().position(|byte| *byte == b'\n').unwrap_or(bytes.len());
         let Ok(content_type) = std::str::from_utf8(&bytes[..end]) else { continue };
         let body = bytes.get(end + 1..).unwrap_or_default();
-        let sorted = cv::sort(content_type, Bytes::copy_from_slice(body)).await;
+        let sorted = text::sort(content_type, Bytes::copy_from_slice(body)).await;
         if let Err(status) = &sorted {
             assert!(matches!(status, 400 | 413 | 415 | 422), "{name}: {status}");
         }
@@ -225,7 +225,8 @@ fn mutated_files_crash_no_parser() {
         let end = bytes.iter().position(|byte| *byte == b'\n').unwrap_or(bytes.len());
         let Ok(content_type) = std::str::from_utf8(&bytes[..end]) else { return false };
         let body = Bytes::copy_from_slice(bytes.get(end + 1..).unwrap_or_default());
-        let sorted = cv::sort(content_type, body).now_or_never().expect("the whole body is there");
+        let sorted =
+            text::sort(content_type, body).now_or_never().expect("the whole body is there");
         assert!(sorted.is_ok() || matches!(sorted, Err(400 | 413 | 415 | 422)), "{sorted:?}");
         sorted.is_ok()
     });

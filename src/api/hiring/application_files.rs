@@ -1,5 +1,6 @@
 //! Parses the files of an application, and stores them for a person who may have no account yet.
 
+use crate::uploads::{file_name, storage, text};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use greenroom_cluster::fresh;
@@ -11,7 +12,7 @@ use greenroom_domain::hiring::intake::IntakeCommand;
 use greenroom_domain::id::{FileId, PersonId, PositionId};
 use greenroom_domain::limit;
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::schema_version::{self, APPLICATION_FILES};
+use greenroom_domain::schema_version::APPLICATION_FILES;
 use greenroom_domain::text_coverage::TextCoverage;
 use greenroom_domain::text_validation::Email;
 use greenroom_formats::documents::DocumentKind;
@@ -23,8 +24,6 @@ use greenroom_http::write::{SpooledFile, Upload, WriteRequest};
 use greenroom_runtime::content::Content;
 use greenroom_services::app::SharedApp;
 use greenroom_store::query::{self, Connection};
-
-use crate::practice::cv as files;
 
 /// Who uploads a file.
 #[derive(Clone, Copy)]
@@ -41,7 +40,7 @@ pub(crate) fn spooled(Upload { name, media_type, bytes }: &Upload) -> SpooledFil
         name: name.clone(),
         media_type: media_type.clone(),
         content: Content::Memory(bytes[..].into()),
-        sha256: files::sha256(bytes),
+        sha256: storage::sha256(bytes),
     }
 }
 
@@ -52,12 +51,12 @@ pub(crate) async fn parse(sender: Sender, upload: &SpooledFile) -> Result<NewDoc
     if matches!(format, FileFormat::Text | FileFormat::Markdown)
         && upload.content.size() <= limit::CV_FILE_BYTES_MAX
     {
-        media_type = files::plain_media_type(&upload.load().await?).unwrap_or(media_type);
+        media_type = text::plain_media_type(&upload.load().await?).unwrap_or(media_type);
     }
 
     let file = NewFile {
         id: FileId(fresh()),
-        name: files::name(&upload.name, media_type),
+        name: file_name::name(&upload.name, media_type),
         media_type: media_type.to_owned(),
         bytes: upload.content.size() as u64,
         sha256: upload.sha256.clone(),
@@ -82,21 +81,12 @@ async fn open(sender: Sender, upload: &SpooledFile) -> Result<OpenableCv, ApiErr
             (FileFormat::Pdf, String::new())
         }
         (Ok(CvProblem::Macros), Some(DocumentKind::Docx), Sender::Staff) => {
-            (FileFormat::Docx, files::read(&upload).await?.1.text)
+            (FileFormat::Docx, text::read(&upload).await?.1.text)
         }
         (Ok(problem), ..) => return Err(Refusal::from(problem).into()),
         (Err(refusal), ..) => return Err(refusal.into()),
     };
     Ok(OpenableCv { format, text, coverage: TextCoverage::default() })
-}
-
-/// Refuses what nodes of an earlier release could not store.
-pub(crate) async fn require_schema(app: &SharedApp) -> Result<(), ApiError> {
-    let version = app.replica.read(query::schema_version::current).await?;
-    if version < APPLICATION_FILES {
-        return Err(Refusal::conflict(schema_version::too_low(APPLICATION_FILES, version)).into());
-    }
-    Ok(())
 }
 
 /// Stages the coverage of a CV, and returns what the main command has fields for.
@@ -122,7 +112,7 @@ pub(crate) async fn store<T>(
     let (file, bytes) = (new.id, new.bytes as u32);
     let begin: Command = IntakeCommand::BeginUpload { file, email, bytes, page }.into();
     let content = upload.content.clone();
-    if crate::files::store(app, write, (new, content), None, Some(begin.clone())).await? {
+    if storage::store(app, write, (new, content), None, Some(begin.clone())).await? {
         return Ok(());
     }
 

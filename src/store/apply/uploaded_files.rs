@@ -89,7 +89,7 @@ pub(super) fn complete(
         check_parts(db, uploader, new)?;
     }
     // Each application has a CV of its own, which the caller replaces.
-    let is_only = purpose != query::hiring::candidate_profile::APPLICATION_CV;
+    let is_only = purpose != query::uploaded_file::APPLICATION_CV;
     if let Some(old) = query::uploaded_file::of(db, owner, purpose)?.filter(|_| is_only) {
         remove_parts(db, old.id)?;
         db.prepare_cached("DELETE FROM file WHERE id = ?1")?.execute([old.id])?;

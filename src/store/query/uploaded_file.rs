@@ -13,6 +13,9 @@ use crate::file_store::{FileStore, is_intact};
 /// The purpose of a CV.
 pub const CV: &str = "cv";
 
+/// The purpose of the file that staff may read. The practice CV has another, and stays private.
+pub const APPLICATION_CV: &str = "application_cv";
+
 /// The metadata of a completely uploaded file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StoredFile {

@@ -5,9 +5,9 @@
 
 #![no_main]
 
+use greenroom_api::uploads::text;
 use bytes::Bytes;
 use futures_util::FutureExt;
-use greenroom_api::practice::cv;
 use libfuzzer_sys::fuzz_target;
 
 fuzz_target!(|bytes: &[u8]| {
@@ -15,7 +15,7 @@ fuzz_target!(|bytes: &[u8]| {
     let (head, body) = bytes.split_at(end);
     let Ok(content_type) = std::str::from_utf8(head) else { return };
     let body = Bytes::copy_from_slice(body.get(1..).unwrap_or_default());
-    match cv::sort(content_type, body).now_or_never().expect("the whole body is there") {
+    match text::sort(content_type, body).now_or_never().expect("the whole body is there") {
         Ok((disposition, _)) => {
             let harmless = disposition.bytes().all(|byte| (b' '..=b'~').contains(&byte));
             assert!(harmless, "a header: {disposition:?}");

@@ -64,7 +64,7 @@ pub(crate) async fn export(
 ) -> Result<Response, ApiError> {
     let person = caller.person()?.id;
     for record in records(&app, person).await? {
-        crate::files::repair_all_of(&app, record).await?;
+        crate::uploads::storage::repair_all_of(&app, record).await?;
     }
 
     let archive = app.takeout.of(person).await.map_err(|why| match why {

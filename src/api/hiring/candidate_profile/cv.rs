@@ -32,7 +32,7 @@ use super::{ApplicationQuery, Visible, document_list, managed, removed, scoped, 
 use crate::hiring::application_files::{self, Sender};
 use crate::interviews::interview_context::scorecards::names;
 use crate::interviews::interview_context::{interview_id, room_for, room_of};
-use crate::practice::cv as files;
+use crate::uploads::{file_name, storage};
 
 /// Lets a PDF be shown. Browsers wrap it in a page with an inline style and an embedded
 /// viewer, which does not run in a sandbox. The viewer has an origin of its own.
@@ -76,9 +76,9 @@ pub(crate) async fn download(
     };
     let file = app.replica.read(read).await?.ok_or_else(|| Refusal::not_found("CV"))?;
     let Some(content) = app.replica.read_file((&file).into()).await? else {
-        return Ok(crate::files::damaged());
+        return Ok(storage::damaged());
     };
-    let mut disposition = files::disposition(&file.name, &file.media_type);
+    let mut disposition = file_name::disposition(&file.name, &file.media_type);
     let mut framing = None;
     let policy = match FileFormat::of_media_type(&file.media_type) {
         Some(FileFormat::Pdf) => Some(INLINE_PDF_POLICY),
@@ -310,11 +310,11 @@ pub(super) async fn store(
         let (file, text) = application_files::stage_coverage(app, write, parsed).await?;
 
         let content = upload.content.clone();
-        if !crate::files::store(app, write, (&file, content), Some(person), None).await? {
+        if !storage::store(app, write, (&file, content), Some(person), None).await? {
             let label = ApplicationCommand::LabelUpload { file: file.id, person };
             let label = app.has_schema(APPLICATIONS).await?.then(|| label.into());
             let bytes = upload.load().await?.bytes;
-            files::send_parts(app, write, (uploader, file.id), &bytes, label).await?;
+            storage::send_parts(app, write, (uploader, file.id), &bytes, label).await?;
         }
         scoped(app, &scopes, ProfileCommand::SetCv { person, file, text, interview }).await
     };

@@ -43,6 +43,7 @@ use super::openings;
 use super::page::limited;
 use crate::hiring::application_files;
 use crate::operations::mail::time_zone::ZoneQuery;
+use crate::uploads::storage;
 
 const DEFAULT_SOURCE: &str = StandardText::ApplicationPage.stored();
 
@@ -230,7 +231,7 @@ async fn prepare(
 /// Among several files, the refusal names each unreadable one as the field `file[INDEX]`.
 async fn parse_all(app: &SharedApp, files: &[SpooledFile]) -> Result<Vec<NewDocument>, ApiError> {
     if files.len() > 1 {
-        application_files::require_schema(app).await?;
+        storage::require_schema(app).await?;
     }
 
     let mut documents = Vec::new();

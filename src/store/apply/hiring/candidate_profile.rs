@@ -22,10 +22,9 @@ use crate::apply::accounts::people;
 use crate::apply::operations::erase;
 use crate::apply::{ApplyResult, uploaded_files};
 use crate::query;
-use crate::query::hiring::candidate_profile::{
-    APPLICATION_CV, as_json, cv_in, details_in, in_scope,
-};
+use crate::query::hiring::candidate_profile::{as_json, cv_in, details_in, in_scope};
 use crate::query::hiring::position_access;
+use crate::query::uploaded_file::APPLICATION_CV;
 use crate::tables::candidate_details;
 
 /// One candidate's profile, within the scopes of a command.

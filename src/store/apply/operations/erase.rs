@@ -22,8 +22,8 @@ use greenroom_domain::schema_version::{ACCESS, DELETION_DATES};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
-use crate::query::hiring::candidate_profile::APPLICATION_CV;
 use crate::query::operations::privacy::NOBODY;
+use crate::query::uploaded_file::APPLICATION_CV;
 use crate::tables::{self, Erasure, Owner, has};
 use crate::{Fault, query};
 

@@ -19,7 +19,7 @@ use rusqlite::{Connection, params};
 
 use super::candidate_profile::{self, StoredComment, StoredCv};
 use super::{application_history, position_access, scorecard};
-use crate::query::{Fault, optional_time, time, word};
+use crate::query::{Fault, optional_time, time, uploaded_file, word};
 use crate::tables::{self, Table};
 
 /// A person who looks at candidates.
@@ -322,7 +322,7 @@ fn has_private_data(db: &Connection, person: PersonId) -> Result<bool, Fault> {
                  OR EXISTS (SELECT 1 FROM member AS m JOIN interview AS i ON i.id = m.interview
                      WHERE m.person = ?1 AND (i.kind <> 'live' OR m.part <> 'candidate'))",
         )?
-        .query_row((person, candidate_profile::APPLICATION_CV), |row| row.get(0))?;
+        .query_row((person, uploaded_file::APPLICATION_CV), |row| row.get(0))?;
     Ok(found)
 }
 

@@ -10,12 +10,9 @@ use rusqlite::{Connection, OptionalExtension, params};
 use uuid::Uuid;
 
 use super::position_access;
-use crate::query::uploaded_file::{self, StoredFile};
+use crate::query::uploaded_file::{self, APPLICATION_CV, StoredFile};
 use crate::query::{Fault, id, schema_version, time, word};
 use crate::tables::candidate_details;
-
-/// The purpose of the file that staff may read. The practice CV has another, and stays private.
-pub const APPLICATION_CV: &str = "application_cv";
 
 /// The CV of an application.
 #[derive(Clone, Debug)]

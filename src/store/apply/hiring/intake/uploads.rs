@@ -14,7 +14,7 @@ use rusqlite::{Connection, OptionalExtension, params};
 
 use crate::Fault;
 use crate::apply::{ApplyResult, file_store};
-use crate::query::hiring::candidate_profile::APPLICATION_CV;
+use crate::query::uploaded_file::APPLICATION_CV;
 
 /// Counts a file against the page's budget for the day.
 pub(super) fn charge(

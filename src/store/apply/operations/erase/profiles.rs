@@ -6,7 +6,7 @@ use rusqlite::{Connection, params};
 
 use super::{add_count, delete_owned};
 use crate::Fault;
-use crate::query::hiring::candidate_profile::APPLICATION_CV;
+use crate::query::uploaded_file::APPLICATION_CV;
 use crate::tables::{Owner, has};
 
 /// Whether details and CVs have scopes. A backup is asked by its tables.
