@@ -125,7 +125,7 @@ impl Subject {
 
     fn language(self, db: &Connection, wanted: &[Language]) -> Result<Option<Language>, Fault> {
         match self {
-            Subject::Careers => Ok(best_offer(&query::language::of_openings(db)?, wanted)),
+            Subject::Careers => Ok(best_offer(&query::hiring::languages::of_openings(db)?, wanted)),
             Subject::Opening(id) => {
                 Ok(query::hiring::intake::opening(db, id)?.and_then(|opening| opening.language))
             }

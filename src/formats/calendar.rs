@@ -13,11 +13,10 @@ mod zones;
 use std::collections::{BTreeMap, BTreeSet};
 
 use calcard::icalendar::ICalendarComponentType;
-use greenroom_domain::hiring::availability::{
-    BusyTimes, CalendarProblem, CalendarSummary, MINUTE_MS, Period, Zone,
-};
+use greenroom_domain::hiring::availability::{BusyTimes, CalendarProblem, CalendarSummary};
 use greenroom_domain::id::InterviewId;
-use greenroom_domain::periods;
+use greenroom_domain::local_time::{MINUTE_MS, Zone};
+use greenroom_domain::periods::{self, Period};
 use greenroom_domain::time::Time;
 use serde::{Deserialize, Serialize};
 

@@ -8,10 +8,10 @@ use greenroom_cluster::LeaderLocation;
 use greenroom_config::calendar::CalendarHost;
 use greenroom_domain::accounts::person::Person;
 use greenroom_domain::command::{CommandOutcome, Envelope};
-use greenroom_domain::hiring::availability::{
-    AvailabilityCommand, BusyTimes, CalendarProblem, DAY_MS, MINUTE_MS, Period,
-};
+use greenroom_domain::hiring::availability::{AvailabilityCommand, BusyTimes, CalendarProblem};
 use greenroom_domain::id::PersonId;
+use greenroom_domain::local_time::{DAY_MS, MINUTE_MS};
+use greenroom_domain::periods::Period;
 use greenroom_domain::time::Time;
 use greenroom_formats::calendar::CalendarFeed;
 use greenroom_formats::documents::uploads;

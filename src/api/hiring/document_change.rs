@@ -1,9 +1,9 @@
 //! Prepares the addition or replacement of one file of an application, for staff and candidates.
 
 use greenroom_domain::command::Command;
-use greenroom_domain::hiring::application::held;
 use greenroom_domain::hiring::document::{self, DocumentCommand, DocumentOwner, NewDocument};
 use greenroom_domain::id::FileId;
+use greenroom_domain::operations::privacy::held;
 use greenroom_domain::refusal::Refusal;
 use greenroom_formats::documents::file_format::FileFormat;
 use greenroom_formats::documents::uploads::application_cv::CvProblem;

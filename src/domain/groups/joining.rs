@@ -17,9 +17,6 @@ use crate::refusal::Refusal;
 use crate::schema_version::{GROUPS, IDENTITY};
 use crate::text_validation::Email;
 
-/// The event of the email that confirms a typed address.
-pub const ADDRESS_CONFIRMATION: &str = "address.confirmation";
-
 /// The length of a day, in which confirmation emails are counted.
 pub const DAY_MS: i64 = 24 * 60 * 60 * 1_000;
 

@@ -5,7 +5,6 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 
 use super::pipeline::CandidateStatus;
-use crate::error_key::ErrorKey;
 use crate::id::{InterviewId, PersonId, PositionId};
 use crate::refusal::Refusal;
 
@@ -158,14 +157,6 @@ impl ApplicationEventKind {
 /// The refusal for a manager who is not one of a position's enforced decision makers.
 pub fn not_a_decider() -> Refusal {
     Refusal::denied("only this position's decision makers can do this; ask one of them")
-}
-
-/// The refusal for a change that would lose something which a legal hold covers.
-pub fn held(what: &str, change: &str) -> Refusal {
-    let detail = format!(
-        "a legal hold covers this {what}, so it cannot be {change} until an admin releases the hold"
-    );
-    Refusal::conflict(detail).about("legal_hold").with_key(ErrorKey::LegalHold)
 }
 
 /// The refusal for a change to an application whose history is full.

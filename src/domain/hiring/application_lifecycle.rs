@@ -4,12 +4,11 @@
 //! author, and only a decision maker or the candidate replaces a decision.
 
 use crate::error_key::ErrorKey;
-use crate::hiring::application::{
-    ApplicationEventKind, HISTORY_MAX, held, history_full, not_a_decider,
-};
+use crate::hiring::application::{ApplicationEventKind, HISTORY_MAX, history_full, not_a_decider};
 use crate::hiring::booking::lifecycle::BookingEvent;
 use crate::hiring::pipeline::CandidateStatus;
 use crate::id::PersonId;
+use crate::operations::privacy::held;
 use crate::refusal::Refusal;
 use crate::schema_version::{ACCESS, APPLICATIONS, PLAN_CHANGES};
 

@@ -4,8 +4,7 @@ mod calendar;
 mod days_off;
 mod hours;
 
-pub use crate::local_time::{DAY_MS, MINUTE_MS, TimeOfDay, Zone, local_days, weekday};
-pub use crate::periods::Period;
+use crate::periods::Period;
 pub use calendar::{
     BusyTimes, CALENDAR_HOSTS_MAX, CalendarProblem, CalendarSummary, FEED_BYTES_MAX,
     FEED_SECONDS_MAX, FEED_TEXT_BYTES_MAX, GZIP_MAGIC,

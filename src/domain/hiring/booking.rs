@@ -8,11 +8,11 @@ use utoipa::ToSchema;
 use uuid::Uuid;
 
 use crate::command_policy::Policy;
-use crate::hiring::availability::Period;
 use crate::hiring::candidate_requests::Adjustments;
 use crate::hiring::position::PinnedKit;
 use crate::id::{PersonId, PositionId};
 use crate::interviews::interview::{InterviewPlan, Question};
+use crate::periods::Period;
 use crate::refusal::Refusal;
 use crate::schema_version::BOOKING;
 use crate::time::{Day, Time};

@@ -27,6 +27,8 @@ pub const ACCOUNT_INVITATION: &str = "account.invitation";
 pub const PASSWORD_RESET: &str = "password.reset";
 /// The event of a password reset that was requested on the sign-in page.
 pub const PASSWORD_FORGOT: &str = "password.forgot";
+/// The event of the email that confirms a typed address.
+pub const ADDRESS_CONFIRMATION: &str = "address.confirmation";
 /// The event of a new assignment, which is its reference.
 pub const ASSIGNMENT_SET: &str = "assignment.set";
 /// The event of a coach's reminder. Its reference is the assignment.
@@ -38,7 +40,7 @@ pub const HAND_IN_REVIEWED: &str = "hand_in.reviewed";
 pub const URGENT_EVENTS: [&str; 4] = [
     PASSWORD_FORGOT,
     PASSWORD_RESET,
-    crate::groups::joining::ADDRESS_CONFIRMATION,
+    ADDRESS_CONFIRMATION,
     crate::accounts::sign_in_method::LINK_EMAIL,
 ];
 

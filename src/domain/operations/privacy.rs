@@ -116,6 +116,14 @@ pub fn under_hold() -> Refusal {
     .with_key(ErrorKey::LegalHold)
 }
 
+/// The refusal for a change that would lose something which a legal hold covers.
+pub fn held(what: &str, change: &str) -> Refusal {
+    let detail = format!(
+        "a legal hold covers this {what}, so it cannot be {change} until an admin releases the hold"
+    );
+    Refusal::conflict(detail).about("legal_hold").with_key(ErrorKey::LegalHold)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

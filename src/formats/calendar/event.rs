@@ -5,7 +5,8 @@ use calcard::icalendar::{
     ICalendarComponent, ICalendarDuration, ICalendarEntry, ICalendarParameterName as Parameter,
     ICalendarPeriod, ICalendarProperty as Property, ICalendarRecurrenceRule, ICalendarValue,
 };
-use greenroom_domain::hiring::availability::{DAY_MS, Period};
+use greenroom_domain::local_time::DAY_MS;
+use greenroom_domain::periods::Period;
 use greenroom_domain::time::Time;
 
 use super::recurrence::{local_ms, offset_ms};

@@ -8,7 +8,7 @@ use calcard::icalendar::{
     ICalendar, ICalendarComponent, ICalendarComponentType, ICalendarFrequency, ICalendarProperty,
     ICalendarRecurrenceRule, ICalendarValue,
 };
-use greenroom_domain::hiring::availability::{DAY_MS, MINUTE_MS};
+use greenroom_domain::local_time::{DAY_MS, MINUTE_MS};
 
 /// Occurrences of one rule: more than one every half hour for a year.
 const OCCURRENCES_MAX: usize = 25_000;

@@ -2,7 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use greenroom_domain::hiring::availability::{DAY_MS, Period};
+use greenroom_domain::local_time::DAY_MS;
+use greenroom_domain::periods::Period;
 use greenroom_domain::time::Time;
 
 use super::event::{Event, EventTime, Length};

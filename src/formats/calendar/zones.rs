@@ -5,7 +5,8 @@ use std::rc::Rc;
 
 use calcard::common::timezone::Tz;
 use calcard::icalendar::{ICalendar, ICalendarProperty as Property, ICalendarValue};
-use greenroom_domain::hiring::availability::{DAY_MS, Period, Zone};
+use greenroom_domain::local_time::{DAY_MS, Zone};
+use greenroom_domain::periods::Period;
 use greenroom_domain::time::Time;
 
 use super::recurrence::{self, local_ms, offset_ms};

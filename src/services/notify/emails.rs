@@ -14,12 +14,13 @@ pub(super) use direct::send_to;
 use greenroom_auth::cluster_secrets::application_link::ApplicationLink;
 use greenroom_clients::notifications::{DeliveryError, MailTurn, OutgoingEmail};
 use greenroom_domain::accounts::person::{Person, Role};
-use greenroom_domain::groups::joining::ADDRESS_CONFIRMATION;
 use greenroom_domain::hiring::application::PositionRole;
 use greenroom_domain::hiring::appointment::invitation::EmailKind;
 use greenroom_domain::id::PersonId;
 use greenroom_domain::interviews::interview::InterviewState;
-use greenroom_domain::operations::mail::{EmailTemplate, PASSWORD_FORGOT, TemplateValues};
+use greenroom_domain::operations::mail::{
+    ADDRESS_CONFIRMATION, EmailTemplate, PASSWORD_FORGOT, TemplateValues,
+};
 use greenroom_export::message;
 use greenroom_store::Fault;
 use greenroom_store::query::hiring::appointment::{StoredDelivery, decision_email, invitation};
@@ -129,7 +130,7 @@ fn other(
     }
     let queued = logged.email.clone();
     let contact =
-        queued.by.map(|by| query::operations::mail::contact(db, Some(by), queued.position));
+        queued.by.map(|by| query::hiring::email_access::contact(db, Some(by), queued.position));
     let reply_to = contact.transpose()?.flatten().filter(|person| person.id != to.id);
     let candidate =
         queued.candidate.map(|id| query::accounts::person::by_id(db, id)).transpose()?.flatten();
@@ -322,7 +323,7 @@ fn cancellation(
     )?;
     let reply_to = match &data {
         Some(data) => data.contact().cloned(),
-        None => query::operations::mail::contact(db, None, None)?,
+        None => query::hiring::email_access::contact(db, None, None)?,
     };
     let reply_to = reply_to.filter(|contact| contact.id != to.id);
     Ok(Ok(PreparedEmail { calendar, ..plain(db, to, reply_to, content)? }))
@@ -356,7 +357,7 @@ fn decision(db: &Connection, to: Person, delivery: &StoredDelivery) -> Result<Re
 
     let position =
         query::operations::mail::by_id(db, delivery.id)?.and_then(|logged| logged.email.position);
-    let reply_to = query::operations::mail::contact(db, email.by, position)?;
+    let reply_to = query::hiring::email_access::contact(db, email.by, position)?;
     let language = query::language::of_candidate(db, to.id, position)?;
     let content = EmailContent::new(language, email.subject, email.text);
     Ok(Ok(plain(db, to, reply_to, content)?))

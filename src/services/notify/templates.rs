@@ -122,7 +122,7 @@ pub fn invitation_data_for(
     let titles = titles(db, position, appointed.appointment.round.as_deref())?;
     let (mut languages, mut templates) = (BTreeMap::new(), Vec::new());
     for (id, part) in &room.members {
-        let language = query::language::of_member(db, *id, interview, *part)?;
+        let language = query::hiring::languages::of_member(db, *id, interview, *part)?;
         languages.insert(*id, language);
         if *part == MemberRole::Candidate {
             let language = TemplateLanguage::of(db, position, language)?;
@@ -161,7 +161,7 @@ pub fn invitation_data_for(
         sent_invitations: query::hiring::appointment::invitation::of(db, interview)?,
     };
     if data.scheduler.is_none() && data.room.plan.kind == InterviewKind::Live {
-        data.stand_in = query::operations::mail::contact(db, None, position)?;
+        data.stand_in = query::hiring::email_access::contact(db, None, position)?;
     }
     Ok(Some(data))
 }

@@ -7,6 +7,7 @@ pub(super) mod hand_ins;
 pub(super) mod joining;
 pub(super) mod members;
 pub(super) mod receipts;
+pub(super) mod roster_order;
 mod saved_comments;
 
 use greenroom_domain::accounts::person::Person;
@@ -18,13 +19,13 @@ use greenroom_domain::groups::{
 use greenroom_domain::id::{GroupId, PersonId};
 use greenroom_domain::permission::{AccessRequest, GroupPermission, may};
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::schema_version::{DELETION_DATES, GROUPS, IDENTITY, TERMS};
+use greenroom_domain::schema_version::IDENTITY;
 use greenroom_domain::search::fold;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use super::ApplyResult;
-use super::accounts::people;
+use crate::apply::accounts;
 use crate::audit;
 use crate::query::{self, groups};
 
@@ -57,7 +58,7 @@ pub(super) fn apply(
         GroupCommand::Join { group, person, generation } => {
             let group = groups::by_id(db, *group)?.ok_or_else(invalid_link)?;
             group.check_link(*generation)?;
-            admit(db, envelope.at, &group, &people::existing(db, *person)?)?;
+            admit(db, envelope.at, &group, &accounts::existing(db, *person)?)?;
         }
         GroupCommand::SetCoaches { group, coaches } => {
             set_coaches(db, envelope, managed(group)?.id, coaches)?;
@@ -81,28 +82,8 @@ pub(super) fn admit(db: &Connection, at: Time, group: &Group, person: &Person) -
     members::seat(db, at, group, person)
 }
 
-/// Keeps rosters in order after a change of name.
-pub(super) fn renamed(db: &Connection, person: &Person) -> ApplyResult<()> {
-    let version = query::schema_version::current(db)?;
-    if version >= GROUPS {
-        let mark = if version >= DELETION_DATES { ", is_renamed = 1" } else { "" };
-        db.prepare_cached(&format!(
-            "UPDATE group_member SET sort_name = ?2{mark} WHERE person = ?1 AND sort_name <> ?2"
-        ))?
-        .execute(params![person.id, fold(person.own_name())])?;
-    }
-    if version >= TERMS {
-        db.prepare_cached(
-            "UPDATE former_member SET sort_name = ?2, is_renamed = 1
-             WHERE person = ?1 AND sort_name <> ?2",
-        )?
-        .execute(params![person.id, fold(person.own_name())])?;
-    }
-    Ok(())
-}
-
 fn caller(db: &Connection, envelope: &Envelope) -> ApplyResult<Person> {
-    people::existing(db, envelope.by.ok_or_else(|| Refusal::denied("sign in first"))?)
+    accounts::existing(db, envelope.by.ok_or_else(|| Refusal::denied("sign in first"))?)
 }
 
 fn insert(
@@ -140,9 +121,9 @@ fn check_share(db: &Connection, person: &Person, role: GroupRole) -> ApplyResult
 }
 
 fn allow(db: &Connection, envelope: &Envelope, person: PersonId, allowed: bool) -> ApplyResult<()> {
-    let account = people::existing(db, person)?;
+    let account = accounts::existing(db, person)?;
     let (sql, action) = if allowed {
-        super::groups::joining::registration::check_promotion(db, &account)?;
+        crate::apply::accounts::check_promotion(db, &account)?;
         ("INSERT OR IGNORE INTO coach VALUES (?1)", "coach.allow")
     } else {
         ("DELETE FROM coach WHERE person = ?1", "coach.revoke")

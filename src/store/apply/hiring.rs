@@ -29,4 +29,5 @@ pub(super) mod scorecards;
 pub(super) mod screening;
 pub(super) mod search_index;
 pub(super) mod staffing;
+mod stale_rows;
 pub(super) mod tasks;

@@ -7,6 +7,7 @@ pub mod applicant_name;
 pub mod directory;
 pub mod password_request;
 pub mod person;
+pub(super) mod private_data;
 pub mod sign_in_method;
 pub mod sign_in_policy;
 pub mod tokens_and_keys;

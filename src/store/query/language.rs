@@ -2,7 +2,6 @@
 //! knows counts as none.
 
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
-use greenroom_domain::interviews::interview::MemberRole;
 use greenroom_domain::language::Language;
 use greenroom_domain::schema_version::LANGUAGES;
 use rusqlite::{Connection, OptionalExtension, ToSql, params};
@@ -66,36 +65,6 @@ pub fn of_candidate(
     Ok(parse(code).unwrap_or_default())
 }
 
-/// The language of emails to a member of an interview. A guest inherits the position's.
-pub fn of_member(
-    db: &Connection,
-    person: PersonId,
-    interview: InterviewId,
-    part: MemberRole,
-) -> Result<Language, Fault> {
-    let is_guest =
-        super::accounts::person::by_id(db, person)?.is_some_and(|account| account.may_visit());
-    if part == MemberRole::Candidate || is_guest {
-        of_candidate(db, person, super::hiring::position_access::position_of(db, interview)?)
-    } else {
-        of_person(db, person)
-    }
-}
-
-/// The languages of the positions on the careers page, the most frequent first.
-pub fn of_openings(db: &Connection) -> Result<Vec<Option<Language>>, Fault> {
-    if !known(db)? {
-        return Ok(Vec::new());
-    }
-    let sql = format!(
-        "SELECT p.language FROM application_page AS a CROSS JOIN position AS p ON p.id = a.position
-         WHERE a.published_at IS NOT NULL AND p.closed_at IS NULL AND {}
-         GROUP BY 1 ORDER BY count(*) DESC, 1",
-        super::hiring::intake::IS_LISTED
-    );
-    db.prepare_cached(&sql)?.query_and_then([], |row| Ok(parse(row.get(0)?)))?.collect()
-}
-
 /// The organisation's own consent text.
 pub fn consent_text(db: &Connection, language: Language) -> Result<Option<String>, Fault> {
     read(db, "SELECT text FROM consent_text WHERE language = ?1", &language.code())
@@ -118,7 +87,7 @@ pub fn of_consents(
     .collect()
 }
 
-fn parse(code: Option<String>) -> Option<Language> {
+pub(super) fn parse(code: Option<String>) -> Option<Language> {
     Language::from_code(&code?)
 }
 

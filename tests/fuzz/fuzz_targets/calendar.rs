@@ -2,7 +2,7 @@
 
 #![no_main]
 
-use greenroom_domain::hiring::availability::Period;
+use greenroom_domain::periods::{Period};
 use greenroom_domain::time::Time;
 use greenroom_formats::calendar::CalendarFeed;
 use libfuzzer_sys::fuzz_target;

@@ -128,7 +128,7 @@ impl InvitedInterview {
         };
         let position = query::hiring::position_access::position_of(db, id)?;
         let lead = position.is_none().then_some(room.plan.owner);
-        let contact = query::operations::mail::contact(db, lead, position)?;
+        let contact = query::hiring::email_access::contact(db, lead, position)?;
         let (contact_name, contact_email) = contact.map(|to| (to.display_name, to.email)).unzip();
         let cancellation = Some(InterviewCancellation { contact_name, contact_email });
         Ok(Self { id, title, cancellation })
@@ -373,7 +373,7 @@ async fn ended_guest_link(
         };
         let position = query::hiring::position_access::position_of(db, interview)?;
         let lead = room.map(|room| room.plan.owner).filter(|_| position.is_none());
-        Ok(reason.not_found(query::operations::mail::contact(db, lead, position)?))
+        Ok(reason.not_found(query::hiring::email_access::contact(db, lead, position)?))
     };
     Err(app.replica.read(read).await?.into())
 }

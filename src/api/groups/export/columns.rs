@@ -1,8 +1,8 @@
 //! The columns of a group's record. Each count has its own, because Excel reads "1/3" as a date.
 
 use greenroom_domain::groups::assignment::Assignment;
-use greenroom_domain::hiring::availability::Zone;
 use greenroom_domain::language::Language;
+use greenroom_domain::local_time::Zone;
 use greenroom_domain::time::Time;
 use greenroom_export::message;
 use greenroom_export::spreadsheet::SheetCell;

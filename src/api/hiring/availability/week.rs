@@ -3,9 +3,10 @@
 use axum::Json;
 use axum::extract::{Query, State};
 use greenroom_domain::error_key::ErrorKey;
-use greenroom_domain::hiring::availability::{DayOff, Period, Zone, weekday};
+use greenroom_domain::hiring::availability::DayOff;
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::periods;
+use greenroom_domain::local_time::{Zone, weekday};
+use greenroom_domain::periods::{self, Period};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::{Day, Time};
 use greenroom_http::auth::caller::Caller;

@@ -84,7 +84,7 @@ pub(super) async fn active(app: &App, link: &BookingLink) -> Result<ActiveLink, 
 
 /// The active member of the hiring team whom a link's holder can ask.
 pub(super) fn contact(db: &Connection, link: &BookingLink) -> Result<Option<Person>, Fault> {
-    query::operations::mail::contact(db, link.by, Some(link.position))
+    query::hiring::email_access::contact(db, link.by, Some(link.position))
 }
 
 /// Whether a sender who may not decide could use a withdrawal to replace a decision. A copy ignores
@@ -110,7 +110,7 @@ fn revoked(db: &Connection, id: Uuid) -> Result<Refusal, Fault> {
         return Ok(reason.not_found(contact(db, &link)?));
     }
     let (position, reason) = query::hiring::booking::retired(db, id)?.unzip();
-    let contact = query::operations::mail::contact(db, None, position)?;
+    let contact = query::hiring::email_access::contact(db, None, position)?;
     Ok(reason.unwrap_or(LinkEndReason::Stopped).not_found(contact))
 }
 

@@ -137,7 +137,7 @@ fn history(
                 email: None,
             });
         }
-        for sent in query::operations::mail::to_candidate(db, position, person, viewer.id)?
+        for sent in query::hiring::email_access::to_candidate(db, position, person, viewer.id)?
             .into_iter()
             .rev()
         {

@@ -126,7 +126,7 @@ pub(crate) fn candidate(
     let current = placement.interview.and_then(|n| found.interviews.get(n));
     let is_active = !placement.stage.is_archived();
     let scope = Some(ProfileScope::Position(position));
-    let emails = query::operations::mail::to_candidate(db, position, person, viewer)?;
+    let emails = query::hiring::email_access::to_candidate(db, position, person, viewer)?;
     let details = query::hiring::candidate_profile::details_in(db, person, scope)?;
     let form = query::hiring::intake::newest_form(db, position, person)?;
     let (answers, other_positions) =

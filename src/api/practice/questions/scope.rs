@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use greenroom_domain::accounts::person::Person;
 use greenroom_domain::error_key::ErrorKey;
-use greenroom_domain::hiring::availability::Zone;
+use greenroom_domain::local_time::Zone;
 use greenroom_domain::practice::questions::JobPlan;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::{Day, Time};

@@ -9,9 +9,9 @@ use super::{
     ACCOUNT_INVITATION, ASSIGNMENT_REMINDER, ASSIGNMENT_SET, EmailState, HAND_IN_REVIEWED,
     PASSWORD_FORGOT, PASSWORD_RESET,
 };
-use crate::groups::joining::ADDRESS_CONFIRMATION;
 use crate::hiring::appointment::invitation::EmailKind;
 use crate::hiring::tasks::ALERT_EVENT;
+use crate::operations::mail::ADDRESS_CONFIRMATION;
 use crate::time::Time;
 
 /// How long an email about an appointment may be stuck without a task. Most outages are shorter.

@@ -5,7 +5,7 @@
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::hiring::availability::DAY_MS;
+use crate::local_time::DAY_MS;
 use crate::time::Time;
 
 /// Questions a day: about ten minutes.

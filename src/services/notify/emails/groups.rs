@@ -2,11 +2,11 @@
 
 use greenroom_auth::cluster_secrets::address_link;
 use greenroom_domain::accounts::person::Person;
-use greenroom_domain::groups::joining::{ADDRESS_CONFIRMATION, DAY_MS, EMAIL_DAYS};
+use greenroom_domain::groups::joining::{DAY_MS, EMAIL_DAYS};
 use greenroom_domain::id::AssignmentId;
 use greenroom_domain::language::Language;
 use greenroom_domain::operations::mail::{
-    ASSIGNMENT_REMINDER, ASSIGNMENT_SET, HAND_IN_REVIEWED, QueuedEmail,
+    ADDRESS_CONFIRMATION, ASSIGNMENT_REMINDER, ASSIGNMENT_SET, HAND_IN_REVIEWED, QueuedEmail,
 };
 use greenroom_domain::permission::GroupPermission::Practise;
 use greenroom_export::{message, messages};

@@ -25,7 +25,7 @@ pub(crate) fn cancellation_notice(
     let details = &invitation.details;
     let zone = zones::of(db, to.id, details.part)?;
     let zone = zone.as_ref().unwrap_or(&details.time_zone);
-    let language = query::language::of_member(db, to.id, interview, details.part)?;
+    let language = query::hiring::languages::of_member(db, to.id, interview, details.part)?;
     let when = &messages::time_in_zone(language, details.starts_at, zone);
     let message = if still_scheduled {
         message!(language, "email-notice-removed-text", when)

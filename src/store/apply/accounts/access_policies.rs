@@ -8,7 +8,7 @@ use greenroom_domain::schema_version::IDENTITY;
 use rusqlite::{Connection, params};
 
 use super::people::{self, account_changes};
-use crate::apply::ApplyResult;
+use crate::apply::{ApplyResult, accounts};
 use crate::{audit, query};
 
 pub(in crate::apply) fn set_rate_limits(
@@ -50,10 +50,10 @@ pub(in crate::apply) fn sign_in_external(
     let person = match known {
         None => create_account(db, envelope, external, new)?,
         Some(known) if known.role == new.role || known.said_at > external.said_at => {
-            people::existing(db, known.person)?
+            accounts::existing(db, known.person)?
         }
         Some(known) => {
-            let person = people::existing(db, known.person)?;
+            let person = accounts::existing(db, known.person)?;
             if keeps_role(db, external, person.role, new.role)? {
                 person
             } else {

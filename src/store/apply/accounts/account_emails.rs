@@ -11,9 +11,9 @@ use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::IDENTITY;
 use rusqlite::{Connection, params};
 
-use crate::apply::ApplyResult;
 use crate::apply::accounts::{address, people};
 use crate::apply::operations::outbox::emails::queue;
+use crate::apply::{ApplyResult, accounts};
 use crate::query::accounts::account_emails::{is_in_use, may_request_reset};
 use crate::{audit, query};
 
@@ -23,7 +23,7 @@ pub(in crate::apply) fn approve(
     id: PersonId,
     send: bool,
 ) -> ApplyResult<()> {
-    let person = people::existing(db, id)?;
+    let person = accounts::existing(db, id)?;
     if !person.is_invited(envelope.at) {
         return Ok(());
     }
@@ -41,7 +41,7 @@ pub(in crate::apply) fn forgot_password(
     envelope: &Envelope,
     id: PersonId,
 ) -> ApplyResult<()> {
-    let person = people::existing(db, id)?;
+    let person = accounts::existing(db, id)?;
     if !may_request_reset(db, &person, envelope.at)? {
         return Ok(());
     }
@@ -85,7 +85,7 @@ pub(in crate::apply) fn set_password_request(
     id: PersonId,
     is_open: bool,
 ) -> ApplyResult<()> {
-    let person = people::existing(db, id)?;
+    let person = accounts::existing(db, id)?;
     db.execute("DELETE FROM password_request WHERE person = ?1", [id])?;
 
     if is_open {

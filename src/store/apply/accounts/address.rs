@@ -10,8 +10,8 @@ use greenroom_domain::text_validation::Email;
 use rusqlite::{Connection, params};
 
 use super::people;
-use crate::apply::ApplyResult;
 use crate::apply::groups::joining;
+use crate::apply::{ApplyResult, accounts};
 use crate::{Fault, audit, query};
 
 /// Gives an account the address, unless it already has a proven one. If another row has the
@@ -23,7 +23,7 @@ pub(in crate::apply) fn prove(
     address: &Email,
     proof: &Proof,
 ) -> ApplyResult<()> {
-    let person = people::existing(db, id)?;
+    let person = accounts::existing(db, id)?;
     if query::operations::mail::is_reachable(&person) {
         return Ok(());
     }
@@ -67,7 +67,7 @@ pub(in crate::apply) fn prove_typed(
     id: PersonId,
     proof: &Proof,
 ) -> ApplyResult<()> {
-    let Some(typed) = people::existing(db, id)?.sign_in_email else { return Ok(()) };
+    let Some(typed) = accounts::existing(db, id)?.sign_in_email else { return Ok(()) };
     prove(db, envelope, id, &typed.address, proof)
 }
 
@@ -90,7 +90,7 @@ pub(super) fn change_with_record(
     let sql = "UPDATE person SET sign_in_email = ?2 WHERE id = ?1";
     db.execute(sql, params![account.id, address.as_str()])?;
 
-    account.sign_in_email = people::existing(db, account.id)?.sign_in_email;
+    account.sign_in_email = accounts::existing(db, account.id)?.sign_in_email;
     account.invite_generation += 1;
     Ok(true)
 }

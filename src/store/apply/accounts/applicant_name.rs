@@ -4,20 +4,19 @@ use greenroom_domain::accounts::person::{Person, Role};
 use greenroom_domain::id::PersonId;
 use rusqlite::{Connection, params};
 
-use super::people;
-use crate::apply::ApplyResult;
+use crate::apply::{ApplyResult, accounts};
 use crate::query;
 use crate::query::accounts::applicant_name;
 
 /// Takes the name from an application form, before that is stored.
 pub(in crate::apply) fn sent(db: &Connection, id: PersonId, name: &str) -> ApplyResult<()> {
-    let person = people::existing(db, id)?;
+    let person = accounts::existing(db, id)?;
     if applicant_name::follows_form(db, &person)? { set(db, &person, name) } else { Ok(()) }
 }
 
 /// Takes the name that staff listed, before the person is added to the position.
 pub(in crate::apply) fn listed(db: &Connection, id: PersonId, name: &str) -> ApplyResult<()> {
-    let person = people::existing(db, id)?;
+    let person = accounts::existing(db, id)?;
     if applicant_name::follows_staff(db, &person)? { set(db, &person, name) } else { Ok(()) }
 }
 

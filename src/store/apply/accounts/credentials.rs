@@ -7,7 +7,7 @@ use greenroom_domain::refusal::{Refusal, RefusalCode};
 use rusqlite::{Connection, params};
 
 use super::people::{self, account_changes};
-use crate::apply::ApplyResult;
+use crate::apply::{ApplyResult, accounts};
 use crate::{audit, query};
 
 pub(in crate::apply) fn change_password(
@@ -17,7 +17,7 @@ pub(in crate::apply) fn change_password(
     password_hash: &str,
     keep: Option<SessionId>,
 ) -> ApplyResult<CommandOutcome> {
-    let person = people::existing(db, id)?;
+    let person = accounts::existing(db, id)?;
     db.execute(
         "UPDATE person SET password_hash = ?2, invite_generation = invite_generation + 1,
          invite_expires_at = NULL WHERE id = ?1",
@@ -39,7 +39,7 @@ pub(in crate::apply) fn begin(
     id: PersonId,
     secret: &str,
 ) -> ApplyResult<CommandOutcome> {
-    people::existing(db, id)?;
+    accounts::existing(db, id)?;
     if query::accounts::totp::of(db, id)?.is_some_and(|totp| totp.confirmed) {
         let detail = "a second factor is already set up; remove it first";
         return Err(Refusal::conflict(detail).into());

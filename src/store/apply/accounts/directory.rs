@@ -10,7 +10,7 @@ use greenroom_domain::schema_version::IDENTITY;
 use rusqlite::{Connection, params};
 
 use super::people;
-use crate::apply::ApplyResult;
+use crate::apply::{ApplyResult, accounts};
 use crate::{audit, query};
 
 pub(in crate::apply) fn set_status(
@@ -50,7 +50,7 @@ pub(in crate::apply) fn set_status(
 
 /// Returns whether it disabled the account.
 fn end_access(db: &Connection, envelope: &Envelope, id: PersonId) -> ApplyResult<bool> {
-    let person = people::existing(db, id)?;
+    let person = accounts::existing(db, id)?;
     if person.disabled {
         return Ok(false);
     }

@@ -13,6 +13,7 @@ use greenroom_domain::text_validation::Email;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
+use super::existing;
 use crate::apply::ApplyResult;
 use crate::apply::hiring::search_index::keeping_cv_terms;
 use crate::apply::practice::cv_corrections;
@@ -111,7 +112,7 @@ pub(in crate::apply) fn change(
         return Err(Refusal::conflict(detail).into());
     }
     if role.is_some_and(|role| role != before.role && role != Role::Candidate) {
-        crate::apply::groups::joining::registration::check_promotion(db, &before)?;
+        crate::apply::accounts::check_promotion(db, &before)?;
     }
     person.role = role.unwrap_or(person.role);
     person.disabled = disabled.unwrap_or(person.disabled);
@@ -133,7 +134,7 @@ pub(in crate::apply) fn change(
         person.invite_generation
     ];
     keeping_cv_terms(db, &person, || update.execute(values))?;
-    crate::apply::groups::renamed(db, &person)?;
+    crate::apply::groups::roster_order::renamed(db, &person)?;
     super::address::share_holds(db, id)?;
     if person.disabled {
         revoke_all(db, id, envelope.at)?;
@@ -186,7 +187,7 @@ pub(in crate::apply) fn accept(
     account_changes::password_set_by_link(db, &person)?;
     if let Some(name) = display_name {
         super::applicant_name::rename(db, Some(id), &mut person, name)?;
-        crate::apply::groups::renamed(db, &person)?;
+        crate::apply::groups::roster_order::renamed(db, &person)?;
     }
     person.joined = true;
     person.invite_expires_at = None;
@@ -332,10 +333,6 @@ pub(in crate::apply) fn last_admin() -> Refusal {
         "this is the last admin who can sign in; make another person an admin first, and wait \
          until they have joined",
     )
-}
-
-pub(in crate::apply) fn existing(db: &Connection, id: PersonId) -> ApplyResult<Person> {
-    Ok(query::accounts::person::by_id(db, id)?.ok_or_else(|| Refusal::not_found("person"))?)
 }
 
 pub(super) fn insert_session(db: &Connection, session: &Session) -> ApplyResult<()> {

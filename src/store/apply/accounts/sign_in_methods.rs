@@ -12,8 +12,8 @@ use rusqlite::{Connection, params};
 
 use super::access_policies::change_role;
 use super::people::{self, account_changes};
-use crate::apply::ApplyResult;
 use crate::apply::operations::outbox::emails::queue;
+use crate::apply::{ApplyResult, accounts};
 use crate::{audit, query};
 
 pub(in crate::apply) fn apply(
@@ -23,7 +23,7 @@ pub(in crate::apply) fn apply(
 ) -> ApplyResult<CommandOutcome> {
     match command {
         SignInMethodCommand::Link { person, generation, identity, role, by_password } => {
-            let account = people::existing(db, *person)?;
+            let account = accounts::existing(db, *person)?;
             if account.invite_generation != *generation {
                 return Err(Refusal::conflict("this account has just changed; try again").into());
             }
@@ -34,7 +34,7 @@ pub(in crate::apply) fn apply(
             link(db, envelope, *person, identity, *role)?;
         }
         SignInMethodCommand::SendLink { person } => {
-            let reference = people::existing(db, *person)?.invite_generation.to_string();
+            let reference = accounts::existing(db, *person)?.invite_generation.to_string();
             if query::accounts::sign_in_method::has_link_emails_left(db, *person, envelope.at)? {
                 let email = QueuedEmail { reference, ..QueuedEmail::new(LINK_EMAIL, *person) };
                 queue(db, envelope.at, &email)?;
@@ -48,8 +48,8 @@ pub(in crate::apply) fn apply(
             )?;
         }
         SignInMethodCommand::Move { from, to, method } => {
-            let from = people::existing(db, *from)?;
-            let to = people::existing(db, *to)?;
+            let from = accounts::existing(db, *from)?;
+            let to = accounts::existing(db, *to)?;
             move_method(db, envelope, &from, &to, method)?;
         }
         SignInMethodCommand::MoveIssuer { from, to } => move_issuer(db, envelope, from, to)?,
@@ -92,7 +92,7 @@ fn attach(
     issuer: &str,
     subject: &str,
 ) -> ApplyResult<()> {
-    let account = people::existing(db, person)?;
+    let account = accounts::existing(db, person)?;
     let known = query::accounts::access_policy::identity(db, issuer, subject)?;
     let claimed = known.map_or(Role::Candidate, |known| known.role);
 

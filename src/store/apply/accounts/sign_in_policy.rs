@@ -13,8 +13,7 @@ use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
-use super::people;
-use crate::apply::ApplyResult;
+use crate::apply::{ApplyResult, accounts};
 use crate::{audit, query};
 
 pub(in crate::apply) fn record_proof(
@@ -147,5 +146,5 @@ fn load(db: &Connection, id: SessionId) -> ApplyResult<(Person, SessionTerms)> {
     let found = query::accounts::person::session(db, id)?
         .zip(query::accounts::sign_in_policy::terms(db, id)?);
     let (session, terms) = found.ok_or_else(|| Refusal::not_found("session"))?;
-    Ok((people::existing(db, session.person)?, terms))
+    Ok((accounts::existing(db, session.person)?, terms))
 }

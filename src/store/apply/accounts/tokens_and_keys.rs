@@ -10,8 +10,8 @@ use greenroom_domain::time::{Day, Time};
 use rusqlite::{Connection, OptionalExtension, params};
 
 use super::people;
-use crate::apply::ApplyResult;
 use crate::apply::operations::key_rotation;
+use crate::apply::{ApplyResult, accounts};
 use crate::{audit, query};
 
 pub(in crate::apply) fn apply(
@@ -40,7 +40,7 @@ pub(in crate::apply) fn open(
     name: &str,
     read_only: bool,
 ) -> ApplyResult<CommandOutcome> {
-    let person = people::existing(db, session.person)?;
+    let person = accounts::existing(db, session.person)?;
     if person.disabled {
         return Err(Refusal::conflict("this account is disabled; enable it first").into());
     }

@@ -6,19 +6,16 @@ mod second_account;
 
 use greenroom_domain::accounts::address::Proof;
 use greenroom_domain::command::{CommandOutcome, Envelope};
-use greenroom_domain::groups::joining::{
-    ADDRESS_CONFIRMATION, CONFIRMATIONS_PER_DAY_MAX, DAY_MS, JoiningCommand,
-};
+use greenroom_domain::groups::joining::{CONFIRMATIONS_PER_DAY_MAX, DAY_MS, JoiningCommand};
 use greenroom_domain::id::PersonId;
-use greenroom_domain::operations::mail::QueuedEmail;
+use greenroom_domain::operations::mail::{ADDRESS_CONFIRMATION, QueuedEmail};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
-use crate::apply::ApplyResult;
-use crate::apply::accounts::people;
 use crate::apply::interviews::room_cache::RoomCache;
 use crate::apply::operations::outbox::emails::queue;
+use crate::apply::{ApplyResult, accounts};
 use crate::query::operations::mailbox_usage::MailboxLimit;
 use crate::{audit, query};
 
@@ -44,7 +41,7 @@ pub(in crate::apply) fn apply(
             second_account::combine(db, envelope, *from, *into)?;
         }
         JoiningCommand::AcceptInvitation { invitation, person } => {
-            invitations::accept(db, envelope, *invitation, *person)?;
+            registration::accept_invitation(db, envelope, *invitation, *person)?;
         }
         JoiningCommand::ResendInvitation { invitation } => {
             invitations::resend(db, envelope.at, *invitation)?;
@@ -85,7 +82,7 @@ pub(in crate::apply) fn apply(
 }
 
 fn send_confirmation(db: &Connection, at: Time, person: PersonId) -> ApplyResult<()> {
-    let to = people::existing(db, person)?;
+    let to = accounts::existing(db, person)?;
     if !to.is_unconfirmed() {
         return Ok(());
     }

@@ -12,9 +12,8 @@ use rusqlite::{Connection, params};
 
 use super::{assignments, caller, insert, receipts};
 use crate::Fault;
-use crate::apply::ApplyResult;
-use crate::apply::accounts::people;
 use crate::apply::groups::joining::invitations;
+use crate::apply::{ApplyResult, accounts};
 use crate::query::groups;
 
 /// The condition that a row is the work of person `?1` in group `?2`.
@@ -82,7 +81,7 @@ pub(super) fn restore(
     if !db.prepare_cached(sql)?.exists(params![person, group.id])? {
         return Err(Refusal::not_found("removed member").into());
     }
-    seat(db, envelope.at, &group, &people::existing(db, person)?)
+    seat(db, envelope.at, &group, &accounts::existing(db, person)?)
 }
 
 pub(super) fn extend(

@@ -9,8 +9,9 @@ use greenroom_domain::hiring::tasks::AlertKind;
 use greenroom_domain::id::{PersonId, PositionId};
 use rusqlite::{Connection, params};
 
-use super::{alerts, application_history, booking_links, pipeline_index};
+use super::{alerts, application_history, booking_links};
 use crate::apply::ApplyResult;
+use crate::apply::hiring::stale_rows;
 use crate::apply::operations::erase;
 use crate::query::hiring::application_history::owes_scorecard;
 use crate::query::hiring::booking::LinkScope;
@@ -96,7 +97,7 @@ fn carry_out(
                 LinkScope::Application(position, person),
                 event,
             )?;
-            pipeline_index::mark_person(db, person)?;
+            stale_rows::mark_person(db, person)?;
         }
         ApplicationEffect::ClearWithdrawalTask => {
             alerts::clear(db, AlertKind::Withdrawal, alerts::subject_of(application))?;
@@ -130,5 +131,5 @@ fn store_status(
         )?
         .execute(params![key[0], key[1], status.as_str(), reason, by, envelope.at.0])?;
     }
-    Ok(pipeline_index::mark_person(db, person)?)
+    Ok(stale_rows::mark_person(db, person)?)
 }

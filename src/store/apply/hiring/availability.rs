@@ -3,10 +3,11 @@
 use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::hiring::availability::{
-    Availability, AvailabilityCommand, DAYS_OFF_MAX, DayOff, Period,
+    Availability, AvailabilityCommand, DAYS_OFF_MAX, DayOff,
 };
 use greenroom_domain::hiring::tasks::AlertKind;
 use greenroom_domain::id::PersonId;
+use greenroom_domain::periods::Period;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Day;
 use rusqlite::{Connection, params};

@@ -7,20 +7,19 @@ mod comments;
 
 use greenroom_domain::command::{CommandOutcome, Envelope, ProfileCommand};
 use greenroom_domain::file::NewFile;
-use greenroom_domain::hiring::application::{ProfileScope, held};
+use greenroom_domain::hiring::application::ProfileScope;
 use greenroom_domain::hiring::candidate_profile::{
     CHANGES_MAX, CandidateDetails, ProfileChange, not_correctable,
 };
 use greenroom_domain::hiring::document::DocumentOwner;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
-use greenroom_domain::operations::privacy::DeletionCounts;
+use greenroom_domain::operations::privacy::{DeletionCounts, held};
 use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, params, params_from_iter};
 
 use super::documents;
-use crate::apply::accounts::people;
 use crate::apply::operations::erase;
-use crate::apply::{ApplyResult, uploaded_files};
+use crate::apply::{ApplyResult, accounts, uploaded_files};
 use crate::query;
 use crate::query::hiring::candidate_profile::{as_json, cv_in, details_in, in_scope};
 use crate::query::hiring::position_access;
@@ -190,7 +189,7 @@ impl<'a> Profile<'a> {
 
     /// Creates the profile if there is none, and restarts its retention period.
     fn touch(&self) -> ApplyResult<()> {
-        people::existing(self.db, self.person)?;
+        accounts::existing(self.db, self.person)?;
         let row = if self.is_scoped {
             "(person, scope, updated_at) VALUES (?1, ?2, ?3)"
         } else {
@@ -288,7 +287,7 @@ fn check_correction(
     changes_email: bool,
 ) -> ApplyResult<()> {
     let (author, person) =
-        (people::existing(db, author(envelope)?)?, people::existing(db, person)?);
+        (accounts::existing(db, author(envelope)?)?, accounts::existing(db, person)?);
     if query::hiring::candidate_access::may_correct(db, &author, &person)?
         || (!changes_email && query::hiring::candidate_access::may_rename(db, &author, &person)?)
     {

@@ -5,11 +5,11 @@
 
 use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::file::NewFile;
-use greenroom_domain::hiring::application::{ProfileScope, held};
+use greenroom_domain::hiring::application::ProfileScope;
 use greenroom_domain::hiring::candidate_profile::ProfileChange;
 use greenroom_domain::hiring::document::{self, DocumentCommand, DocumentOwner, NewDocument};
 use greenroom_domain::id::{FileId, PersonId, PositionId};
-use greenroom_domain::operations::privacy::DeletionCounts;
+use greenroom_domain::operations::privacy::{DeletionCounts, held};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 

@@ -8,9 +8,8 @@ use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, params};
 
 use super::tasks;
-use crate::apply::ApplyResult;
-use crate::apply::accounts::people;
 use crate::apply::accounts::people::account_changes::replace_links;
+use crate::apply::{ApplyResult, accounts};
 use crate::{audit, query};
 
 pub(in crate::apply) fn apply(
@@ -88,7 +87,7 @@ pub(in crate::apply) fn reissue_link(
     if query::accounts::person::visit(db, id, interview)?.is_none() {
         return Err(Refusal::not_found("member").into());
     }
-    if !people::existing(db, id)?.may_visit() {
+    if !accounts::existing(db, id)?.may_visit() {
         let detail = "this person signs in with an account and has no guest link";
         return Err(Refusal::conflict(detail).into());
     }

@@ -7,7 +7,7 @@
 //! except for the candidates in `pipeline_backlog`.
 
 use greenroom_domain::command::{Command, CvCommand, Envelope, PositionCommand};
-use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::id::PersonId;
 use greenroom_domain::interviews::event::{Event, EventKind};
 use greenroom_domain::schema_version::{DELETIONS, RECRUITING};
 use rusqlite::{Connection, params};
@@ -76,22 +76,6 @@ pub(in crate::apply) fn mark_backlog(db: &Connection) -> Result<(), Fault> {
     let next = format!("SELECT person FROM pipeline_backlog ORDER BY person LIMIT {REFRESHED_MAX}");
     db.execute(&format!("INSERT INTO pipeline_stale (person) {next}"), [])?;
     db.execute(&format!("DELETE FROM pipeline_backlog WHERE person IN ({next})"), [])?;
-    Ok(())
-}
-
-/// Marks one candidate's rows as out of date.
-pub(super) fn mark_person(db: &Connection, person: PersonId) -> Result<(), Fault> {
-    db.prepare_cached("INSERT INTO pipeline_stale (person) VALUES (?1)")?.execute([person])?;
-    Ok(())
-}
-
-/// Marks the rows of all candidates of a position as out of date.
-pub(super) fn mark_position(db: &Connection, position: PositionId) -> Result<(), Fault> {
-    if query::schema_version::current(db)? >= RECRUITING {
-        let sql = "INSERT INTO pipeline_stale (person)
-                   SELECT person FROM applicant WHERE position = ?1";
-        db.prepare_cached(sql)?.execute([position])?;
-    }
     Ok(())
 }
 

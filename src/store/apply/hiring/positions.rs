@@ -14,9 +14,9 @@ use greenroom_domain::schema_version::ACCESS;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
-use super::{alerts, application_state, booking_links, candidate_profile, pipeline_index};
-use crate::apply::ApplyResult;
-use crate::apply::accounts::people;
+use super::{alerts, application_state, booking_links, candidate_profile};
+use crate::apply::hiring::stale_rows;
+use crate::apply::{ApplyResult, accounts};
 use crate::query::hiring::booking::LinkScope;
 use crate::query::operations::privacy::NOBODY;
 use crate::{audit, query};
@@ -130,7 +130,7 @@ fn save_position(
     }
     let ids = |of: &Position| of.rounds.iter().map(|round| round.id.clone()).collect::<Vec<_>>();
     if known.is_some_and(|known| ids(&known.position) != ids(position)) {
-        pipeline_index::mark_position(db, position.id)?;
+        stale_rows::mark_position(db, position.id)?;
     }
     Ok(())
 }
@@ -158,7 +158,7 @@ pub(super) fn add_candidates(
     }
     let mut added = 0;
     for person in people {
-        let account = people::existing(db, *person)?;
+        let account = accounts::existing(db, *person)?;
         if !query::hiring::position::has_applicant(db, position, *person)? {
             added += 1;
             application_state::change(db, envelope, (position, *person), ApplicationChange::Add)?;

@@ -15,9 +15,9 @@ use greenroom_domain::time::Time;
 use rusqlite::Connection;
 
 use super::schedule::decision_emails;
-use super::screening::told;
 use super::{application_history, application_state, round_progress};
 use crate::apply::ApplyResult;
+use crate::apply::hiring::screening;
 use crate::{audit, query};
 
 pub(in crate::apply) fn apply(
@@ -113,7 +113,7 @@ fn conclude(
         }
         match email {
             Some(email) => due.push(email),
-            None => told::mark(db, (author, envelope.at), application, true)?,
+            None => screening::mark_told(db, (author, envelope.at), application, true)?,
         }
     }
     decision_emails::queue(db, envelope, position.id, &due, Some(WrittenKind::Closing), send_at)

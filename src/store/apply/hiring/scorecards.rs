@@ -16,9 +16,8 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use super::application_history;
-use crate::apply::ApplyResult;
-use crate::apply::accounts::people;
 use crate::apply::operations::erase;
+use crate::apply::{ApplyResult, accounts};
 use crate::query::hiring::scorecard::StoredCard;
 use crate::query::operations::privacy::NOBODY;
 use crate::{audit, query};
@@ -182,7 +181,7 @@ impl<'a> CardContext<'a> {
         interview: InterviewId,
     ) -> ApplyResult<CardContext<'a>> {
         let absent = || Refusal::not_found("interview");
-        let person = people::existing(db, envelope.by.ok_or_else(absent)?)?;
+        let person = accounts::existing(db, envelope.by.ok_or_else(absent)?)?;
         let person = query::hiring::position_access::acting_in(db, interview, person)?;
         let room = query::interviews::room::load(db, interview)?.ok_or_else(absent)?;
         let progress = query::hiring::scorecard::standing(db, interview)?;

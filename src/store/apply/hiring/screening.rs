@@ -4,6 +4,7 @@ mod copy;
 pub(super) mod replies;
 pub(in crate::apply) mod told;
 
+use self::told::Application;
 use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::hiring::screening::{
@@ -17,16 +18,15 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 use uuid::Uuid;
 
+use super::rejection_emails;
 use crate::apply::ApplyResult;
 use crate::apply::operations::outbox;
-use crate::query;
 use crate::query::hiring::position_access;
 use crate::query::hiring::screening::kept::{self, Mark};
 use crate::query::hiring::screening::{OpinionFilter, expectation, mentions};
+use crate::{Fault, query};
 
 const HOUR_MS: i64 = 60 * 60 * 1_000;
-
-type Application = (PositionId, PersonId);
 
 pub(in crate::apply) fn apply(
     db: &Connection,
@@ -38,7 +38,7 @@ pub(in crate::apply) fn apply(
             let author = (check(db, envelope, *position, people)?, envelope.at);
             for application in people.iter().map(|person| (*position, *person)) {
                 if let Some(is_told) = *told {
-                    told::mark(db, author, application, is_told)?;
+                    mark_told(db, author, application, is_told)?;
                 }
                 if let Some(is_kept) = *kept {
                     keep(db, author, application, is_kept)?;
@@ -181,4 +181,23 @@ fn ask(
         ..QueuedEmail::new(MENTION_EVENT, colleague)
     };
     outbox::emails::queue(db, at, &email)
+}
+
+/// Sets or clears a person's mark. Clearing it also cancels a held rejection email.
+pub(super) fn mark_told(
+    db: &Connection,
+    (by, at): (PersonId, Time),
+    application: Application,
+    is_told: bool,
+) -> Result<(), Fault> {
+    match told::state(db, application, Some(by))? {
+        Some(false) if is_told => told::store(db, application, Some(at), Some(by)),
+        Some(true) if !is_told => {
+            if query::hiring::screening::told::mark(db, application)?.is_some() {
+                told::store(db, application, None, None)?;
+            }
+            rejection_emails::cancel_held(db, application, at)
+        }
+        _ => Ok(()),
+    }
 }

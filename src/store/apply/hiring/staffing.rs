@@ -8,8 +8,7 @@ use greenroom_domain::hiring::staffing::StaffingCommand;
 use greenroom_domain::refusal::Refusal;
 use rusqlite::Connection;
 
-use crate::apply::accounts::people;
-use crate::apply::{ApplyResult, RoomCache};
+use crate::apply::{ApplyResult, RoomCache, accounts};
 
 pub(in crate::apply) fn apply(
     db: &Connection,
@@ -18,7 +17,7 @@ pub(in crate::apply) fn apply(
     step: &StaffingCommand,
 ) -> ApplyResult<CommandOutcome> {
     let author = envelope.by.ok_or_else(|| Refusal::denied("only a person can do this"))?;
-    let author = people::existing(db, author)?;
+    let author = accounts::existing(db, author)?;
     let result = match step {
         StaffingCommand::SetOwner { position, owner } => {
             handover::change_owner(db, envelope, &author, (*position, *owner))

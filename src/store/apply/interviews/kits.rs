@@ -9,9 +9,8 @@ use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::ACCESS;
 use rusqlite::{Connection, params};
 
-use crate::apply::ApplyResult;
-use crate::apply::accounts::people;
 use crate::apply::hiring::positions::{author, over_quota};
+use crate::apply::{ApplyResult, accounts};
 use crate::{audit, query, tables};
 
 pub(in crate::apply) fn apply(
@@ -112,7 +111,7 @@ fn delete(db: &Connection, envelope: &Envelope, id: &str) -> ApplyResult<Command
     let creator =
         query::interviews::kit::creator(db, id)?.ok_or_else(|| Refusal::not_found("kit"))?;
     let by = envelope.by.ok_or_else(|| Refusal::denied("only a person can delete a kit"))?;
-    let caller = people::existing(db, by)?;
+    let caller = accounts::existing(db, by)?;
     if by != creator && may(&caller, AccessRequest::In(Permission::ManageHiring)).is_err() {
         let detail = "only its creator, a manager or an admin can delete a kit";
         return Err(Refusal::denied(detail).into());

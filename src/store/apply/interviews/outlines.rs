@@ -10,8 +10,7 @@ use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::EVIDENCE;
 use rusqlite::{Connection, params};
 
-use crate::apply::ApplyResult;
-use crate::apply::accounts::people;
+use crate::apply::{ApplyResult, accounts};
 use crate::{audit, query};
 
 /// Corrections of one outline. Every read of the outline applies them all.
@@ -72,7 +71,7 @@ fn check_correction(
     correction: &OutlineCorrection,
 ) -> ApplyResult<()> {
     let absent = || Refusal::not_found("interview");
-    let person = people::existing(db, envelope.by.ok_or_else(absent)?)?;
+    let person = accounts::existing(db, envelope.by.ok_or_else(absent)?)?;
     let person = query::hiring::position_access::acting_in(db, interview, person)?;
     let room = query::interviews::room::load(db, interview)?.ok_or_else(absent)?;
     may(&person, AccessRequest::Room(RoomPermission::SeeKit, &room))?;

@@ -10,9 +10,9 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use super::outbox;
-use crate::apply::ApplyResult;
 use crate::apply::accounts::people;
 use crate::apply::hiring::schedule;
+use crate::apply::{ApplyResult, accounts};
 use crate::query::hiring::appointment::invitation;
 use crate::query::operations::ended_links::{self, EndedLink};
 use crate::{audit, query};
@@ -58,7 +58,7 @@ fn send(db: &Connection, envelope: &Envelope, link: &EndedLink) -> ApplyResult<(
     match link.kind {
         EndedLinkKind::Invitation => {
             // The person may have been invited again since the restore.
-            let person = people::existing(db, link.person)?;
+            let person = accounts::existing(db, link.person)?;
             if person.joined || person.is_invited(envelope.at) {
                 return Ok(());
             }

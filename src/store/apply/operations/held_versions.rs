@@ -6,9 +6,8 @@
 mod records;
 
 use greenroom_domain::command::Envelope;
-use greenroom_domain::hiring::application::held;
 use greenroom_domain::interviews::pad::difference;
-use greenroom_domain::operations::privacy::HELD_VERSIONS_MAX;
+use greenroom_domain::operations::privacy::{HELD_VERSIONS_MAX, held};
 use greenroom_domain::schema_version::PLAN_CHANGES;
 use rusqlite::{Connection, OptionalExtension, params};
 

@@ -1,12 +1,12 @@
 //! Applies the commands on the installation.
 
 use greenroom_domain::command::{CommandOutcome, Envelope};
-use greenroom_domain::hiring::application::held;
 use greenroom_domain::hiring::tasks::ALERT_EVENT;
 use greenroom_domain::id::FileId;
 use greenroom_domain::operations::clock_jump::ClockJump;
 use greenroom_domain::operations::mail::QueuedEmail;
 use greenroom_domain::operations::offsite::OffsiteSettings;
+use greenroom_domain::operations::privacy::held;
 use greenroom_domain::operations::{OperationsCommand, SYSTEM_ALERT_PREFIX};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::DELETION_DATES;

@@ -15,8 +15,8 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 use uuid::Uuid;
 
-use crate::apply::ApplyResult;
 use crate::apply::accounts::people;
+use crate::apply::{ApplyResult, accounts};
 use crate::query::operations::legacy_import::LegacyMatch;
 use crate::{audit, query};
 
@@ -123,7 +123,7 @@ fn fill_in_email(
     id: PersonId,
     known: &NewPerson,
 ) -> ApplyResult<()> {
-    let person = people::existing(db, id)?;
+    let person = accounts::existing(db, id)?;
     let has_email = NewPerson { email: person.email.clone(), ..known.clone() }.has_address();
     if has_email
         || !known.has_address()
@@ -150,7 +150,7 @@ fn assign(
     person: PersonId,
     item: &ImportItem,
 ) -> ApplyResult<CommandOutcome> {
-    let owner = people::existing(db, person)?;
+    let owner = accounts::existing(db, person)?;
     if owner.role == Role::Service {
         let detail = "a service account has no practices and no CV; name a person";
         return Err(Refusal::conflict(detail).into());

@@ -14,10 +14,10 @@ use rusqlite::{Connection, params};
 use uuid::Uuid;
 
 use super::{erase, legacy_import};
-use crate::apply::ApplyResult;
 use crate::apply::accounts::people;
 use crate::apply::interviews::room_cache::RoomCache;
 use crate::apply::practice::job_ads;
+use crate::apply::{ApplyResult, accounts};
 use crate::query::hiring::candidate_retention::{self, ProfilesDue};
 use crate::{audit, query};
 
@@ -137,7 +137,7 @@ fn hold(
         return Err(Refusal::conflict(detail).into());
     }
     let (person, interview) = match subject {
-        HoldSubject::Person(id) => (Some(people::existing(db, id)?.id.to_string()), None),
+        HoldSubject::Person(id) => (Some(accounts::existing(db, id)?.id.to_string()), None),
         HoldSubject::Interview(id) => match query::interviews::room::load(db, id)? {
             Some(_) => (None, Some(id.to_string())),
             None => return Err(Refusal::not_found("interview").into()),
@@ -180,7 +180,7 @@ pub(super) fn mask_code(db: &Connection, person: PersonId) -> ApplyResult<Comman
 }
 
 fn check_erasable(db: &Connection, id: PersonId) -> ApplyResult<()> {
-    let person = people::existing(db, id)?;
+    let person = accounts::existing(db, id)?;
     if query::accounts::person::is_last_admin(db, &person)? {
         return Err(people::last_admin().into());
     }
@@ -202,7 +202,7 @@ fn erase_person(
 ) -> ApplyResult<CommandOutcome> {
     check_erasable(db, id)?;
     let departure =
-        crate::apply::hiring::departures::Departure::of(db, &people::existing(db, id)?)?;
+        crate::apply::hiring::departures::Departure::of(db, &accounts::existing(db, id)?)?;
     let counts = erase::person(db, id, Some(envelope.at))?;
     departure.report(db, envelope.at, None)?;
     audit::record(db, envelope, "person.erase", id)?;

@@ -3,9 +3,8 @@
 pub(super) mod kept;
 
 use greenroom_domain::command::{CommandOutcome, Envelope};
-use greenroom_domain::hiring::application::held;
 use greenroom_domain::id::{InterviewId, JobAdId, PersonId, QuestionId, QuestionKey};
-use greenroom_domain::operations::privacy::DeletionCounts;
+use greenroom_domain::operations::privacy::{DeletionCounts, held};
 use greenroom_domain::practice::coaching::ChosenRubric;
 use greenroom_domain::practice::questions::{
     JOB_LIST_MAX, ListedQuestion, QuestionChange, QuestionCommand, SAVED_MAX, SavedKind,

@@ -11,8 +11,10 @@ use greenroom_domain::search::SearchQuery;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row, params};
 
-use crate::query::groups::second_account::IS_LISTED;
 use crate::query::{Fault, optional_time, schema_version, time, word};
+
+/// The condition that a row of `person` is not what remains of a combined account.
+pub(in crate::query) const IS_LISTED: &str = "NOT (disabled AND email = id || '@combined.invalid')";
 
 /// Ids up to this one are reserved for placeholders: the rows that erased people's records refer
 /// to. They are not accounts.

@@ -5,11 +5,8 @@ use greenroom_domain::id::PersonId;
 use greenroom_domain::schema_version::IDENTITY;
 use rusqlite::Connection;
 
-use crate::query::accounts::person;
+use crate::query::accounts::person::{self, IS_LISTED};
 use crate::query::{Fault, schema_version};
-
-/// The condition that a row of `person` is not what remains of a combined account.
-pub(in crate::query) const IS_LISTED: &str = "NOT (disabled AND email = id || '@combined.invalid')";
 
 /// The accounts that can be combined into this one. An unconfirmed one may be a stranger's.
 pub fn of(db: &Connection, main: &Person) -> Result<Vec<Person>, Fault> {

@@ -1,8 +1,8 @@
 //! The interviews of a period that a member of staff may see.
 
-use greenroom_domain::hiring::availability::Period;
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::interviews::interview::MemberRole;
+use greenroom_domain::periods::Period;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 use serde::Deserialize;

@@ -2,10 +2,11 @@
 
 pub use greenroom_domain::hiring::availability::BookedInterview;
 use greenroom_domain::hiring::availability::{
-    Availability, CalendarProblem, CalendarSummary, DAY_MS, DayOff, FreeTime, MINUTE_MS, Period,
-    local_days,
+    Availability, CalendarProblem, CalendarSummary, DayOff, FreeTime,
 };
 use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::local_time::{DAY_MS, MINUTE_MS, local_days};
+use greenroom_domain::periods::Period;
 use greenroom_domain::time::{Day, Time};
 use greenroom_domain::{limit, periods};
 use rusqlite::{Connection, OptionalExtension, params};

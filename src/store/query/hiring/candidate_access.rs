@@ -13,14 +13,13 @@ use greenroom_domain::hiring::candidate_profile::CandidateDetails;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::interviews::interview::MemberRole;
 use greenroom_domain::permission::{AccessRequest, Permission, may};
-use greenroom_domain::schema_version::RECRUITING;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use super::candidate_profile::{self, StoredComment, StoredCv};
 use super::{application_history, position_access, scorecard};
-use crate::query::{Fault, optional_time, time, uploaded_file, word};
-use crate::tables::{self, Table};
+use crate::query::accounts::private_data::has_private_data;
+use crate::query::{Fault, optional_time, time, word};
 
 /// A person who looks at candidates.
 #[derive(Clone, Debug)]
@@ -300,30 +299,6 @@ fn is_correctable(
         && of(db, &viewer, person.id)?
             .is_some_and(|access| access.is_managed_by(&viewer) && allows(&access))
         && !has_private_data(db, person.id)?)
-}
-
-/// Whether an account has anything but hiring data. Without profiles nothing is corrected anyway.
-fn has_private_data(db: &Connection, person: PersonId) -> Result<bool, Fault> {
-    if crate::query::practice::saved_question::count(db, person)? > 0 {
-        return Ok(true);
-    }
-    if crate::query::schema_version::current(db)? < RECRUITING {
-        return Ok(false);
-    }
-    for Table { name, .. } in tables::all().filter(|table| table.is_private) {
-        let sql = format!("SELECT 1 FROM {name} WHERE person = ?1");
-        if db.prepare_cached(&sql)?.exists([person])? {
-            return Ok(true);
-        }
-    }
-    let found = db
-        .prepare_cached(
-            "SELECT EXISTS (SELECT 1 FROM file WHERE owner = ?1 AND purpose <> ?2)
-                 OR EXISTS (SELECT 1 FROM member AS m JOIN interview AS i ON i.id = m.interview
-                     WHERE m.person = ?1 AND (i.kind <> 'live' OR m.part <> 'candidate'))",
-        )?
-        .query_row((person, uploaded_file::APPLICATION_CV), |row| row.get(0))?;
-    Ok(found)
 }
 
 /// The live interviews in which a person is a candidate, newest first, whatever the viewer may see.

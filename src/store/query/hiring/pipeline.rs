@@ -410,7 +410,7 @@ pub fn open_applications(
         let Some(found) = application(db, listed.position, person)? else { continue };
         let placement = found.placement_for(viewer, &position::rounds(db, listed.position)?);
         let emails =
-            crate::query::operations::mail::to_candidate(db, listed.position, person, viewer)?;
+            crate::query::hiring::email_access::to_candidate(db, listed.position, person, viewer)?;
         let is_held = emails.iter().any(|email| email.held_until().is_some());
         if !placement.stage.is_archived() || is_held || found.is_not_told(viewer, &placement) {
             titles.push(listed.title);

@@ -9,8 +9,7 @@ use rusqlite::{Connection, Params};
 use super::candidate_access::{self, CandidateAccess, Viewer};
 use super::{candidate_profile, position_access, scorecard};
 use crate::query::Fault;
-use crate::query::accounts::person::{self, IS_ACCOUNT};
-use crate::query::groups::second_account::IS_LISTED;
+use crate::query::accounts::person::{self, IS_ACCOUNT, IS_LISTED};
 
 /// A position that matches.
 #[derive(Clone, Debug)]

@@ -13,7 +13,7 @@ use crate::query::Fault;
 use crate::query::hiring::application_history::blind_since;
 use crate::query::hiring::appointment::StoredDelivery;
 use crate::query::hiring::pipeline::ApplicationInterview;
-use crate::query::hiring::{position_access, scorecard};
+use crate::query::hiring::{email_access, position_access, scorecard};
 use crate::query::interviews::room;
 
 /// Whether a delivery must be left out for this admin.
@@ -31,7 +31,7 @@ pub fn hides_delivery(
     if EmailKind::parse(&delivery.event).is_none()
         && let Some(logged) = mail::by_id(db, delivery.id)?
     {
-        return mail::is_hidden(db, &logged, viewer);
+        return email_access::is_hidden(db, &logged, viewer);
     }
     hides_email(db, ("id = ?1 AND ?2 = ?2", &delivery.id.to_string(), delivery.at), viewer)
 }

@@ -4,19 +4,16 @@ pub(crate) mod facts;
 pub mod sealed;
 pub mod zones;
 
-use greenroom_domain::accounts::person::{Person, Role};
-use greenroom_domain::id::{InterviewId, PersonId, PositionId};
+use greenroom_domain::accounts::person::Person;
+use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::operations::mail::{
     EmailState, EmailTemplate, MailSettings, QueuedEmail, TemplateText,
 };
-use greenroom_domain::schema_version::{BOOKING, PLAN_CHANGES};
+use greenroom_domain::schema_version::{BOOKING, IDENTITY, PLAN_CHANGES};
 use greenroom_domain::time::Time;
-use rusqlite::{Connection, OptionalExtension, Params, Row, params};
+use rusqlite::{Connection, OptionalExtension, Params, Row};
 use uuid::Uuid;
 
-use crate::query::accounts::person;
-use crate::query::hiring::application_history::blind_since;
-use crate::query::hiring::position_access::{self, owner};
 use crate::query::{Fault, id, schema_version, time, word};
 
 /// An email that was queued.
@@ -60,32 +57,6 @@ pub fn has_address(person: &Person) -> bool {
 /// Whether emails reach a person, at their account's address or at a typed one that they proved.
 pub fn is_reachable(person: &Person) -> bool {
     person.sign_in_email.as_ref().map_or_else(|| has_address(person), |typed| typed.is_confirmed)
-}
-
-/// Who receives replies: the sender, or else the person responsible for the position, or else an
-/// admin. A reply quotes the email's link, so it never reaches a person who has lost access.
-pub fn contact(
-    db: &Connection,
-    sender: Option<PersonId>,
-    position: Option<PositionId>,
-) -> Result<Option<Person>, Fault> {
-    let first = |people: Vec<Person>| -> Result<Option<Person>, Fault> {
-        for one in people.into_iter().filter(|one| !one.disabled && has_address(one)) {
-            if position_access::manages(db, one.id, position)? {
-                return Ok(Some(one));
-            }
-        }
-        Ok(None)
-    };
-    let sender = sender.map(|id| person::by_id(db, id)).transpose()?.flatten();
-    let owner = position.map(|id| owner::responsible(db, id)).transpose()?.flatten();
-    if let Some(found) = first(sender.into_iter().chain(owner).collect())? {
-        return Ok(Some(found));
-    }
-    let mut admins = person::staff(db)?;
-    admins.retain(|one| one.role == Role::Admin);
-    admins.sort_by_key(|one| (!one.joined, one.created_at, one.id));
-    first(admins)
 }
 
 /// The mail server that an admin set up in the browser.
@@ -137,54 +108,19 @@ pub fn is_queued(db: &Connection, alert: &str) -> Result<Option<bool>, Fault> {
     Ok(found.first().map(|logged| logged.state == EmailState::Waiting))
 }
 
-/// The emails to a candidate about a position, newest first, without those that could reveal an
-/// outcome to a viewer who has yet to rate. The caller checks access to the candidate.
-pub fn to_candidate(
-    db: &Connection,
-    position: PositionId,
-    person: PersonId,
-    viewer: PersonId,
-) -> Result<Vec<LoggedEmail>, Fault> {
-    let condition =
-        "e.person = ?1 AND e.position = ?2 AND e.candidate = ?1 AND e.state <> 'skipped'";
-    let mut emails = select(db, condition, params![person, position])?;
-    if !emails.is_empty() {
-        let since = blind_since(db, (position, person), viewer)?;
-        emails.retain(|logged| !logged.reveals_outcome(since, viewer));
-    }
-    Ok(emails)
-}
-
-/// Whether an email concerns a position that the viewer does not manage, or a hidden outcome.
-pub fn is_hidden(db: &Connection, logged: &LoggedEmail, viewer: PersonId) -> Result<bool, Fault> {
-    let Some(position) = logged.email.position else { return Ok(false) };
-    if !position_access::manages(db, viewer, Some(position))? {
-        return Ok(true);
-    }
-    let Some(candidate) = logged.email.candidate else { return Ok(false) };
-    Ok(logged.reveals_outcome(blind_since(db, (position, candidate), viewer)?, viewer))
-}
-
 impl LoggedEmail {
     /// When it goes out, if it is a held rejection.
     pub fn held_until(&self) -> Option<Time> {
         self.send_at.filter(|_| self.state == EmailState::Waiting)
     }
-
-    /// `by` is the author only of a written email: a colleague's decision can cause any other.
-    fn reveals_outcome(&self, blind_since: Option<Time>, viewer: PersonId) -> bool {
-        let is_own = self.text.is_some() && self.email.by == Some(viewer);
-        !is_own && blind_since.is_some_and(|since| self.at >= since)
-    }
 }
 
-fn select(
+pub(in crate::query) fn select(
     db: &Connection,
     condition: &str,
     parameters: impl Params,
 ) -> Result<Vec<LoggedEmail>, Fault> {
-    let send_at =
-        if crate::query::hiring::rejection_emails::known(db)? { "d.send_at" } else { "NULL" };
+    let send_at = if schema_version::current(db)? >= IDENTITY { "d.send_at" } else { "NULL" };
     let mut statement = db.prepare_cached(&format!(
         "SELECT e.*, d.subject, d.text, {send_at} AS send_at FROM email_log AS e
          LEFT JOIN decision_email AS d ON d.id = e.id

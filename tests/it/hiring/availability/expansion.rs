@@ -1,6 +1,7 @@
 //! The busy times that are read from iCalendar files.
 
-use greenroom_domain::hiring::availability::{BusyTimes, Period};
+use greenroom_domain::hiring::availability::BusyTimes;
+use greenroom_domain::periods::Period;
 use greenroom_domain::time::Time;
 use greenroom_formats::calendar::CalendarFeed;
 use jiff::ToSpan;

@@ -9,8 +9,9 @@ use greenroom_domain::schema_version::{ACCESS, PLAN_CHANGES};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
-use super::{existing, revoke_all};
+use super::revoke_all;
 use crate::apply::ApplyResult;
+use crate::apply::accounts::existing;
 use crate::apply::hiring::booking_links;
 use crate::query;
 use crate::query::hiring::booking::LinkScope;

@@ -4,10 +4,9 @@
 //! account that has only typed an address neither prevents nor ends an emailed invitation to it.
 
 use greenroom_domain::accounts::person::Person;
-use greenroom_domain::command::Envelope;
 use greenroom_domain::error_key::ErrorKey;
+use greenroom_domain::groups::GroupRole;
 use greenroom_domain::groups::joining::{INVITATIONS_MAX, Invitee};
-use greenroom_domain::groups::{GroupRole, ended_invitation};
 use greenroom_domain::id::{GroupId, PersonId};
 use greenroom_domain::operations::mail::EmailState;
 use greenroom_domain::refusal::Refusal;
@@ -18,10 +17,8 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 use uuid::Uuid;
 
-use super::registration;
-use crate::apply::accounts::people;
 use crate::apply::operations::mailbox_usage;
-use crate::apply::{ApplyResult, groups};
+use crate::apply::{ApplyResult, accounts};
 use crate::query::groups::group_invitation::{self, IS_HELD};
 use crate::query::operations::mail::facts;
 use crate::query::operations::mailbox_usage::MailboxLimit;
@@ -94,24 +91,6 @@ pub(super) fn record(db: &Connection, at: Time, id: Uuid, state: EmailState) -> 
     Ok(())
 }
 
-/// Admits the holder of an emailed invitation, which proves their address.
-pub(super) fn accept(
-    db: &Connection,
-    envelope: &Envelope,
-    id: Uuid,
-    person: PersonId,
-) -> ApplyResult<()> {
-    let invitation = group_invitation::by_id(db, id)?.ok_or_else(ended_invitation)?;
-    let group =
-        query::groups::with_open_link(db, invitation.group)?.ok_or_else(ended_invitation)?;
-    group.check_active()?;
-    invitation.to.check_address(people::existing(db, person)?.shown_email())?;
-
-    registration::prove_as_only_account(db, envelope, person, &invitation.to.email)?;
-    groups::admit(db, envelope.at, &group, &people::existing(db, person)?)?;
-    Ok(remove(db, id)?)
-}
-
 pub(super) fn resend(db: &Connection, at: Time, id: Uuid) -> Result<(), Fault> {
     if let Some(invitation) = group_invitation::by_id(db, id)?
         && mailbox_usage::take(db, at, MailboxLimit::Repeats, &invitation.to.email, None)?
@@ -136,7 +115,7 @@ pub(in crate::apply) fn joined(
 /// Does so in all groups of a person who has just proved their address.
 pub(in crate::apply) fn settle(db: &Connection, person: PersonId) -> ApplyResult<()> {
     if are_personal(db)? {
-        let member = people::existing(db, person)?;
+        let member = accounts::existing(db, person)?;
         for group in query::groups::active(db, person, GroupRole::Member)? {
             joined(db, group.id, &member)?;
         }

@@ -4,25 +4,26 @@
 //! an application or a member of staff.
 
 use greenroom_domain::accounts::address::Proof;
-use greenroom_domain::accounts::person::{Person, Role};
+use greenroom_domain::accounts::person::Role;
 use greenroom_domain::command::{Envelope, NewPerson};
 use greenroom_domain::error_key::ErrorKey;
-use greenroom_domain::groups::joining::{
-    ACCOUNTS_MAX, ACCOUNTS_PER_ADDRESS_MAX, ADDRESS_CONFIRMATION, Registration,
-};
-use greenroom_domain::groups::{GroupRole, invalid_link};
+use greenroom_domain::groups::joining::{ACCOUNTS_MAX, ACCOUNTS_PER_ADDRESS_MAX, Registration};
+use greenroom_domain::groups::{GroupRole, ended_invitation, invalid_link};
 use greenroom_domain::id::PersonId;
-use greenroom_domain::operations::mail::QueuedEmail;
+use greenroom_domain::operations::mail::{ADDRESS_CONFIRMATION, QueuedEmail};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::IDENTITY;
 use greenroom_domain::search::fold;
 use greenroom_domain::text_validation::Email;
 use rusqlite::{Connection, params};
+use uuid::Uuid;
 
-use crate::apply::ApplyResult;
+use super::invitations;
 use crate::apply::accounts::{address, people};
 use crate::apply::operations::outbox::emails::queue;
+use crate::apply::{ApplyResult, accounts, groups};
 use crate::query;
+use crate::query::groups::group_invitation;
 
 pub(super) fn register(
     db: &Connection,
@@ -83,7 +84,7 @@ pub(super) fn prove_as_only_account(
     person: PersonId,
     email: &Email,
 ) -> ApplyResult<()> {
-    if people::existing(db, person)?.is_unconfirmed()
+    if accounts::existing(db, person)?.is_unconfirmed()
         && query::accounts::address::owner(db, email.as_str())?.is_some()
     {
         let detail = "you already have an account; sign in to that one, or use Forgot password";
@@ -138,14 +139,20 @@ pub(super) fn insert(
     Ok(())
 }
 
-/// Refuses to make staff or a coach of an account that anyone could have created. Older nodes
-/// allow it, and all nodes must decide alike.
-pub(in crate::apply) fn check_promotion(db: &Connection, person: &Person) -> ApplyResult<()> {
-    if !person.is_unconfirmed() || query::schema_version::current(db)? < IDENTITY {
-        return Ok(());
-    }
+/// Admits the holder of an emailed invitation, which proves their address.
+pub(super) fn accept_invitation(
+    db: &Connection,
+    envelope: &Envelope,
+    id: Uuid,
+    person: PersonId,
+) -> ApplyResult<()> {
+    let invitation = group_invitation::by_id(db, id)?.ok_or_else(ended_invitation)?;
+    let group =
+        query::groups::with_open_link(db, invitation.group)?.ok_or_else(ended_invitation)?;
+    group.check_active()?;
+    invitation.to.check_address(accounts::existing(db, person)?.shown_email())?;
 
-    let detail = "this address is not confirmed, so the account may belong to another person; \
-        ask them to confirm it, or add the person to invite them";
-    Err(Refusal::conflict(detail).about("role").with_key(ErrorKey::RoleNeedsAddress).into())
+    prove_as_only_account(db, envelope, person, &invitation.to.email)?;
+    groups::admit(db, envelope.at, &group, &accounts::existing(db, person)?)?;
+    Ok(invitations::remove(db, id)?)
 }

@@ -11,7 +11,8 @@ use rusqlite::{Connection, params};
 
 use super::invitations;
 use crate::apply::accounts::{address, people};
-use crate::apply::{ApplyResult, groups};
+use crate::apply::groups::roster_order;
+use crate::apply::{ApplyResult, accounts, groups};
 use crate::tables::{self, Owner};
 use crate::{Fault, audit, query};
 
@@ -24,7 +25,7 @@ pub(super) fn combine(
     from: PersonId,
     into: PersonId,
 ) -> ApplyResult<()> {
-    let main = people::existing(db, into)?;
+    let main = accounts::existing(db, into)?;
     let second = query::groups::second_account::of(db, &main)?.into_iter().find(|it| it.id == from);
     let second =
         second.ok_or_else(|| Refusal::conflict("this account has just changed; try again"))?;
@@ -36,7 +37,7 @@ pub(super) fn combine(
 
     db.execute("UPDATE OR IGNORE group_member SET person = ?2 WHERE person = ?1", ids)?;
     groups::members::combine(db, envelope.at, from, into)?;
-    groups::renamed(db, &main)?;
+    roster_order::renamed(db, &main)?;
     invitations::settle(db, into)?;
 
     // A stranger's second factor would lock the owner out.

@@ -5,7 +5,6 @@
 
 use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::hiring::appointment::Appointment;
-use greenroom_domain::hiring::availability::Period;
 use greenroom_domain::hiring::booking::lifecycle::CandidateAction;
 use greenroom_domain::hiring::booking::{
     ChosenSlot, EligibleInterviewer, InterviewDraft, not_free, period_of,
@@ -13,6 +12,7 @@ use greenroom_domain::hiring::booking::{
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::interviews::interview::{InterviewPlan, Member, MemberRole};
 use greenroom_domain::interviews::room::RoomCommand;
+use greenroom_domain::periods::Period;
 use rusqlite::Connection;
 
 use crate::apply::hiring::{booking_links, positions};

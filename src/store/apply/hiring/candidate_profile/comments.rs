@@ -1,8 +1,9 @@
 //! Adds and deletes comments on a candidate.
 
-use greenroom_domain::hiring::application::{ProfileScope, held};
+use greenroom_domain::hiring::application::ProfileScope;
 use greenroom_domain::hiring::candidate_profile::COMMENTS_MAX;
 use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::operations::privacy::held;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};

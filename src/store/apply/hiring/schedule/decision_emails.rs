@@ -13,8 +13,8 @@ use rusqlite::{Connection, params};
 use uuid::Uuid;
 
 use crate::apply::ApplyResult;
-use crate::apply::hiring::pipeline_index;
 use crate::apply::hiring::screening::told;
+use crate::apply::hiring::stale_rows;
 use crate::apply::operations::outbox;
 use crate::{audit, query, tables};
 
@@ -110,7 +110,7 @@ fn prepare(
 
     // A held email counts only while it exists: erasing its interview deletes it unsent.
     if is_held {
-        pipeline_index::mark_person(db, application.1)?;
+        stale_rows::mark_person(db, application.1)?;
     } else {
         told::before_email(db, envelope, application)?;
     }

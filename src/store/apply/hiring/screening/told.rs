@@ -2,17 +2,18 @@
 
 use greenroom_domain::command::Envelope;
 use greenroom_domain::hiring::pipeline::PipelineStage;
-use greenroom_domain::id::PersonId;
+use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::operations::mail::{EmailState, WrittenKind};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
-use super::Application;
-use crate::apply::hiring::pipeline_index;
+use crate::apply::hiring::stale_rows;
 use crate::query::hiring::rejection_emails;
 use crate::query::hiring::screening::{known, told};
 use crate::query::operations::mail::LoggedEmail;
 use crate::{Fault, query};
+
+pub(in crate::apply) type Application = (PositionId, PersonId);
 
 /// Whether a candidate was told; `None` unless the viewer sees them as rejected.
 pub(in crate::apply) fn state(
@@ -26,25 +27,6 @@ pub(in crate::apply) fn state(
     };
     let placement = found.placement_for(viewer, &query::hiring::position::rounds(db, position)?);
     Ok((placement.stage == PipelineStage::Rejected).then(|| !found.is_not_told(viewer, &placement)))
-}
-
-/// Sets or clears a person's mark. Clearing it also cancels a held rejection email.
-pub(in crate::apply) fn mark(
-    db: &Connection,
-    (by, at): (PersonId, Time),
-    application: Application,
-    is_told: bool,
-) -> Result<(), Fault> {
-    match state(db, application, Some(by))? {
-        Some(false) if is_told => store(db, application, Some(at), Some(by)),
-        Some(true) if !is_told => {
-            if told::mark(db, application)?.is_some() {
-                store(db, application, None, None)?;
-            }
-            crate::apply::hiring::rejection_emails::cancel_held(db, application, at)
-        }
-        _ => Ok(()),
-    }
 }
 
 /// Call it before an email to the candidate is stored. They count as told unless it fails.
@@ -107,10 +89,10 @@ pub(in crate::apply) fn email_changed(
 }
 
 fn refresh(db: &Connection, person: PersonId) -> Result<(), Fault> {
-    if known(db)? { pipeline_index::mark_person(db, person) } else { Ok(()) }
+    if known(db)? { stale_rows::mark_person(db, person) } else { Ok(()) }
 }
 
-fn store(
+pub(super) fn store(
     db: &Connection,
     (position, person): Application,
     at: Option<Time>,
@@ -121,5 +103,5 @@ fn store(
     }
     let sql = "UPDATE applicant SET told_at = ?3, told_by = ?4 WHERE position = ?1 AND person = ?2";
     db.prepare_cached(sql)?.execute(params![position, person, at.map(|at| at.0), by])?;
-    pipeline_index::mark_person(db, person)
+    stale_rows::mark_person(db, person)
 }

@@ -1,10 +1,9 @@
 //! Queues an email, and records what it is about.
 
 use greenroom_domain::command::Delivery;
-use greenroom_domain::groups::joining::ADDRESS_CONFIRMATION;
 use greenroom_domain::hiring::tasks::AlertKind;
 use greenroom_domain::id::InterviewId;
-use greenroom_domain::operations::mail::{PASSWORD_FORGOT, QueuedEmail};
+use greenroom_domain::operations::mail::{ADDRESS_CONFIRMATION, PASSWORD_FORGOT, QueuedEmail};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 use sha2::{Digest, Sha256};

@@ -63,7 +63,7 @@ fn assignee(db: &Connection, email: &QueuedEmail) -> Result<Option<PersonId>, Fa
             return Ok(Some(id));
         }
     }
-    Ok(query::operations::mail::contact(db, None, None)?.map(|admin| admin.id))
+    Ok(query::hiring::email_access::contact(db, None, None)?.map(|admin| admin.id))
 }
 
 pub(super) fn pass_on(db: &Connection, logged: &LoggedEmail, newer: Uuid) -> Result<(), Fault> {

@@ -3,10 +3,11 @@
 
 use std::collections::BTreeSet;
 
-use greenroom_domain::hiring::availability::{FreeTime, Period, TimeOfDay, Zone, local_days};
+use greenroom_domain::hiring::availability::FreeTime;
 use greenroom_domain::hiring::booking::{BookingOffer, EligibleInterviewer, period_of};
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
-use greenroom_domain::periods;
+use greenroom_domain::local_time::{TimeOfDay, Zone, local_days};
+use greenroom_domain::periods::{self, Period};
 use greenroom_domain::time::Time;
 use rusqlite::Connection;
 

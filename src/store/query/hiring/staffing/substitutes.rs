@@ -3,11 +3,11 @@
 
 use greenroom_domain::hiring::application::PositionRole;
 use greenroom_domain::hiring::appointment::Appointment;
-use greenroom_domain::hiring::availability::DAY_MS;
 use greenroom_domain::hiring::booking::period_of;
 use greenroom_domain::hiring::staffing::SubstituteStatus;
 use greenroom_domain::id::PersonId;
 use greenroom_domain::interviews::interview::MemberRole;
+use greenroom_domain::local_time::DAY_MS;
 use greenroom_domain::time::Time;
 use rusqlite::Connection;
 
