@@ -18,7 +18,7 @@ mod language;
 pub mod openapi;
 mod page_language;
 mod people_list;
-mod routes;
+pub mod routes;
 mod spreadsheet;
 pub mod uploads;
 

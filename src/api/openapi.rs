@@ -52,6 +52,12 @@ pub fn document() -> Value {
     })
 }
 
+/// The name and schema of each use of a derived type. The document keeps one schema for a name.
+pub fn derived_schemas() -> Vec<(String, Value)> {
+    let (_, schemas) = paths_and_schemas();
+    schemas.derived.into_iter().map(|(name, schema)| (name, json!(schema))).collect()
+}
+
 /// The operations by path and method, and the schemas that they use.
 fn paths_and_schemas() -> (BTreeMap<&'static str, BTreeMap<String, Value>>, Schemas) {
     let (mut paths, mut schemas) = (BTreeMap::<_, BTreeMap<_, _>>::new(), Schemas::default());
@@ -270,42 +276,4 @@ fn problem_schema() -> Value {
             }},
         },
     })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn no_two_types_share_a_schema_name() {
-        let schemas = &document()["components"]["schemas"];
-        for (name, schema) in paths_and_schemas().1.derived {
-            assert_eq!(schemas[&name], json!(schema), "rename one {name} with #[schema(as = ...)]");
-        }
-    }
-
-    #[test]
-    fn every_operation_describes_its_success_response() {
-        for route in table() {
-            let name = operation_id(&route);
-            let mut schemas = reply::Schemas::new();
-            let responses = responses(&route, &mut schemas);
-            let mut statuses = responses.as_object().unwrap().keys();
-            assert!(
-                statuses.any(|status| status.parse().is_ok_and(|status: u16| status < 400)),
-                "{name}: return Json, Reply, Created or NoContent, or declare it with `responds`"
-            );
-            assert!(!schemas.iter().any(|(name, _)| name == "Value"), "{name}: return a struct");
-        }
-    }
-
-    #[test]
-    fn every_operation_has_a_summary_and_a_unique_id() {
-        let mut ids = std::collections::BTreeSet::new();
-        for route in table() {
-            assert!(ids.insert(operation_id(&route)), "{}", operation_id(&route));
-            assert!(!route.summary.is_empty(), "{}: add a summary", operation_id(&route));
-        }
-        assert!(ids.len() > 40);
-    }
 }

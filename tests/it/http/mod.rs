@@ -54,6 +54,7 @@ mod replays_of_practices;
 mod replays_of_staffing;
 mod reports;
 mod resources;
+mod route_table;
 pub(crate) mod routes;
 mod schema_versions;
 mod secrets;
