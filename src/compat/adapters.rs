@@ -14,6 +14,7 @@ use greenroom_domain::interviews::room_rules;
 use greenroom_domain::time::Time;
 use greenroom_services::jobs::key_rotation;
 use greenroom_store::compat::Applied;
+use greenroom_store::compat::with_empty_views;
 use greenroom_store::query::accounts::tokens_and_keys::StoredKeys;
 use greenroom_store::query::hiring::quota_checks;
 use greenroom_store::query::{Connection, idempotency};
@@ -57,7 +58,7 @@ pub fn find(
 
 #[inline]
 pub fn of_batch(db: &Connection, batch: &Batch) -> Result<Option<Refusal>, Fault> {
-    Ok(quota_checks::of_batch(db, &batch.clone().into())?.freeze())
+    Ok(with_empty_views(db, || quota_checks::of_batch(db, &batch.clone().into()))?.freeze())
 }
 
 pub fn of_panel(
@@ -65,7 +66,7 @@ pub fn of_panel(
     room: &Room,
     command: &RoomCommand,
 ) -> Result<Option<Refusal>, Fault> {
-    Ok(quota_checks::of_panel(db, room, &command.clone().into())?.freeze())
+    Ok(with_empty_views(db, || quota_checks::of_panel(db, room, &command.clone().into()))?.freeze())
 }
 
 #[inline]

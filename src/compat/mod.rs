@@ -7,6 +7,7 @@
 
 mod adapters;
 mod entry_points;
+mod older_schemas;
 mod people_csv;
 mod queries;
 mod refusals;

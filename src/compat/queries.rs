@@ -6,6 +6,7 @@ use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::interviews::room::Room;
 use greenroom_domain::search::SearchQuery;
 use greenroom_store::Fault;
+use greenroom_store::compat::with_empty_views;
 use greenroom_store::query::Connection;
 use greenroom_store::query::accounts::person;
 use greenroom_store::query::hiring::candidate_access::{self, CandidateAccess, Viewer};
@@ -13,7 +14,9 @@ use greenroom_store::query::hiring::{candidate_profile, quota_checks, search};
 use greenroom_store::query::interviews::{kit_tag, speech};
 
 pub fn may_correct(db: &Connection, viewer: &Person, person: &Person) -> Result<bool, Fault> {
-    candidate_access::may_correct(db, &viewer.clone().into(), &person.clone().into())
+    with_empty_views(db, || {
+        candidate_access::may_correct(db, &viewer.clone().into(), &person.clone().into())
+    })
 }
 
 pub fn details(db: &Connection, person: PersonId) -> Result<CandidateDetails, Fault> {
@@ -21,7 +24,7 @@ pub fn details(db: &Connection, person: PersonId) -> Result<CandidateDetails, Fa
 }
 
 pub fn check(db: &Connection, condition: &KitPrecondition) -> Result<Option<Refusal>, Fault> {
-    Ok(kit_tag::check(db, condition)?.freeze())
+    Ok(with_empty_views(db, || kit_tag::check(db, condition))?.freeze())
 }
 
 pub fn by_id(db: &Connection, id: PersonId) -> Result<Option<Person>, Fault> {
@@ -57,7 +60,7 @@ pub fn of_position(
     id: PositionId,
     people: &[PersonId],
 ) -> Result<Option<Refusal>, Fault> {
-    Ok(quota_checks::of_position(db, id, people)?.freeze())
+    Ok(with_empty_views(db, || quota_checks::of_position(db, id, people))?.freeze())
 }
 
 pub fn candidates(
@@ -66,7 +69,7 @@ pub fn candidates(
     query: &SearchQuery,
     items_max: usize,
 ) -> Result<Vec<(Person, CandidateAccess)>, Fault> {
-    Ok(search::candidates(db, viewer, query, items_max)?.freeze())
+    Ok(with_empty_views(db, || search::candidates(db, viewer, query, items_max))?.freeze())
 }
 
 pub fn account_page(

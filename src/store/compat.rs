@@ -14,6 +14,7 @@ use crate::data_dir::DataDir;
 use crate::query::Connection;
 use crate::query::hiring::candidate_access::Viewer;
 use crate::query::interviews::event::StoredEvent;
+pub use crate::schema::empty_views::with_empty_views;
 use crate::state::{self, StateDb};
 use crate::state_files::FileSweeper;
 
@@ -113,6 +114,6 @@ impl From<&Applied> for state::Applied {
 impl Viewer {
     /// Now [`Self::load`].
     pub fn of(db: &Connection, person: &Person) -> Result<Viewer, Fault> {
-        Self::load(db, &person.clone().into())
+        with_empty_views(db, || Self::load(db, &person.clone().into()))
     }
 }

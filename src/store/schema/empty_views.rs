@@ -15,6 +15,7 @@ use std::sync::OnceLock;
 use rusqlite::{Connection, Transaction};
 
 use super::{NEWEST, STATE, current_version};
+use crate::Fault;
 
 /// A table or view of the newest schema.
 struct Relation {
@@ -60,15 +61,35 @@ impl Reader {
 /// Makes the connection's views match the schema version that it sees.
 pub(crate) fn renew(db: &Connection) -> Result<(), rusqlite::Error> {
     remove(db)?;
+    add_missing(db).map(drop)
+}
+
+/// Runs a read on a connection that a released program may have opened, and leaves it as it was.
+pub fn with_empty_views<T>(
+    db: &Connection,
+    read: impl FnOnce() -> Result<T, Fault>,
+) -> Result<T, Fault> {
+    let added = add_missing(db)?;
+    let found = read();
+
+    added.iter().try_for_each(|view| drop_view(db, view))?;
+    found
+}
+
+/// Adds the views that the connection lacks, and returns their names.
+fn add_missing(db: &Connection) -> Result<Vec<&'static str>, rusqlite::Error> {
+    let mut added = Vec::new();
     if current_version(db)? >= NEWEST {
-        return Ok(());
+        return Ok(added);
     }
 
-    let present = names(db, "SELECT name FROM main.sqlite_schema")?;
+    let sql = "SELECT name FROM main.sqlite_schema UNION ALL SELECT name FROM temp.sqlite_schema";
+    let present = names(db, sql)?;
     for missing in newest()?.iter().filter(|relation| !present.contains(&relation.name)) {
         db.execute_batch(&missing.create)?;
+        added.push(missing.name.as_str());
     }
-    Ok(())
+    Ok(added)
 }
 
 /// Drops the connection's views. A migration must not see them.
@@ -78,10 +99,12 @@ pub(super) fn remove(db: &Connection) -> Result<(), rusqlite::Error> {
         return Ok(());
     }
 
-    for view in names(db, "SELECT name FROM temp.sqlite_schema WHERE type = 'view'")? {
-        db.execute_batch(&format!("DROP VIEW temp.\"{view}\""))?;
-    }
-    Ok(())
+    let views = names(db, "SELECT name FROM temp.sqlite_schema WHERE type = 'view'")?;
+    views.iter().try_for_each(|view| drop_view(db, view))
+}
+
+fn drop_view(db: &Connection, view: &str) -> Result<(), rusqlite::Error> {
+    db.execute_batch(&format!("DROP VIEW temp.\"{view}\""))
 }
 
 /// The tables and views of the newest schema. They are cached, because finding them runs every

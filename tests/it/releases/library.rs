@@ -10,6 +10,7 @@ use greenroom::domain::time::Time;
 use greenroom::insight::calibration::{built_in, drift};
 use greenroom::insight::{AnswerInput, Calibration, Engine, interviewer};
 use greenroom::room::hub::Hub;
+use greenroom::store::query::Connection;
 use greenroom::{auth, cli, config, http, store};
 
 use crate::fixtures;
@@ -32,6 +33,21 @@ fn the_engine_functions_of_the_first_release_work() {
     let stored = [drift::Stored { then: Some(default.analyse(&input)), input }];
     let drift = drift::compare(&default, &Engine::built_in(), &stored, false);
     assert_eq!((drift.answers, drift.from.version.as_str()), (1, "core-2"));
+}
+
+#[test]
+fn a_released_query_finds_nothing_in_a_newer_table_on_the_callers_own_connection() {
+    let folder = tempfile::tempdir().unwrap();
+    let archive = concat!(env!("CARGO_WORKSPACE_DIR"), "/tests/golden/data/level-9.tar.gz");
+    let mut unpack = std::process::Command::new("tar");
+    assert!(unpack.args(["-xzf", archive, "-C"]).arg(folder.path()).status().unwrap().success());
+
+    let read_only = rusqlite::OpenFlags::SQLITE_OPEN_READ_ONLY;
+    let db = Connection::open_with_flags(folder.path().join("state.db"), read_only).unwrap();
+    assert!(store::query::kit::drafts(&db).unwrap().is_empty());
+    assert!(store::query::metrics_history::all(&db).unwrap().is_empty());
+
+    assert!(db.prepare("SELECT 1 FROM position").is_err(), "no view is left behind");
 }
 
 #[tokio::test]
