@@ -110,6 +110,21 @@ async fn every_released_interface_still_works() {
 }
 
 #[test]
+fn a_route_that_no_release_has_names_its_schema_version() {
+    let newest = Facts::parse(&read(&format!("{}.txt", RELEASES[RELEASES.len() - 1])));
+    let document = greenroom_api::openapi::document();
+
+    for (path, methods) in document["paths"].as_object().unwrap() {
+        for (method, operation) in methods.as_object().unwrap() {
+            let subject = format!("openapi {} {path}", method.to_uppercase());
+            let is_released = newest.subjects().any(|released| released == subject);
+            let names_version = operation["x-since-schema"].is_u64();
+            assert!(is_released || names_version, "{method} {path}: add `.since(VERSION)`");
+        }
+    }
+}
+
+#[test]
 fn the_scenario_reaches_every_released_operation_and_every_step_is_recorded() {
     let mut missing = Vec::new();
     for (position, release) in RELEASES.into_iter().enumerate() {
