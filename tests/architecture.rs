@@ -3,6 +3,8 @@
 #[path = "architecture/tree.rs"]
 mod tree;
 
+#[path = "architecture/areas.rs"]
+mod areas;
 #[path = "architecture/kits.rs"]
 mod kits;
 #[path = "architecture/migrations.rs"]
