@@ -2,8 +2,8 @@
 //!
 //! Each store is one JSON object, streamed row by row so that its size does not matter. The first
 //! pass tells people from socket ids, and the second sends the rows to the node (see
-//! `domain::legacy_import`). Unreadable rows are skipped. An invalid file stops the import before
-//! anything is written.
+//! `domain::operations::legacy_import`). Unreadable rows are skipped. An invalid file stops the
+//! import before anything is written.
 //!
 //! **Invariant:** repeating an import resumes it, because imported rows are skipped.
 

@@ -1,7 +1,7 @@
 //! Real-time rooms: the protocol, the hub, one loop per room, members and resume.
 //!
-//! The module is transport-independent: `api::ws` carries the frames. `DESIGN.md` beside
-//! this file gives the reasons.
+//! The module is transport-independent: `api::interviews::ws` carries the frames.
+//! `DESIGN.md` beside this file gives the reasons.
 
 pub mod protocol;
 

@@ -28,7 +28,7 @@ impl LinkAudience {
 }
 
 /// The path of the link into one interview, for a member who has neither a password nor an
-/// invitation from an admin. `generation` is from `query::guest_session::offered_generation`.
+/// invitation from an admin. `generation` is from `guest_session::offered_generation`.
 pub fn link(
     app: &App,
     (interview, generation): (InterviewId, u32),

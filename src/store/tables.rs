@@ -88,7 +88,7 @@ pub enum Erasure {
     Clear(&'static str),
     /// Their id in this column becomes the placeholder account's.
     Reassign(&'static str),
-    /// The row does not identify them, or a function in `apply/erase` sees to that.
+    /// The row does not identify them, or a function in `operations/erase` sees to that.
     Anonymised,
     /// Their bare id stays.
     IdStays,

@@ -17,7 +17,7 @@ pub enum Clock {
     Lifetime,
     /// This column is at most so many milliseconds ahead.
     Expiry(&'static str, i64),
-    /// A function corrects or recomputes it: see `apply/clock_rewind`.
+    /// A function corrects or recomputes it: see `apply/operations/clock_rewind`.
     Custom(&'static str),
     /// It stays: a date that a person chose, or a place in a log or on an interview's timeline.
     Fixed(&'static str),
