@@ -8,13 +8,14 @@ use crate::org::shared;
 
 /// The cells of two students: name, first and last name, and address; then a parent's name and
 /// address, how they are related, and the address of a member of staff.
-const CELLS: [(char, [&str; 2]); 8] = [
+const CELLS: [(char, [&str; 2]); 9] = [
     ('N', ["Ida Marsh", "Tom Vidal"]),
     ('F', ["Ida", "Tom"]),
     ('L', ["Marsh", "Vidal"]),
     ('e', ["s41@uni.example", "s72@uni.example"]),
     ('P', ["Ruth Marsh", "Paco Vidal"]),
     ('p', ["r.marsh@home.example", "vidal@home.example"]),
+    ('q', ["ruth.marsh@home.example", "paco.vidal@home.example"]),
     ('R', ["Mother", "Father"]),
     ('x', ["wc1@uni.example", "wc2@uni.example"]),
 ];
@@ -67,6 +68,8 @@ async fn doubtful_addresses_are_skipped_until_the_column_is_named() {
         ("Student,Guardian,Email", "NPp", "third_party_column"),
         ("Student,Contact,Relationship,Email", "NPRp", "third_party_column"),
         ("Student,Contact name,Contact email", "NPp", "third_party_column"),
+        ("Name,Contact name,Contact email", "NPp", "third_party_column"),
+        ("Name,Contact name,Contact email", "NPq", "third_party_column"),
         ("Student,Student email,Home email", "N-p", "third_party_column"),
         ("Name,Home email,School email", "Npe", "choose_email_column"),
         ("Parent Email", "p", "third_party_column"),

@@ -115,7 +115,10 @@ pub(super) fn map(header: Option<&Row>, rows: &[Row]) -> Mapping {
 
         let email = |fields: &[ColumnField]| fields.iter().position(|field| *field == Email);
         let chosen = email(&mapping.fields);
+        // Beside "Name", a "Contact name" that fits the addresses better may be a parent's.
+        let is_contact = |column: &usize| is_household(table.heading(*column));
         let is_open = options.iter().any(|option| email(&option.columns) != chosen)
+            || is_contact(&rivals[0]) && !rivals.iter().all(is_contact)
             || rivals[1..].iter().any(|column| is_role(table.heading(*column)));
         if let Some(column) = chosen.filter(|_| is_open) {
             mapping.owner_doubt = Some(table.third_party_doubt(column));
