@@ -28,6 +28,7 @@ error_keys! {
     // The server's condition.
     DiskFull = "disk_full",
     Overloaded = "overloaded",
+    UpgradeNotFinalized = "upgrade_not_finalized",
 
     // Dates and times.
     NotADate = "not_a_date",

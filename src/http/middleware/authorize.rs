@@ -6,6 +6,7 @@ use axum::http::{HeaderMap, Method, StatusCode};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use greenroom_auth::rate_limiter::RateStatus;
+use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::operations::rate_policy::RateClass;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version;
@@ -130,7 +131,8 @@ async fn check(config: &GuardConfig, head: &GuardInput<'_>) -> Result<GuardResul
 async fn require_schema(app: &App, needed: u32) -> Result<(), ApiError> {
     let version = app.replica.read(query::schema_version::current).await?;
     if version < needed {
-        return Err(Refusal::conflict(schema_version::too_low(needed, version)).into());
+        let refusal = Refusal::conflict(schema_version::too_low(needed, version));
+        return Err(refusal.with_key(ErrorKey::UpgradeNotFinalized).into());
     }
     Ok(())
 }

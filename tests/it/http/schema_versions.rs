@@ -55,6 +55,7 @@ async fn a_route_is_refused_below_its_schema_version_and_works_from_it_on() {
         for route in added() {
             let problem = send(admin, route).await.refused(409, "conflict.state");
             assert_eq!(problem["detail"], too_low(needed, version), "{route:?}");
+            assert_eq!(problem["key"], "upgrade_not_finalized", "{route:?}");
 
             // Only a caller who may use the route learns of the upgrade.
             if !route.public {

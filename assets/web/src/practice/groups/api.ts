@@ -32,7 +32,8 @@ const DRAFT = '/interviews/{id}/hand-in/comments/{comment}';
 // These texts are not in `lib/errors.ts`, because every page loads that.
 export function conflict(text: string): (error: unknown) => never {
   return (cause) => {
-    throw cause instanceof ApiError && cause.code === 'conflict.state' ? new Error(text) : cause;
+    const isConflict = cause instanceof ApiError && cause.code === 'conflict.state';
+    throw isConflict && cause.key !== 'upgrade_not_finalized' ? new Error(text) : cause;
   };
 }
 
