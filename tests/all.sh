@@ -54,7 +54,7 @@ install_system_tools() {
     return
   fi
   if wanted rust; then commands+=(ip:iproute2 setpriv:util-linux); fi
-  if wanted browser; then commands+=(certutil:libnss3-tools openssl:openssl); fi
+  if wanted browser; then commands+=(openssl:openssl); fi
   install_commands "${commands[@]}"
 }
 
@@ -200,7 +200,7 @@ stop_if_failed build lint types ${ci:+install}
 in_order clippy
 if has_minimum_rust; then stop_if_failed clippy; fi
 
-# Each of these uses every core, and has time limits.
-in_order rust browser
-side_by_side gates handbook eval
+# The Rust and browser tests each use every core, and have time limits. The other steps mostly wait.
+in_order rust
+side_by_side browser "handbook gates eval"
 finish

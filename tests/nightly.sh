@@ -10,7 +10,8 @@
 # On the quick build:
 #   clippy               builds and lints the benchmarks
 #   rust                 the Rust tests in tests/nightly.txt; some run only as root
-#   browser              pseudo-language tours, proxies, Firefox, LDAP, calls, speech and the code runner
+#   browser              pseudo-language tours, Firefox, clusters, backups, proxies, sign-on, the demo,
+#                        calls, speech and the code editor
 #   content              a few long answers with the real content model
 #   schema               requests generated from the OpenAPI document
 #   packages             install, upgrade, roll back and remove the packages; needs root or sudo
@@ -135,6 +136,7 @@ step_browser() {
   install_commands openssl:openssl curl:curl certutil:libnss3-tools slapd:slapd \
     ldapmodify:ldap-utils nginx:nginx-light caddy:caddy apache2:apache2-bin
   install_conda traefik traefik
+  install_pip target/smtp tests/browser/requirements.txt
   install_speech base
   use_quick_build
 

@@ -16,10 +16,13 @@ cd "$(dirname "$0")" || exit
 # Long files start first, so that no core is idle at the end.
 JOURNEYS=(journey hiring.self-service groups-coach review-applicants groups-member hiring.scorecard
   consent privacy shell visit)
-LONG=(hiring hiring.week room rounds languages hiring.pipeline demo start review transcript)
+LONG=(hiring hiring.week room rounds languages hiring.pipeline start review transcript)
 # These play sound or run code against a time limit, so they run one at a time.
 REALTIME=(speech coding call speech.room runner)
-SECOND_TIER=(hiring.pseudo-language pseudo-language proxy firefox ldap "${REALTIME[@]}")
+# Clusters, off-site copies, certificates and other servers.
+OPERATIONS=(operation backups tls proxy oidc ldap services)
+SECOND_TIER=(hiring.pseudo-language pseudo-language firefox demo call-sound pad-editor
+  "${OPERATIONS[@]}" "${REALTIME[@]}")
 
 # is_among FILE NAME...
 is_among() { [[ " ${*:2} " == *" ${1%.test.mjs} "* ]]; }
