@@ -5,6 +5,7 @@ use greenroom_domain::interviews::content_check::{CheckMethod, Content, PointSta
 use greenroom_domain::interviews::content_detail::{AnswerSpan, ContentDetail, PointDetail};
 
 use crate::check::Verdict;
+use crate::job::JobBrief;
 use crate::measurements::MeasuredPoint;
 use crate::rule;
 use crate::thresholds::FULL_CREDIT;
@@ -30,6 +31,12 @@ pub struct AnswerContext {
     pub red_flags: Vec<String>,
     /// Whether the answer has code that fails its tests.
     pub tests_fail: bool,
+    /// Whether the reader gave the answer. Only they see words of the ad or the CV.
+    pub is_owner: bool,
+    /// The job that it was given for, if the reader is its owner. It never changes the band.
+    pub job: Option<JobBrief>,
+    /// The line of the ad that the question was chosen for, if the reader is its owner.
+    pub asked_need: Option<String>,
 }
 
 impl AnswerContext {

@@ -171,6 +171,7 @@ impl PracticeAnswers<'_> {
             essential: essential.unwrap_or_else(|| essential_points(&points)),
             red_flags: rubric.red_flags.clone(),
             tests_fail: self.tests_fail(answer)?,
+            ..AnswerContext::default()
         };
         if let Some((reply, point, unsure)) = self.unsure_reply(answer)?
             && let Some(own) = context.detail.as_mut().and_then(|one| one.points.get_mut(point))

@@ -11,6 +11,7 @@ pub mod kit_draft;
 pub mod kit_library;
 pub mod kit_translation;
 pub mod nearest_kit;
+pub mod needs;
 mod next_question;
 pub mod practice_plan;
 pub mod rephrasing_check;

@@ -9,7 +9,9 @@ use greenroom_domain::interviews::interview::InterviewKind;
 use greenroom_domain::practice::coaching::CoachingCommand;
 use greenroom_domain::refusal::RefusalCode;
 use greenroom_domain::schema_version::{COACHING, IDENTITY};
-use greenroom_feedback::{CheckStage, Checked, ContentModels, PausedCheck, Verdict, check_stage};
+use greenroom_feedback::{
+    CheckStage, Checked, ContentModels, JobBrief, PausedCheck, Verdict, check_stage,
+};
 use greenroom_inference::entailment::ModelError;
 use greenroom_insight::{AnswerInput, Engine};
 use greenroom_room::attempts::QuestionAttempts;
@@ -20,6 +22,7 @@ use sha2::{Digest, Sha256};
 use super::{answer_attempts, llm_judge, local_model};
 use crate::app::{App, SharedApp};
 use crate::content::llm;
+use crate::job_brief;
 
 /// A hash of all that a check's result depends on: its input, the model and the release.
 pub(super) type Fingerprint = [u8; 32];
@@ -38,6 +41,8 @@ pub(super) struct ContentJob {
     kind: InterviewKind,
     /// For the reply to a follow-up question: the answer before it.
     follows: Option<String>,
+    /// The job that a practice is for.
+    brief: Option<JobBrief>,
 }
 
 impl ContentJob {
@@ -70,16 +75,25 @@ impl ContentJob {
                 ..AnswerInput::default()
             };
             let (answer, kind) = (id, room.plan.kind);
-            let job =
-                ContentJob { interview, answer, revision, input, analysis, engine, kind, follows };
-            Ok(Some(job))
+            let brief = job_brief::of_practice(db, &engine, &room)?;
+            Ok(Some(ContentJob {
+                interview,
+                answer,
+                revision,
+                input,
+                analysis,
+                engine,
+                kind,
+                follows,
+                brief,
+            }))
         };
         app.replica.read(read).await
     }
 
     /// It is never stored, and never equal between releases, so its input needs no stable format.
     pub(super) fn fingerprint(&self, app: &App) -> Fingerprint {
-        let parts = (checker_version(app), &self.input, &self.follows, self.revision);
+        let parts = (checker_version(app), &self.input, &self.follows, &self.brief, self.revision);
         Sha256::digest(format!("{parts:?}").as_bytes()).into()
     }
 

@@ -7,6 +7,7 @@ use super::{Clock::*, Erasure::*, Export::*, Owner::*, Retention::*, Text::*};
 
 pub(super) const EMAIL: &[Table] = &[
     table("mail_server", &[]).texts(&[Verbatim("body")]).export(Secret),
+    table("llm_server", &[]).texts(&[Verbatim("body")]).export(Secret),
     table("email_enabled", &[]),
     table("sealed_email", &[])
         .times(&[Past("at")])

@@ -91,7 +91,7 @@ pub(super) const PREPARATION: &[Table] = &[
         .export(Rows("job-ads", "id")),
     record("job_plan", &[Via("job_ad")])
         .times(&[Fixed("interview_on")])
-        .texts(&[Structured("body")])
+        .texts(&[Structured("body"), Own("needs")])
         .export(Rows("job-plans", "job_ad")),
     record("saved_question", &[PERSON])
         .times(&[Past("created_at updated_at")])
