@@ -119,6 +119,34 @@ pub struct NextStep {
     /// Up to four questions that help to find what is missing.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub prompts: Vec<Prompt>,
+    /// The words of the ad and the CV that help with it. Only the answer's owner gets them.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub quotes: Vec<StepQuote>,
+}
+
+/// Words that a next step builds on.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, ToSchema)]
+#[schema(as = FeedbackQuote)]
+pub struct StepQuote {
+    /// Whose words they are.
+    pub source: QuoteSource,
+    /// Verbatim but for white space.
+    pub text: String,
+}
+
+/// Where quoted words are from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+#[schema(as = FeedbackQuoteSource)]
+pub enum QuoteSource {
+    /// Something that the ad asks for.
+    Ad,
+    /// What the ad says about the employer.
+    Employer,
+    /// A line of the CV.
+    Cv,
+    /// The evidence that the person wrote for a need.
+    Note,
 }
 
 /// What a next step is about, from the most urgent to the least.
@@ -153,9 +181,10 @@ impl NextKind {
 
 impl NextStep {
     pub(crate) fn new(kind: NextKind, text: impl Into<String>) -> NextStep {
-        let (about, id, point, question, from, to, underlined, prompts) = Default::default();
+        let (about, id, point, question, from, to, underlined, prompts, quotes) =
+            Default::default();
         let text = text.into();
-        NextStep { kind, about, id, text, point, question, from, to, underlined, prompts }
+        NextStep { kind, about, id, text, point, question, from, to, underlined, prompts, quotes }
     }
 
     /// The code points to look at, if any.

@@ -41,7 +41,9 @@ pub use check::{
 pub use context::AnswerContext;
 pub use delivery::Delivery;
 pub use faults::Topic;
-pub use feedback::{Dismissed, Feedback, NextKind, NextStep, Praise, Prompt};
+pub use feedback::{
+    Dismissed, Feedback, NextKind, NextStep, Praise, Prompt, QuoteSource, StepQuote,
+};
 pub use greenroom_domain::interviews::band::{BAND_SCOPE, Band};
 pub use harder::harder_question;
 pub use improved::without_added_facts;
