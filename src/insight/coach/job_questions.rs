@@ -12,7 +12,7 @@ mod employer;
 pub(super) mod for_kit;
 mod phrases;
 mod run_on_lists;
-mod templates;
+pub(super) mod templates;
 mod topics;
 
 use ad_line::AdLine;

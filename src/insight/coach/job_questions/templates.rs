@@ -11,7 +11,7 @@ pub const GAP_OPENING: &str = "This job asks for experience ";
 
 /// What the name of a skill stands for.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum SkillKind {
+pub(crate) enum SkillKind {
     /// "Excel".
     Tool,
     /// "stock control".
@@ -134,7 +134,7 @@ pub(super) fn for_skill(kind: SkillKind, name: &str) -> [KitQuestion; 2] {
 }
 
 /// The question about such a skill if the CV does not show it.
-pub(super) fn for_gap(kind: SkillKind, name: &str) -> KitQuestion {
+pub(crate) fn for_gap(kind: SkillKind, name: &str) -> KitQuestion {
     let link = if kind == SkillKind::Tool { "with" } else { "in" };
     let text = format!(
         "{GAP_OPENING}{link} {{}}. What is the nearest thing that you have done, and how would you \
@@ -155,7 +155,7 @@ pub(super) fn for_any_line() -> impl Iterator<Item = (usize, KitQuestion)> {
 }
 
 /// A question that quotes a whole line. It is only for kits, whose author reads it before use.
-pub(super) fn quoting(line: &str, turn: usize) -> KitQuestion {
+pub(crate) fn quoting(line: &str, turn: usize) -> KitQuestion {
     let (opening, question) = DUTY_QUESTIONS[turn % DUTY_QUESTIONS.len()];
     let line = line.trim_end_matches(['.', ';', ',']);
     let text = format!("{opening}: “{line}”. {question}");
