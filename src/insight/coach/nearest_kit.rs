@@ -10,6 +10,7 @@ use greenroom_domain::interviews::kit::Kit;
 use serde::Deserialize;
 
 use super::kit_library::words_of;
+use super::needs::Need;
 use super::practice_plan::{CODING_KIT, COMMON_KIT};
 use crate::cv::job_titles::is_occupation;
 use crate::engine::Engine;
@@ -105,6 +106,8 @@ pub struct Job<'a> {
     pub title: &'a str,
     /// The id of the kit that they chose as its role.
     pub role: Option<&'a str>,
+    /// What it asks for, as they have it. If there is none, the needs are read from the ad.
+    pub needs: &'a [Need],
 }
 
 impl<'a> Job<'a> {

@@ -148,7 +148,7 @@ pub(crate) async fn suggest(
         let title = given.clone().or_else(found).unwrap_or_default();
         let sources =
             Sources { ad: &ad, kits: for_practice(), bank: &shared.bank, ..Sources::default() };
-        let draft = kit_draft::draft(&engine, &sources, Job { title: &title, role });
+        let draft = kit_draft::draft(&engine, &sources, Job { title: &title, role, needs: &[] });
         let role = Some(RoleChoice::new(draft.role));
         let kit = catalog::whole(&draft.kit, &extras::built_in(&draft.kit));
         let questions = draft.suggestions.into_iter().map(|one| view(one.entry, one.lines));

@@ -164,14 +164,14 @@ fn a_first_line_that_the_ad_uses_as_the_employer_is_no_title() {
         assert_eq!(Job::default().nearest(&ENGINE, ad), role, "{ad}");
 
         let title = crate::coach::kit_draft::title(&ENGINE, ad).unwrap();
-        assert_eq!(Job { title: &title, role: None }.nearest(&ENGINE, ad), role, "{title}");
+        assert_eq!(Job { title: &title, ..Job::default() }.nearest(&ENGINE, ad), role, "{title}");
     }
 }
 
 #[test]
 fn a_role_that_spans_trades_keeps_the_questions_of_this_one() {
     let has_allergy = |title: &str| {
-        let kit = role(&ENGINE, &sources("", ""), Job { title, role: None }).unwrap();
+        let kit = role(&ENGINE, &sources("", ""), Job { title, ..Job::default() }).unwrap();
         assert_eq!(kit.id, "hospitality");
         kit.questions.iter().any(|question| question.id == "food-allergy")
     };
