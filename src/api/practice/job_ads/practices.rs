@@ -122,9 +122,6 @@ pub(crate) async fn create(
         if has_style || questions.is_empty() {
             let answered = start::answered_lately(&app, person).await?;
             let planner = Planner { kits: for_practice(), earlier: &earlier, answered: &answered };
-            if let Some(kit) = role.as_ref().filter(|_| write.body.requirements.is_none()) {
-                planner.spread(&mut questions, kit);
-            }
             all = planner.for_job(&mut questions, role.as_ref());
         }
         // Found before the LLM rewrites any.
@@ -209,7 +206,7 @@ async fn choose_questions(
             bank: &shared.bank,
         };
         let engine = shared.engine.until(stop);
-        let job = Job { title: &ad.title, role: chosen.as_deref() };
+        let job = Job { title: &ad.title, role: chosen.as_deref(), needs: &[] };
 
         let questions = if has_style {
             unasked(&engine, &sources, job, lines.as_deref(), &recent)

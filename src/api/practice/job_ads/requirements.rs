@@ -70,7 +70,8 @@ pub(crate) async fn show(
     let work = move |stop: &StopSignal| {
         let engine = shared.engine.until(stop);
         let items = requirements(&engine, &ad.text).into_iter().map(item);
-        let role = Job { title: &ad.title, role: chosen.as_deref() }.nearest(&engine, &ad.text);
+        let job = Job { title: &ad.title, role: chosen.as_deref(), needs: &[] };
+        let role = job.nearest(&engine, &ad.text);
         let kit = for_practice().iter().find(|kit| kit.id == role);
         let kit = kit.map(|kit| NearestKit { id: kit.id.clone(), title: kit.title.clone() });
         JobAdRequirements { items: items.collect(), kit, items_max: ITEMS_MAX }

@@ -102,14 +102,14 @@ pub(super) async fn for_role(
             kits: for_practice(),
             bank: &shared.bank,
         };
-        let job = Job { title: &ad.title, role: role.as_deref() };
+        let job = Job { title: &ad.title, role: role.as_deref(), needs: &[] };
         mix(rank(&shared.engine.until(stop), &sources, job), role.is_none())
     };
     app.analyst.desk.compute_from(Some(person), read, work).await
 }
 
 /// Takes a common question, one on the ad and one of the role in turn.
-fn mix(Ranked { role, on_ad, others, on_cv }: Ranked, is_by_title: bool) -> Suggested {
+fn mix(Ranked { role, on_ad, on_cv, .. }: Ranked, is_by_title: bool) -> Suggested {
     let listed = |one: &KitQuestion| ListedQuestion { id: key_of(&one.text), for_ad: None };
     let made =
         |one: JobQuestion| ListedQuestion { id: key_of(&one.question.text), for_ad: Some(one) };
@@ -143,7 +143,7 @@ fn mix(Ranked { role, on_ad, others, on_cv }: Ranked, is_by_title: bool) -> Sugg
     let fillers = common.clone().filter(|one| FILLERS.contains(&one.id.as_str()));
     let spare = common.clone().filter(|one| suits_everyone(one) && one.id != CLOSING);
     let spare = fillers.chain(spare).map(listed);
-    let spare = on_ad.into_iter().chain(others).map(made).chain(of_role).chain(spare);
+    let spare = on_ad.into_iter().map(made).chain(of_role).chain(spare);
     for question in spare {
         if questions.iter().all(|other| other.id != question.id) {
             questions.push(question);
