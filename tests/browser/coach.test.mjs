@@ -126,7 +126,7 @@ test('feedback and claims survive a reload, and a second tab follows', async () 
   await page.evaluate(() => window.scrollTo(0, document.body.scrollHeight));
   await button('Done').click();
 
-  const claims = page.getByRole('button', { name: /^I said this/ });
+  const claims = page.locator('[data-key-points]').getByRole('checkbox');
   const claimed = page.locator('[data-point="claimed"]');
   await claims.first().waitFor();
   assert.ok(await isOnScreen('Continue'));
@@ -134,11 +134,11 @@ test('feedback and claims survive a reload, and a second tab follows', async () 
   await page.route('**/claims/*', (route) => route.fulfill({ status: 500 }), { times: 1 });
   await claims.first().click();
   await page.locator('[data-key-points]').getByRole('alert').waitFor();
-  assert.equal(await claimed.count(), 0);
+  assert.equal(await claims.first().isChecked(), false);
   await claims.first().click();
-  await claimed.getByText('You marked this').waitFor();
+  await claimed.waitFor();
   await page.reload();
-  await claimed.getByRole('button', { name: /^Undo/ }).click();
+  await claimed.getByRole('checkbox').uncheck();
   await claimed.waitFor({ state: 'detached' });
   await progress(1).waitFor();
   assert.equal(await page.locator('[data-band]').count(), 0);

@@ -69,7 +69,7 @@ step('the sample practice has feedback, an unsure point and a spoken answer', as
   await see(browser, page, 'demo-report');
   await page.getByText(/^(\d+\. )?Tell me about a production outage/).first().click();
   await page.getByText(/1 minute 24 seconds/).waitFor();
-  await page.getByRole('button', { name: /^Yes/ }).first().waitFor();
+  await page.getByText('Not clear', { exact: true }).first().waitFor();
   await see(browser, page, 'demo-answer');
 });
 

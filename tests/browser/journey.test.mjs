@@ -346,7 +346,8 @@ step('a share link opens signed out', async () => {
   await reader.locator('article summary').first().click();
   await reader.getByRole('tabpanel').getByText(STRONG.slice(0, 40)).waitFor();
   assert.equal(await button(reader, 'Share').count(), 0, 'a reader may not share on');
-  assert.equal(await reader.getByRole('button', { name: /^I said this/ }).count(), 0);
+  assert.equal(await reader.getByRole('checkbox').count(), 0);
+  assert.equal(await button(reader, 'I disagree').count(), 0);
   await browser.look(reader, 'shared');
   await reader.context().close();
 });

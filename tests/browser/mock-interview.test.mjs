@@ -211,6 +211,7 @@ test('the microphone was opened once, and the interviewer says goodbye', async (
   await interviewerSays('Thank you for your time.');
 
   await page.locator('article summary').first().click();
+  await button(page, 'Listen').first().click();
   await page.getByText('The audio is not saved.').first().waitFor();
   assert.equal(await page.evaluate(() => window.opened), 1);
   assert.deepEqual(browser.trouble, []);

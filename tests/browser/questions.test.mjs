@@ -187,8 +187,15 @@ test('a general answer gets help with the details, and the person picks what to 
   await page.getByRole('textbox', { name: 'Your answer' }).fill(general);
   await button('Done').click();
   await page.locator('mark.advised').first().waitFor();
-  await button('This is not right').click();
-  await page.getByRole('button', { name: 'Undo: the advice to be specific' }).click();
+  await button('I disagree').click();
+  await page.getByLabel('The advice is wrong').check();
+  await button('Save').click();
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
+  assert.equal(await page.locator('[data-about="specific"]').count(), 0);
+  await button('I disagree').click();
+  await page.getByLabel('Leave out the advice to be specific').uncheck();
+  await button('Save').click();
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
   await call('PUT', `/me/questions/${items[0].id}/notes`, { text: 'When: Spring', revision: 0 });
   await page.route('**/preparation', (route) => route.fulfill({ status: 500 }));
   await button('Help me find the details').click();

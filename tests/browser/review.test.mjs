@@ -25,6 +25,7 @@ let page;
 let key;
 
 const button = (name) => page.getByRole('button', { name, exact: true });
+const checkbox = (name) => page.getByRole('checkbox', { name, exact: true });
 
 async function call(path, body) {
   const headers = { 'Content-Type': 'application/json' };
@@ -53,10 +54,10 @@ function grade(review, pending) {
   const [answer] = review.answers;
   if (!answer) return review;
   const to = Array.from(GOOD).length;
-  const next = { kind: 'red_flag', text: WARNING, from: to + 1, to: to + 1 + RISKY.length };
+  const next = { kind: 'red_flag', id: 'advice-warning', text: WARNING, from: to + 1, to: to + 1 + RISKY.length };
   Object.assign(answer.points[0], { status: 'confirmed', from: 0, to });
   Object.assign(answer, { pending, method: 'model', confirmed: 1 });
-  answer.feedback = { band: 'rethink', praise: { text: 'You let her explain.' }, next };
+  answer.feedback = { band: 'rethink', praise: null, next };
   return {
     ...review,
     pending: Number(pending),
@@ -102,7 +103,6 @@ test('a checked answer shows its grade and warning, and the report offers a retr
   assert.equal(await page.locator('[data-band], [data-next], mark').count(), 0);
 
   pending = false;
-  await page.getByText(/1 of \d made/).waitFor();
   await page.getByText('Needs a rethink', { exact: true }).waitFor();
   assert.equal(await page.getByText('on the key points').count(), 0);
   await page.getByText('Checked by a model on this server, which can be wrong.').waitFor();
@@ -110,8 +110,12 @@ test('a checked answer shows its grade and warning, and the report offers a retr
   assert.deepEqual(await page.locator('mark.good').allTextContents(), [GOOD]);
   assert.deepEqual(await page.locator('mark.warning').allTextContents(), [RISKY]);
   assert.equal(await page.locator('[data-key-points] button').count(), 0);
+  await button('I disagree').click();
+  await checkbox('The warning is wrong').waitFor();
+  assert.equal(await page.getByRole('dialog').getByRole('checkbox').count(), 1, 'only the warning');
   await page.getByText('How this was graded').click();
   await page.getByText('Grammar, accent, fillers and nerves do not count.').waitFor();
+  await button('Cancel').click();
   await browser.look(page, 'review-warning');
   await page.getByRole('tab', { name: 'Your answer' }).press('ArrowRight');
   await page.getByRole('tabpanel', { name: 'Example answer' }).waitFor();
@@ -125,18 +129,15 @@ test('a checked answer shows its grade and warning, and the report offers a retr
   await page.locator('article mark.warning').waitFor();
   assert.equal(await page.getByText('How this was graded').count(), 1, 'once for all rows');
   await browser.look(page, 'review-report-open');
-  await button('Retry your weakest answer').click();
+  await button('Retry your answer').click();
   await page.getByText('Question 1 of 1', { exact: true }).waitFor();
   await page.getByRole('heading', { name: question }).waitFor();
 });
 
 // Opens a practice whose reviews, also those that a change returns, pass through `edit`.
 async function openRoom(id, edit) {
-  await page.route(new RegExp(`/${id}/(review|answers/.*/(claims|denials)/)`), async (route) => {
-    // The server refuses a No, because it has no unsure point.
-    const denial = /denials\/(\d+)$/.exec(route.request().url());
-    const json = await (denial ? call(`/interviews/${id}/review`) : (await route.fetch()).json());
-    if (denial) json.answers[0].points[denial[1]].denied = route.request().method() === 'PUT';
+  await page.route(new RegExp(`/${id}/(review|answers/.*/claims/)`), async (route) => {
+    const json = await (await route.fetch()).json();
     json.answers.forEach(edit);
     await route.fulfill({ json });
   });
@@ -148,9 +149,8 @@ async function submit(text) {
   await button('Done').click();
 }
 
-test('verdicts arrive in place, and an unsure point is answered by keyboard', async () => {
+test('verdicts arrive in place, and the person disagrees by keyboard', async () => {
   const { id } = await call('/interviews', { kind: 'practice', kit_id: 'customer-support' });
-  const spans = [{ from: 0, to: 19 }, { from: 11, to: 28 }];
   let verdicts = [];
   await openRoom(id, (answer) => {
     answer.points[2].essential = true;
@@ -160,10 +160,8 @@ test('verdicts arrive in place, and an unsure point is answered by keyboard', as
     answer.last_attempt = { text: GOOD, new_points: ['Listen first'] };
     const delivery = { text: '48 seconds' };
     Object.assign(answer.feedback, { band: 'good', deal_breakers: 'Not checked: blame', delivery });
-    spans.forEach((span, index) => {
-      const point = answer.points[index];
-      if (point.status === 'open' && !point.denied) point.maybe = span;
-    });
+    answer.method = 'model';
+    if (answer.points[0].status === 'open') answer.points[0].maybe = { from: 0, to: 19 };
   });
   await button('Start').click();
   await submit(ANSWER);
@@ -181,16 +179,72 @@ test('verdicts arrive in place, and an unsure point is answered by keyboard', as
   for (const text of ['Not checked: blame', 'New since last time: Listen first', '48 seconds']) {
     await page.getByText(text).waitFor();
   }
-  const question = page.getByRole('group', { name: /say this\? I listened to her 🙂$/u });
-  await question.getByRole('button', { name: /^Yes/ }).focus();
-  const active = await page.locator('mark.active').allTextContents();
-  assert.equal(active.join(''), 'I listened to her 🙂');
-  await browser.look(page, 'review-unsure');
-  for (const [name, state] of [[/^Yes/, 'claimed'], [/^No/, 'denied']]) {
-    await question.getByRole('button', { name }).press('Enter');
-    await point(state).locator('button:focus', { hasText: 'Undo' }).press('Enter');
-    await question.locator('button:focus').waitFor();
-  }
+  await point('unsure').getByText('Not clear').waitFor();
+  assert.equal(await list.locator('button, input').count(), 0);
+
+  const claim = checkbox('Let the customer explain');
+  await page.route('**/claims/*', (route) => route.fulfill({ status: 500 }), { times: 1 });
+  await button('I disagree').press('Enter');
+  await claim.press('Space');
+  await button('Save').press('Enter');
+  await page.getByRole('dialog').getByRole('alert').waitFor();
+  await browser.look(page, 'review-disagree');
+  await button('Save').press('Enter');
+  await point('claimed').getByText('Self-assessed').waitFor();
+
+  await page.locator('button:focus', { hasText: 'I disagree' }).press('Enter');
+  await claim.uncheck();
+  await button('Save').click();
+  await point('unsure').waitFor();
+  assert.equal((await call(`/interviews/${id}/review`)).answers[0].points[0].status, 'open');
+});
+
+test('a long answer has paragraphs and paired numbers, and its step quotes the ad and the CV', async () => {
+  const { id } = await call('/interviews', { kind: 'practice', kit_id: 'customer-support' });
+  const long = [GOOD, RISKY, SOUND, SOUND, SOUND].join(' ');
+  const quotes = [{ source: 'ad', text: 'Answer 40 calls a day' }, { source: 'cv', text: 'Ran a <b>help desk' }];
+  await openRoom(id, (answer) => {
+    const next = { kind: 'point', text: 'Link it to this job.', quotes, underlined: [{ from: 0, to: 10 }] };
+    answer.method = 'model';
+    answer.feedback = { band: 'developing', summary: 'It would fit any job', praise: null, next };
+    Object.assign(answer.points[1], { status: 'confirmed', from: 400, to: 420 });
+    Object.assign(answer.points[2], { status: 'confirmed', from: 46, to: 77 });
+    answer.points[3].needs_job_link = true;
+  });
+  await button('Start').click();
+  await submit(long);
+  await page.locator('[data-point="not_linked"]').getByText('Not linked to this job').waitFor();
+  await page.locator('[data-verdict]').getByText('It would fit any job').waitFor();
+  assert.deepEqual(await page.locator('[data-next] :is(dt, dd)').allInnerTexts(), [
+    'The ad asks for', '“Answer 40 calls a day”', 'Your CV says', '“Ran a <b>help desk”',
+  ]);
+  await browser.look(page, 'review-job');
+
+  const words = page.getByRole('tabpanel').locator('[data-paragraphs]');
+  assert.equal(await words.locator('p').count(), 3);
+  assert.deepEqual(await words.locator('mark.advised').allTextContents(), ['I listened']);
+  assert.deepEqual(await words.locator('sup').allTextContents(), [' key point 1', ' key point 2']);
+  assert.deepEqual(await page.locator('[data-key-points] sup').allTextContents(), ['2', '1']);
+  const copied = await words.evaluate((element) => {
+    getSelection().selectAllChildren(element);
+    return getSelection().toString();
+  });
+  assert.deepEqual(copied.trim().split(/\s+/), long.split(' '));
+
+  await page.getByRole('tab', { name: 'Example answer' }).click();
+  assert.equal(await page.locator('sup').count(), 0);
+});
+
+test('a report whose answers are all Strong offers no retry', async () => {
+  const { id } = await call('/interviews', { kind: 'practice', kit_id: 'customer-support' });
+  await page.route(`**/${id}/review`, async (route) => {
+    const review = await call(`/interviews/${id}/review`);
+    review.answers[0].feedback.band = 'strong';
+    await route.fulfill({ json: review });
+  });
+  await openReport(id, SOUND);
+  await button('Practise again').waitFor();
+  assert.equal(await page.getByRole('button', { name: /^Retry/ }).count(), 0);
 });
 
 test('a mock interview follows up during a check', async () => {
@@ -221,7 +275,7 @@ test('a typed question takes the points of a similar one, or the person’s own'
   await page.getByText('Enter 1 to 8 key points.').waitFor();
   await page.getByLabel('Key points, one per line').fill('I apologised.\n\nI offered a refund.');
   await button('Use these points').click();
-  await button('I said this: I offered a refund').click();
+  await checkbox('I offered a refund').check();
   await page.getByRole('region', { name: 'Key points, self-assessed' }).getByText('1 of 2').waitFor();
 });
 
@@ -231,13 +285,13 @@ test('without a model, the report is a self-check that confirms and criticises n
   await button('Start the self-check').click();
   await page.locator('[data-next]').getByRole('heading', { name: 'Self-check' }).waitFor();
   await page.getByRole('heading', { name: 'Example answer' }).waitFor();
-  const guesses = /Not checked|points confirmed|underlined|Work on next|weakest/;
+  const guesses = /Not checked|points confirmed|underlined|Work on next|Retry/;
   assert.doesNotMatch(await page.getByRole('main').innerText(), guesses);
 
-  await button('I said this: Let the customer explain').click();
+  await checkbox('Let the customer explain').check();
   const totals = page.getByRole('region', { name: 'Key points, self-assessed' });
   await totals.getByText('1 of 4').waitFor();
-  await button('Retry your weakest answer').waitFor();
+  await button('Retry your answer').waitFor();
   const file = await download(id);
   assert.match(file, /1 of 4 key points, self-assessed/);
   assert.doesNotMatch(file, guesses);
@@ -260,11 +314,11 @@ test('a self-check names the weakest answer only when every answer is marked', a
   await page.goto(`${server.url}/reports/${id}`);
 
   await button('Start the self-check').click();
-  await button('I said this: Let the customer explain').click();
+  await checkbox('Let the customer explain').check();
   await button('Continue the self-check').click();
   assert.equal(await button('Retry your weakest answer').count(), 0);
 
-  await page.locator('article').nth(1).getByRole('button', { name: /^I said this/ }).first().click();
+  await page.locator('article').nth(1).getByRole('checkbox').first().check();
   await button('Retry your weakest answer').waitFor();
 });
 
@@ -308,7 +362,7 @@ test('a complete answer leads to the harder question, in the room and in the rep
   await page.goto(`${server.url}/rooms/${id}`);
   await button('Start').click();
   await submit(reference);
-  await button('I said this: TCP connects first').click();
+  await checkbox('TCP connects first').check();
   await page.locator('[data-next="stretch"]').waitFor();
   const { question } = (await call(`/interviews/${id}/review`)).answers[0].feedback.next;
   await button('Answer the harder question').click();

@@ -2,8 +2,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { RoomEvent } from '../src/api/types.ts';
-import { highlights, segments } from '../src/practice/review/marks.ts';
-import { pointState, sharesUnderline } from '../src/practice/review/points.ts';
+import type { ReviewedAnswer } from '../src/practice/api/review.ts';
+import { highlights, quotedPoints, segments } from '../src/practice/review/marks.ts';
+import { changed, objections } from '../src/practice/review/objections.ts';
+import { pointState } from '../src/practice/review/points.ts';
+import { quotesLine } from '../src/practice/room/quotedLine.ts';
 import { empty, fold, mainAnswer } from '../src/room/fold.ts';
 
 test('overlapping highlights keep the text whole, and a warning wins', () => {
@@ -33,49 +36,90 @@ test('a quote is marked in the text that it is from, as advice or as a warning',
     { status: 'confirmed', in_follow_up: false, from: 0, to: 4 },
     { status: 'confirmed', in_follow_up: true, from: 1, to: 2 },
   ];
-  const answer = (kind: string) => ({ points, feedback: { next: { kind, from: 5, to: 9 } } });
-  const point = { from: 0, to: 4, point: 2 };
+  const texts = { text: 'some more words', follow_up: { text: 'yes' } };
+  const answer = (kind: string, more = {}) => ({
+    ...texts,
+    points,
+    feedback: { next: { kind, from: 5, to: 9, ...more } },
+  });
+  const point = { from: 0, to: 4, point: 1 };
   assert.deepEqual(highlights(answer('form'), false), [point, { from: 5, to: 9, isAdvised: true }]);
   assert.deepEqual(highlights(answer('red_flag'), false), [point, { from: 5, to: 9 }]);
-  assert.deepEqual(highlights(answer('red_flag'), true), [{ from: 1, to: 2, point: 3 }]);
+  assert.deepEqual(highlights(answer('red_flag'), true), [{ from: 1, to: 2, point: 2 }]);
+
+  const underlined = [{ from: 10, to: 15 }];
+  assert.deepEqual(highlights(answer('check', { underlined }), false), [point, ...underlined]);
 });
 
-test('unsure words keep their own numbers where they overlap other words', () => {
-  const open = { status: 'open', in_follow_up: false };
+test('numbers run from 1 in the order of reading, and only words that are shown get one', () => {
+  const made = { status: 'confirmed', in_follow_up: false };
   const points = [
-    { ...open, status: 'claimed', from: 0, to: 2 },
-    { ...open, maybe: { from: 0, to: 4 } },
-    { ...open, maybe: { from: 2, to: 6 } },
-    { ...open, maybe: { from: 0, to: 6 }, in_follow_up: true },
+    { ...made, from: 0, to: 3, in_follow_up: true },
+    { ...made },
+    { ...made, from: 5, to: 10 },
+    { ...made, from: 40, to: 50 },
+    { ...made, from: 0, to: 4, too_general: true },
+    { ...made, status: 'open', maybe: { from: 0, to: 4 } },
+    { ...made, status: 'claimed', from: 0, to: 4 },
   ];
-  const marks = highlights({ points, feedback: { next: { kind: 'form' } } }, false);
+  const feedback = { next: { kind: 'point' } };
+  const answer = { text: 'some more\n\nwords', follow_up: { text: 'yes' }, points, feedback };
+
   assert.deepEqual(
-    segments('aabbccdd', marks).map((one) => [one.tone, one.isUnderlined, one.within, one.unsure]),
+    quotedPoints(answer).map(({ index, point, to }) => [index, point, to]),
     [
-      ['good', true, [1, 2], []],
-      ['plain', true, [2, 3], [2]],
-      ['plain', true, [3], [3]],
-      ['plain', false, [], []],
+      [6, 1, 4],
+      [2, 2, 9],
+      [0, 3, 3],
     ],
   );
-  const shared = points.map((_, index) => sharesUnderline(points, index));
-  assert.deepEqual(shared, [false, true, true, false]);
 });
 
 test('a point is not heard only after a check, and shows its early verdict during one', () => {
-  const open = { status: 'open', denied: false, too_general: false } as const;
+  const open = { status: 'open', too_general: false } as const;
+  const maybe = { from: 0, to: 1 };
   const cases = [
     [{ ...open, status: 'confirmed', too_general: true }, false, true, 'too_general'],
     [open, false, false, 'open'],
     [open, false, true, 'not_heard'],
-    [{ ...open, maybe: { from: 0, to: 1 } }, false, true, 'unsure'],
-    [{ ...open, denied: true }, false, true, 'denied'],
+    [{ ...open, maybe }, false, true, 'unsure'],
+    [{ ...open, maybe, needs_job_link: true }, false, true, 'not_linked'],
+    [{ ...open, status: 'claimed', needs_job_link: true }, false, true, 'claimed'],
     [{ ...open, status: 'confirmed' }, true, true, 'checking'],
     [{ ...open, verdict: 'unsure' }, true, false, 'unsure'],
   ] as const;
   for (const [point, pending, isChecked, expected] of cases) {
     assert.equal(pointState(point, { pending, isChecked }), expected);
   }
+});
+
+test('objections are offered where the server takes them, and sent in an order that it takes', () => {
+  const points = ['confirmed', 'open', 'claimed'].map((status) => ({ status, label: status }));
+  const dismissed = [{ id: 'earlier', title: 'the warning' }];
+  const of = (method: string, kind: string) => {
+    const feedback = { band: 'good', next: { kind, id: 'step', text: '' }, dismissed };
+    return objections({ method, points, feedback } as unknown as ReviewedAnswer);
+  };
+  const keys = (some: { key: string }[]) => some.map(({ key }) => key);
+
+  assert.deepEqual(keys(of('model', 'form')), ['point 1', 'point 2', 'step', 'earlier']);
+  assert.deepEqual(keys(of('model', 'red_flag')), ['step', 'earlier']);
+  assert.deepEqual(keys(of('lexical', 'form')), ['step', 'earlier']);
+
+  const ticks = { earlier: false, 'point 1': true, 'point 2': true, step: true };
+  assert.deepEqual(keys(changed(of('llm', 'form'), ticks)), ['step', 'point 1', 'earlier']);
+});
+
+test('a line of the ad is recognised in a question that quotes all or part of it', () => {
+  const line = '**Process** invoices and expenses for a team of twelve.';
+  const cases = [
+    ['The ad says: “process invoices and expenses for a team of twelve”. When did you?', true],
+    ['The job involves “Process invoices and expenses…”. Where have you done that?', true],
+    ['How do you check “invoices”?', false],
+    ['Tell me about a time when you handled expenses.', false],
+  ] as const;
+  for (const [question, expected] of cases) assert.equal(quotesLine(question, line), expected);
+  assert.equal(quotesLine('Why us?', ''), false);
 });
 
 test('a reply belongs to its answer, and a retry or a harder question stands alone', () => {

@@ -10,7 +10,6 @@ export type Coaching = Schemas['PracticeCoaching'];
 export type ReviewedPoint = Schemas['ReviewedPoint'];
 export type ReviewedConflict = PracticeReview['conflicts'][number];
 export type KeyPointChoice = Schemas['KeyPointChoice'];
-export type PointDecision = 'claim' | 'unclaim' | 'deny' | 'undeny';
 export type Band = NonNullable<ReviewedAnswer['feedback']['band']>;
 export type ImprovedAnswer = Schemas['ImprovedAnswer'];
 
@@ -24,14 +23,6 @@ export const reviewApi = {
     }),
   unclaim: (id: Id, answer: Id, point: number) =>
     http.delete('/interviews/{id}/answers/{answer_id}/claims/{point}', {
-      path: { id, answer_id: answer, point },
-    }),
-  deny: (id: Id, answer: Id, point: number) =>
-    http.put('/interviews/{id}/answers/{answer_id}/denials/{point}', {
-      path: { id, answer_id: answer, point },
-    }),
-  undeny: (id: Id, answer: Id, point: number) =>
-    http.delete('/interviews/{id}/answers/{answer_id}/denials/{point}', {
       path: { id, answer_id: answer, point },
     }),
   dismiss: (id: Id, answer: Id, conflict: string) =>

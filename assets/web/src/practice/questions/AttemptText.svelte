@@ -9,9 +9,7 @@
   const marks = (inFollowUp: boolean) =>
     answer.pending
       ? []
-      : highlights(answer, inFollowUp).filter(
-          (mark) => !mark.isUnsure && (showsAdvice || !mark.isAdvised),
-        );
+      : highlights(answer, inFollowUp).filter((mark) => showsAdvice || !mark.isAdvised);
 </script>
 
 <div class="stack tight">

@@ -2,19 +2,16 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { ReviewedAnswer } from '../api/review.ts';
-  import type { Reading } from '../../api/types.ts';
   import Lazy from '../../ui/Lazy.svelte';
-  import Careful from '../../report/Careful.svelte';
   import { session } from '../../session.svelte.ts';
   import { reviewText as s } from '#messages';
   import AnswerCode from './AnswerCode.svelte';
   import AnswerTabs from './AnswerTabs.svelte';
   import Button from '../../ui/Button.svelte';
-  import Disclosure from '../../ui/Disclosure.svelte';
-  import HowGraded from './HowGraded.svelte';
+  import CheckedBy from './CheckedBy.svelte';
+  import ExampleAnswer from './ExampleAnswer.svelte';
   import ImprovedAnswer from './ImprovedAnswer.svelte';
   import type { ReviewLoader } from './loader.svelte.ts';
-  import MarkedText from './MarkedText.svelte';
   import { isWarning } from './marks.ts';
   import PointList from './PointList.svelte';
   import type { WrittenCode } from './practiceCode.ts';
@@ -22,7 +19,6 @@
 
   interface Props {
     answer: ReviewedAnswer;
-    reading?: Reading | null;
     // For a programming problem, the code that the answer explains.
     code?: WrittenCode | undefined;
     // Only for the owner, who can change the review through it.
@@ -40,7 +36,6 @@
   }
   let {
     answer,
-    reading = null,
     code,
     own,
     isInReport = false,
@@ -55,11 +50,12 @@
   let tab = $state('answer');
   let active = $state<number | null>(null);
   let isChoosing = $state(false);
-  let { band, next } = $derived(answer.feedback);
+  let { band, next, by_coach, deal_breakers } = $derived(answer.feedback);
   let warns = $derived(isWarning(next.kind));
   let isEnglish = $derived(next.kind !== 'language');
   // Without a grade the example is the feedback, so it is not hidden in a tab.
-  let showsExample = $derived(!band && !answer.pending);
+  let showsExample = $derived(!band && !answer.pending && Boolean(answer.example));
+  let isFinal = $derived(!answer.pending && !by_coach);
   let canImprove = $derived(session.me?.model_answers && isEnglish && !warns && !answer.pending);
   let hasPoints = $derived(answer.points.length > 0);
   let canChoose = $derived(own !== null && answer.can_choose_points);
@@ -75,7 +71,7 @@
       <PointList
         {answer}
         {own}
-        isBesideAnswer={tab === 'answer' && !code}
+        isNumbered={tab === 'answer'}
         onactive={(number) => (active = number)}
       />
     {/if}
@@ -92,9 +88,7 @@
       </div>
     {/if}
     {@render actions?.()}
-    {#if band && !answer.pending && !answer.feedback.by_coach}
-      <p class="small soft">{code ? s.code.graded : ''} {s.checkedBy[answer.method]}</p>
-    {/if}
+    {#if isFinal}<CheckedBy {answer} {own} {isInReport} />{/if}
   </div>
 
   <div class="stack words">
@@ -103,31 +97,24 @@
       {answer}
       {active}
       bind:tab
-      example={showsExample ? null : answer.example}
+      hasExampleTab={!showsExample}
       isOwn={own !== null}
       explainsCode={code !== undefined}
     />
-    {#if showsExample && answer.example}
-      <div class="part example" data-example>
+    {#if code && band && isFinal}<p class="small soft">{s.code.graded}</p>{/if}
+    {#if deal_breakers && isFinal}
+      <p class="small soft" lang="en" data-deal-breakers>{deal_breakers}</p>
+    {/if}
+    {#if showsExample}
+      <div class="stack tight example" data-example>
         <h3 class="eyebrow">{s.example}</h3>
-        <MarkedText text={answer.example} />
+        <ExampleAnswer {answer} />
       </div>
     {/if}
     {#if own?.review && canImprove}
       <ImprovedAnswer interview={own.review.interview_id} answer={answer.answer_id} />
     {/if}
-    {#if reading}<Careful {reading} />{/if}
     {@render children?.()}
-    <div>
-      {#if answer.mistakes.length > 0}
-        <Disclosure title={s.mistakes}>
-          <ul class="mistakes">
-            {#each answer.mistakes as mistake, index (index)}<li>{mistake}</li>{/each}
-          </ul>
-        </Disclosure>
-      {/if}
-      {#if band && !answer.pending && !isInReport}<HowGraded />{/if}
-    </div>
   </div>
 </div>
 
@@ -150,21 +137,12 @@
   .source {
     flex: 1;
   }
-  .part {
-    display: flex;
-    flex-direction: column;
-    gap: var(--s1);
-  }
   h3 {
     letter-spacing: 0;
   }
   .example {
     padding-block-start: var(--s4);
     border-block-start: 1px solid var(--line);
-  }
-  .mistakes {
-    padding-inline-start: 2.5rem;
-    list-style: disc;
   }
   @media (min-width: 64rem) {
     .feedback {

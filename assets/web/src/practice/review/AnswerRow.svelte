@@ -3,7 +3,6 @@
   import Trash from '@lucide/svelte/icons/trash-2';
   import { tick } from 'svelte';
   import type { Coaching, ReviewedAnswer } from '../api/review.ts';
-  import type { Reading } from '../../api/types.ts';
   import Button from '../../ui/Button.svelte';
   import Lazy from '../../ui/Lazy.svelte';
   import { deletionText, practiceReportText, reviewText as s, t, waitText } from '#messages';
@@ -18,13 +17,12 @@
 
   interface Props {
     answer: ReviewedAnswer;
-    reading: Reading | null;
     code: WrittenCode | undefined;
     own: ReviewLoader | null;
     coaching: Coaching | null;
     ondelete: ((answer: ReviewedAnswer) => void) | undefined;
   }
-  let { answer, reading, code, own, coaching, ondelete }: Props = $props();
+  let { answer, code, own, coaching, ondelete }: Props = $props();
 
   let summary = $state<HTMLElement>();
   let ids = $derived([answer.answer_id, answer.follow_up?.answer_id]);
@@ -39,7 +37,6 @@
   );
   let band = $derived(answer.pending && !answer.feedback.by_coach ? null : answer.feedback.band);
   let claimed = $derived(answer.points.filter(({ status }) => status === 'claimed').length);
-  let unsure = $derived(answer.points.filter(({ maybe }) => maybe).length);
   let withoutBand = $derived.by(() => {
     if (claimed > 0) return s.states.claimed;
     return own && awaitsSelfCheck(answer) ? s.selfCheckTitle : practiceReportText.noGrade;
@@ -54,7 +51,7 @@
 </script>
 
 {#snippet feedback()}
-  <AnswerFeedback {answer} {reading} {code} {own} isInReport>
+  <AnswerFeedback {answer} {code} {own} isInReport>
     {#snippet afterStep()}
       {#if own?.review && answer.feedback.next.question && !awaitsHandIn}
         <HarderPractice interview={own.review.interview_id} answer={answer.answer_id} />
@@ -89,13 +86,11 @@
                 made: answer.confirmed,
                 points: answer.points.length,
                 claimed,
-                unsure,
               }),
             })}
           </span>
           {#each answer.points.keys() as index (index)}
-            {@const isMade = index < answer.confirmed}
-            <i class:on={isMade} class:unsure={!isMade && index < answer.confirmed + unsure}></i>
+            <i class:on={index < answer.confirmed}></i>
           {/each}
         {/if}
       </span>
@@ -171,10 +166,6 @@
   .on {
     border-color: var(--accent);
     background: var(--accent);
-  }
-  .unsure {
-    border-color: var(--info);
-    background: linear-gradient(to right, var(--info) 50%, transparent 50%);
   }
   .inside {
     padding-block: var(--s2) var(--s5);

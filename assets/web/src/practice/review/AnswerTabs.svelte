@@ -3,35 +3,38 @@
   import type { ReviewedAnswer } from '../api/review.ts';
   import { reviewText as s, t } from '#messages';
   import TabPanel from '../../ui/TabPanel.svelte';
+  import ExampleAnswer from './ExampleAnswer.svelte';
   import Listen from './Listen.svelte';
   import MarkedText from './MarkedText.svelte';
   import { highlights } from './marks.ts';
 
   interface Props {
     answer: ReviewedAnswer;
-    example: string | null;
+    hasExampleTab: boolean;
     isOwn: boolean;
     explainsCode: boolean;
     // The number of the key point whose words stand out.
     active: number | null;
     tab: string;
   }
-  let { answer, example, isOwn, explainsCode, active, tab = $bindable() }: Props = $props();
+  let { answer, hasExampleTab, isOwn, explainsCode, active, tab = $bindable() }: Props = $props();
 
   let name = $derived(explainsCode ? s.code.explanation : isOwn ? s.yours : s.theirs);
-  let others = $derived(
-    [
-      { value: 'previous', label: s.previous, text: answer.last_attempt?.text },
-      { value: 'example', label: s.example, text: example },
-    ].filter(({ text }) => text),
-  );
-  let otherText = $derived(others.find(({ value }) => value === tab)?.text);
+  let previous = $derived(answer.last_attempt?.text);
+  let hasExample = $derived(hasExampleTab && Boolean(answer.example || answer.mistakes.length));
+  let tabs = $derived([
+    { value: 'answer', label: name },
+    ...(previous ? [{ value: 'previous', label: s.previous }] : []),
+    ...(hasExample ? [{ value: 'example', label: answer.example ? s.example : s.mistakes }] : []),
+  ]);
   const marks = (inFollowUp: boolean) => (answer.pending ? [] : highlights(answer, inFollowUp));
 </script>
 
-<TabPanel label={s.tabs} tabs={[{ value: 'answer', label: name }, ...others]} bind:value={tab}>
-  {#if otherText}
-    <MarkedText text={otherText} />
+<TabPanel label={s.tabs} {tabs} bind:value={tab}>
+  {#if tab === 'previous' && previous}
+    <MarkedText text={previous} />
+  {:else if tab === 'example' && hasExample}
+    <ExampleAnswer {answer} />
   {:else}
     <MarkedText text={answer.text} marks={marks(false)} {active} />
     <Listen question={answer.question_id} delivery={answer.feedback.delivery?.text ?? ''} />

@@ -4,15 +4,12 @@
   const PATHS = {
     confirmed: `${CIRCLE}M8.500 12l2.500 2.500 4.500-5`,
     claimed: 'm5 12.500 4.500 4.500L19 7.500',
-    unsure: `${CIRCLE}M9.100 9a3 3 0 0 1 5.800 1c0 2-3 3-3 3M12 17h.010`,
     open: CIRCLE,
     general: `${CIRCLE}M12 12h.010`,
     waiting: 'M5 12h.500M12 12h.500M19 12h.500',
     warning: 'M12 3 2 21h20zM12 10v4M12 17.500v.010',
     flag: 'M5 22V3h14l-3 5.500 3 5.500H5',
     chevron: 'm9 6 6 6-6 6',
-    again: 'M3 12a9 9 0 1 0 3-6.700L3 8M3 3v5h5',
-    arrow: 'M5 12h14M12 5l7 7-7 7',
   };
   let { name }: { name: keyof typeof PATHS } = $props();
 </script>
@@ -29,9 +26,6 @@
     stroke-width: 1.9;
     stroke-linecap: round;
     stroke-linejoin: round;
-  }
-  .unsure {
-    color: var(--info);
   }
   .claimed,
   .confirmed {

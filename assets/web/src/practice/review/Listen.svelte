@@ -11,6 +11,7 @@
   let { question, delivery = '' }: { question: string; delivery?: string } = $props();
 
   let stop = $state<(() => void) | null>(null);
+  let hasPlayed = $state(false);
   let failed = $state(false);
   let seconds = $derived(recordings.seconds(question));
 
@@ -18,7 +19,7 @@
     if (stop) return stop();
     try {
       stop = play(recordings.samples(question), () => (stop = null));
-      failed = false;
+      [hasPlayed, failed] = [true, false];
     } catch {
       failed = true;
     }
@@ -35,17 +36,13 @@
     {/if}
     <p class="small soft">
       <span data-delivery>{delivery || clockTime(seconds)}</span>
-      {#if seconds > 0}<span class="no-print"><br />{s.audioNotStored}</span>{/if}
+      {#if hasPlayed}<span class="no-print"><br />{s.audioNotStored}</span>{/if}
     </p>
     {#if failed}<span class="small" role="alert">{s.cannotPlay}</span>{/if}
   </div>
 {/if}
 
 <style>
-  div {
-    padding-block-start: var(--s4);
-    border-block-start: 1px solid var(--line);
-  }
   p {
     flex: 1;
   }

@@ -1,7 +1,8 @@
-<!-- An answer with numbered key points, underlines for doubt and advice, and warnings in red. -->
+<!-- An answer with numbered key points, an underline for advice, and warnings in red. -->
 <script lang="ts">
   import { adviceText, reviewText as s } from '#messages';
-  import { type Highlight, type Segment, segments } from './marks.ts';
+  import type { Highlight, Segment } from './marks.ts';
+  import Paragraphs from './Paragraphs.svelte';
 
   interface Props {
     text: string;
@@ -12,67 +13,34 @@
   let { text, marks = [], active = null }: Props = $props();
 </script>
 
-{#snippet numbers(points: number[], isUnsure: boolean)}
+{#snippet notes({ points, endsWarning, endsAdvice }: Segment)}
   {#if points.length > 0}
-    {@const name = ` ${isUnsure ? s.unsureNumber : s.pointNumber} `}
-    <sup class:unsure={isUnsure}><span class="hidden-text">{name}</span>{points.join(',')}</sup>
+    <sup><span class="hidden-text">{` ${s.pointNumber} `}</span>{points.join(',')}</sup>
+  {/if}{#if endsWarning || endsAdvice}
+    <span class="hidden-text">{` (${endsWarning ? s.warning : adviceText.advised})`}</span>
   {/if}
 {/snippet}
 
-{#snippet marked(part: Segment)}
-  <mark
-    class={part.tone}
-    class:unsure={part.isUnderlined}
-    class:active={active !== null && part.within.includes(active)}
-  >
-    {part.text}
-  </mark>{@render numbers(part.points, false)}{@render numbers(
-    part.unsure,
-    true,
-  )}{#if part.endsWarning}
-    <span class="hidden-text">({s.warning})</span>
-  {:else if part.endsAdvice}
-    <span class="hidden-text">({adviceText.advised})</span>
-  {/if}
-{/snippet}
-
-<p>
-  {#each segments(text, marks) as part (part.from)}
-    {#if part.tone === 'plain' && !part.isUnderlined}{part.text}{:else}{@render marked(part)}{/if}
-  {/each}
-</p>
+<Paragraphs {text} {marks}>
+  {#snippet marked(part)}
+    {@const isActive = active !== null && part.within.includes(active)}
+    <mark class={part.tone} class:active={isActive}>{part.text}</mark>{@render notes(part)}
+  {/snippet}
+</Paragraphs>
 
 <style>
-  p {
-    position: relative;
-    font-size: 1rem;
-    line-height: 1.7;
-    white-space: pre-line;
-    overflow-wrap: anywhere;
-  }
   mark {
     padding-block: 2px;
     border-radius: 3px;
     background: var(--accent-soft);
     color: inherit;
   }
-  .plain {
-    background: none;
-  }
-  mark.unsure {
-    text-decoration: underline dashed var(--info) 2px;
-    text-decoration-skip-ink: none;
-    text-underline-offset: 0.35em;
-  }
   .active {
     background: color-mix(in srgb, var(--accent) 24%, var(--paper));
   }
-  .active.unsure {
-    background: color-mix(in srgb, var(--info) 24%, var(--paper));
-  }
   mark.advised {
     background: none;
-    text-decoration: underline wavy var(--warn) 1px;
+    text-decoration: underline light-dark(#b57d0a, var(--warn)) 2px;
     text-decoration-skip-ink: none;
     text-underline-offset: 0.3em;
   }
@@ -88,7 +56,10 @@
     font-weight: 650;
     line-height: 0;
   }
-  sup.unsure {
-    color: var(--info);
+  /* A copy has only the person's words. */
+  sup,
+  span {
+    -webkit-user-select: none;
+    user-select: none;
   }
 </style>

@@ -1,28 +1,24 @@
 <!-- The key points of an answer. Without a content check, the list is the owner's self-check. -->
 <script lang="ts">
   import { saying } from '../../api/client.ts';
-  import {
-    type PointDecision,
-    reviewApi,
-    type ReviewedAnswer,
-    type ReviewedPoint,
-  } from '../api/review.ts';
+  import { reviewApi, type ReviewedAnswer } from '../api/review.ts';
   import Notice from '../../parts/Notice.svelte';
   import { reviewText as s } from '#messages';
   import type { ReviewLoader } from './loader.svelte.ts';
-  import { highlights, isWarning } from './marks.ts';
+  import { isWarning, quotedPoints } from './marks.ts';
   import PointRow from './PointRow.svelte';
-  import { pointState, sharesUnderline } from './points.ts';
+  import { pointState } from './points.ts';
+  import { isCheckedByModel } from './selfCheck.ts';
 
   interface Props {
     answer: ReviewedAnswer;
     own: ReviewLoader | null;
-    // Whether a wide screen shows the answer's text next to the list.
-    isBesideAnswer: boolean;
-    // Reports the number of the point under the pointer or with the focus.
+    // Whether the answer's text is shown, to which the numbers refer.
+    isNumbered: boolean;
+    // Reports the number of the point under the pointer.
     onactive: (number: number | null) => void;
   }
-  let { answer, own, isBesideAnswer, onactive }: Props = $props();
+  let { answer, own, isNumbered, onactive }: Props = $props();
 
   let problem = $state('');
   let { pending } = $derived(answer);
@@ -31,21 +27,18 @@
   let { band, by_coach } = $derived(answer.feedback);
   // A warning withholds all credit, so an open point may well have been heard.
   let isChecked = $derived((by_coach ? isByModel : band !== null) && !warns);
-  let canDecide = $derived(own !== null && !pending && !warns);
-  let marks = $derived(pending ? [] : [...highlights(answer, false), ...highlights(answer, true)]);
+  let canTick = $derived(own !== null && !pending && !warns && !isCheckedByModel(answer));
+  let quoted = $derived(pending || !isNumbered ? [] : quotedPoints(answer));
   // While only the reply to a follow-up is checked, the answer's own verdicts stand.
   let hasVerdicts = $derived(!pending || isByModel);
 
-  function likeliestWords({ maybe, in_follow_up }: ReviewedPoint): string {
-    const text = in_follow_up ? answer.follow_up?.text : answer.text;
-    return maybe && text ? Array.from(text).slice(maybe.from, maybe.to).join('') : '';
-  }
-
-  async function decide(point: number, decision: PointDecision): Promise<void> {
-    problem = '';
+  async function tick(point: number, isMade: boolean): Promise<void> {
+    const request = isMade ? reviewApi.claim : reviewApi.unclaim;
     const { answer_id } = answer;
+
+    problem = '';
     try {
-      await own?.change((interview) => reviewApi[decision](interview, answer_id, point));
+      await own?.change((interview) => request(interview, answer_id, point));
     } catch (error) {
       problem = saying(error);
     }
@@ -53,20 +46,18 @@
 </script>
 
 <div data-key-points>
-  <h3 class="eyebrow">{canDecide && !isChecked ? s.selfCheck : s.points}</h3>
+  <h3 class="eyebrow">{canTick && !isChecked ? s.selfCheck : s.points}</h3>
   <ul>
     {#each answer.points as point, index (index)}
       {@const isAwaited = pending && (!hasVerdicts || point.status === 'open')}
+      {@const isOpen = point.status === 'open' || point.status === 'claimed'}
+      {@const number = quoted.find((one) => one.index === index)?.point ?? null}
       <PointRow
         {point}
-        number={index + 1}
+        {number}
         shown={pointState(point, { pending: isAwaited, isChecked })}
-        words={likeliestWords(point)}
-        quotes={!isBesideAnswer || point.in_follow_up || sharesUnderline(answer.points, index)}
-        isOwn={own !== null}
-        isQuoted={marks.some((mark) => mark.point === index + 1)}
-        decide={canDecide ? (decision) => decide(index, decision) : null}
-        onactive={(isActive) => onactive(isActive ? index + 1 : null)}
+        ontick={canTick && isOpen ? (isMade) => tick(index, isMade) : null}
+        onactive={(isActive) => onactive(isActive ? number : null)}
       />
     {/each}
   </ul>
@@ -75,6 +66,7 @@
 
 <style>
   h3 {
+    margin-block-end: var(--s1);
     letter-spacing: 0;
   }
 </style>

@@ -19,7 +19,7 @@
   let busy = $state(false);
   let weakest = $derived.by(() => {
     const answer = review.answers.find(({ answer_id }) => answer_id === review.weakest);
-    if (!answer) return null;
+    if (!answer || answer.feedback.band === 'strong') return null;
 
     const { feedback, tests_fail, confirmed, points } = answer;
     if (feedback.band || feedback.next.id || tests_fail) return answer.answer_id;
@@ -28,6 +28,7 @@
     const isKnown = confirmed < points.length && !review.answers.some(awaitsSelfCheck);
     return isKnown ? answer.answer_id : null;
   });
+  let retryLabel = $derived(review.answers.length > 1 ? s.retryWeakest : s.retryOnly);
 
   async function create(): Promise<Id> {
     const style = review.style ?? 'coached';
@@ -63,5 +64,5 @@
 </script>
 
 <button class="button primary" type="button" aria-disabled={busy} onclick={start}>
-  {weakest ? s.retryWeakest : reviewText.practiseAgain}
+  {weakest ? retryLabel : reviewText.practiseAgain}
 </button>

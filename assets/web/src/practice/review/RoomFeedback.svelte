@@ -1,8 +1,6 @@
 <!-- The step after an answer in a coached practice: its feedback, and the way on. -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import { api } from '../../api/routes.ts';
-  import type { RephrasedHints } from '../../api/types.ts';
   import Notice from '../../parts/Notice.svelte';
   import type { Flow } from '../room/flow.svelte.ts';
   import { type Answered, mainAnswer } from '../../room/fold.ts';
@@ -11,7 +9,6 @@
   import AnswerFeedback from './AnswerFeedback.svelte';
   import { CodeLoader } from './codeLoader.svelte.ts';
   import CodeProblem from './CodeProblem.svelte';
-  import Icon from './Icon.svelte';
   import Inconsistencies from './Inconsistencies.svelte';
   import MarkedText from './MarkedText.svelte';
 
@@ -22,11 +19,8 @@
   }
   let { flow, submitted }: Props = $props();
   const { room, loader } = untrack(() => flow);
-  // A reload shows the same feedback without asking a language model again.
-  const isNew = room.fresh;
 
   let title = $state<HTMLElement>();
-  let rewordings = $state.raw<RephrasedHints['hints']>([]);
   let main = $derived(mainAnswer(room.view, submitted));
   let answer = $derived(flow.reviewed);
   let question = $derived(room.view.questions.find((q) => q.question_id === main.question_id));
@@ -34,14 +28,6 @@
     loader.review?.conflicts.filter(({ answer_id }) => answer_id === submitted.answer_id) ?? [],
   );
   let problem = $derived(flow.problem || room.refusal || loader.problem);
-  // The code of the hint that is shown as the next step, if that step is a hint.
-  let shownHint = $derived.by(() => {
-    if (!answer || answer.pending) return undefined;
-    return main.analysis?.hints.find(({ text }) => text === answer.feedback.next.text)?.code;
-  });
-  let reworded = $derived(
-    rewordings.find(({ code, source }) => code === shownHint && source === 'model'),
-  );
 
   let needsRetry = $derived(
     !answer?.pending && ['rethink', 'developing'].includes(answer?.feedback.band ?? ''),
@@ -59,16 +45,6 @@
     if (problemId) void code.load(room.id);
   });
 
-  let hasAsked = false;
-  $effect(() => {
-    if (!shownHint || !isNew || hasAsked || !flow.hasLlm) return;
-    hasAsked = true;
-    // The hint is already on screen in the app's own words, so a failure changes nothing.
-    api.rephraseHints(room.id, main.answer_id).then(
-      ({ hints }) => (rewordings = hints),
-      () => undefined,
-    );
-  });
   // A long answer leaves the page scrolled past the grade.
   onMount(() => window.scrollTo(0, 0));
   // The heading is created again when the feedback arrives.
@@ -98,7 +74,7 @@
       aria-disabled={flow.busy}
       onclick={() => flow.retry()}
     >
-      <Icon name="again" />{s.again}
+      {s.again}
     </button>
     <button
       class="button big"
@@ -107,7 +83,7 @@
       aria-disabled={flow.busy || flow.checking}
       onclick={() => flow.checking || flow.advance()}
     >
-      {flow.returnsNext ? practiceText.backToQuestions : s.goOn}<Icon name="arrow" />
+      {flow.returnsNext ? practiceText.backToQuestions : s.goOn}
     </button>
   </div>
 {/snippet}
@@ -122,19 +98,12 @@
       </Button>
     </div>
   {/if}
-  {#if reworded}
-    <p class="small" data-source="model">
-      {t.labelled({ label: t.room.otherWords, value: reworded.text })}
-      <span class="soft">{t.room.writtenBy({ model: reworded.model ?? '' })}</span>
-    </p>
-  {/if}
 {/snippet}
 
 <section aria-labelledby="feedback" data-feedback>
   {#if answer}
     <AnswerFeedback
       {answer}
-      reading={flow.readings[submitted.answer_id] ?? null}
       code={code.of(problemId)}
       own={loader}
       onretry={() => flow.retry()}
@@ -165,7 +134,7 @@
 <style>
   section {
     width: 100%;
-    max-width: 70.625rem;
+    max-width: 75.375rem;
     margin-inline: auto;
     padding-block: clamp(1.25rem, 4vw, 2.5rem) 6rem;
   }

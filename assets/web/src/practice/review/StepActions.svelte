@@ -1,12 +1,10 @@
-<!-- What the owner can do with a next step: get help with it, or dismiss it. -->
+<!-- What the owner can do with a next step, such as getting help with it. -->
 <script lang="ts">
-  import { type Snippet, tick } from 'svelte';
-  import { saying } from '../../api/client.ts';
-  import Notice from '../../parts/Notice.svelte';
+  import type { Snippet } from 'svelte';
   import Button from '../../ui/Button.svelte';
   import Lazy from '../../ui/Lazy.svelte';
-  import { type PracticeReview, reviewApi, type ReviewedAnswer } from '../api/review.ts';
-  import { adviceText as s, reviewText, t } from '#messages';
+  import type { ReviewedAnswer } from '../api/review.ts';
+  import { adviceText as s } from '#messages';
   import type { ReviewLoader } from './loader.svelte.ts';
 
   interface Props {
@@ -17,29 +15,9 @@
   }
   let { answer, own, onretry, children }: Props = $props();
 
-  let root = $state<HTMLElement>();
   let isAsking = $state(false);
   let isSaved = $state(false);
-  let busy = $state(false);
-  let problem = $state('');
-  let { next, dismissed } = $derived(answer.feedback);
-
-  async function change(request: (interview: string) => Promise<PracticeReview>): Promise<void> {
-    [busy, problem] = [true, ''];
-    await own.change(request).catch((error) => (problem = saying(error)));
-    busy = false;
-    await tick();
-    // The pressed button may be gone.
-    if (document.activeElement === document.body) root?.querySelector('button')?.focus();
-  }
-
-  // Advice on a key point is wrong if the person did make that point.
-  function dispute(interview: string): Promise<PracticeReview> {
-    const { answer_id } = answer;
-    return next.id
-      ? reviewApi.dismiss(interview, answer_id, next.id)
-      : reviewApi.claim(interview, answer_id, next.point ?? 0);
-  }
+  let { next } = $derived(answer.feedback);
 
   function saved(): void {
     [isAsking, isSaved] = [false, true];
@@ -47,30 +25,11 @@
   }
 </script>
 
-<div class="stack tight no-print" bind:this={root}>
-  <div class="row">
-    {#if next.prompts}<Button onclick={() => (isAsking = true)}>{s.findDetails}</Button>{/if}
-    {@render children?.()}
-    {#if next.id || next.kind === 'point'}
-      <Button variant="quiet" {busy} onclick={() => change(dispute)}>{s.dispute}</Button>
-    {/if}
-  </div>
-  {#each dismissed ?? [] as { id, title } (id)}
-    <p class="small soft" data-dismissed>
-      {s.dismissed({ title })}
-      <Button
-        variant="quiet"
-        aria-label={t.labelled({ label: reviewText.undo, value: title })}
-        {busy}
-        onclick={() => change((interview) => reviewApi.restore(interview, answer.answer_id, id))}
-      >
-        {reviewText.undo}
-      </Button>
-    </p>
-  {/each}
-  {#if isSaved}<p class="small soft" role="status">{s.details.saved}</p>{/if}
-  {#if problem}<Notice kind="bad" text={problem} />{/if}
+<div class="row no-print">
+  {#if next.prompts}<Button onclick={() => (isAsking = true)}>{s.findDetails}</Button>{/if}
+  {@render children?.()}
 </div>
+{#if isSaved}<p class="small soft no-print" role="status">{s.details.saved}</p>{/if}
 
 {#if isAsking && own.review}
   {@const interview = own.review.interview_id}
@@ -90,8 +49,9 @@
 <style>
   .row {
     gap: var(--s1) var(--s2);
+    margin-block-start: var(--s2);
   }
-  .row:not(:empty) {
-    margin-block-start: var(--s1);
+  .row:not(:has(:global(*))) {
+    display: none;
   }
 </style>

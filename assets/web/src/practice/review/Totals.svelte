@@ -73,7 +73,6 @@
             · {s.claimed({ count: totals.claimed })}
           </span>{/if}
       </p>
-      {#if totals.unsure > 0}<p class="small soft">{s.unsure({ count: totals.unsure })}</p>{/if}
       {#if unmarked.length > 0}
         <p class="small soft">{report.selfCheck.notCounted({ count: unmarked.length })}</p>
       {/if}

@@ -10,6 +10,7 @@
   import NotChecked from './NotChecked.svelte';
   import { asksForSelfCheck } from './selfCheck.ts';
   import StepActions from './StepActions.svelte';
+  import StepQuotes from './StepQuotes.svelte';
   import { lookUp } from '../../lib/names.ts';
   import { expectedWait } from './expectedWait.ts';
 
@@ -22,15 +23,16 @@
   }
   let { answer, own, onretry, canGoOn, afterStep }: Props = $props();
 
-  let { band, summary, praise, next, deal_breakers, self_assessed, by_coach } = $derived(
-    answer.feedback,
-  );
+  let { band, summary, praise, next, self_assessed, by_coach } = $derived(answer.feedback);
   let { points, pending } = $derived(answer);
   let warns = $derived(isWarning(next.kind));
   let isSelfCheck = $derived(asksForSelfCheck(answer));
   let title = $derived(isSelfCheck ? s.selfCheckTitle : lookUp(s.stepTitles, next.kind));
   let claimed = $derived(points.filter(({ status }) => status === 'claimed').length);
-  let unsure = $derived(points.filter(({ maybe }) => maybe).length);
+  // Beside the band: what holds the answer back, or else what worked.
+  let headline = $derived(summary ?? praise?.text);
+  // The local praise repeats a tick. That of a language model is about this answer.
+  let hasOwnPraise = $derived(Boolean(summary) && answer.method === 'llm');
   let newPoints = $derived(answer.last_attempt?.new_points);
   let improved = $derived(answer.last_attempt?.improved ?? []);
   let lacksEssential = $derived(points.some((one) => one.essential && one.status === 'open'));
@@ -50,14 +52,12 @@
         {answer.delayed ? waitText.delayedShort : s.checking}
       {:else if band}
         <BandBadge {band} />
-        {#if summary}
-          <span lang="en">{summary}</span>
-        {:else if points.length > 0}
-          <span>{s.count({ made: answer.confirmed, points: points.length, claimed, unsure })}</span>
+        {#if headline}
+          <span class="headline" lang="en">{headline}</span>
+        {:else if points.length > 0 && !warns}
+          <span>{s.count({ made: answer.confirmed, points: points.length, claimed: 0 })}</span>
         {/if}
-        {#if self_assessed && (summary || claimed === 0)}
-          <span class="badge">{adviceText.selfAssessed}</span>
-        {/if}
+        {#if self_assessed}<span class="badge">{adviceText.selfAssessed}</span>{/if}
       {:else if claimed > 0}
         {s.selfAssessed({ claimed, points: points.length })}
       {:else}
@@ -65,7 +65,7 @@
       {/if}
     </div>
     {#if !pending && !by_coach}
-      {#if deal_breakers}<p class="small soft" lang="en" data-deal-breakers>{deal_breakers}</p>{/if}
+      {#if praise && hasOwnPraise}<p lang="en" data-praise>{praise.text}</p>{/if}
       {#if answer.tests_fail}
         <p class="small soft">{s.code.failing}</p>
       {:else if band === 'developing' && lacksEssential}
@@ -101,12 +101,6 @@
       <progress aria-label={s.checking}></progress>
     </div>
   {:else if !by_coach && (own || !isSelfCheck)}
-    {#if praise}
-      <div class="part" data-praise>
-        <h3 class="eyebrow">{s.praise}</h3>
-        <p class="lead" lang="en">{praise.text}</p>
-      </div>
-    {/if}
     <div class="part step" class:warns data-next={next.kind} data-about={next.about}>
       <h3 class="eyebrow">
         {#if warns}<Icon name="warning" />{s.warning}{:else}{title ?? adviceText.next}{/if}
@@ -116,6 +110,7 @@
       {:else}
         <p class="lead advice" lang="en">{next.text}</p>
       {/if}
+      <StepQuotes {next} />
       {#if own}<StepActions {answer} {own} {onretry} children={afterStep} />{/if}
     </div>
   {/if}
@@ -132,14 +127,17 @@
     gap: var(--s1);
   }
   .reserved {
-    min-height: 15rem;
+    min-height: 11rem;
   }
   .reserved.retry {
-    min-height: 17.5rem;
+    min-height: 12.5rem;
   }
   [data-verdict] {
+    align-items: baseline;
     gap: var(--s1) var(--s2);
-    font-size: var(--small);
+  }
+  .headline {
+    flex: 1 1 12rem;
   }
   .lead {
     font-size: 1rem;
@@ -152,8 +150,8 @@
   .step {
     flex: 1;
     justify-content: center;
-    padding: var(--s3) var(--s4);
-    border: 1px solid var(--line);
+    padding: var(--s4);
+    border: 1px solid transparent;
     border-radius: var(--round-big);
     background: var(--sunken);
   }

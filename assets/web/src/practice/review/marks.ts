@@ -1,12 +1,11 @@
 // Splits an answer at the edges of its highlights. Offsets are code points.
+import { paragraphs } from './paragraphs.ts';
 
 export interface Highlight {
   from: number;
   to: number;
-  // The number of a key point. A highlight without one is a warning.
+  // The number that it shares with a key point. A highlight without one is a warning.
   point?: number;
-  // The words only may make the point.
-  isUnsure?: boolean;
   // The next step is about these words.
   isAdvised?: boolean;
 }
@@ -15,12 +14,10 @@ export interface Segment {
   from: number;
   text: string;
   tone: 'plain' | 'good' | 'advised' | 'warning';
-  isUnderlined: boolean;
   // The key points whose words include these.
   within: number[];
-  // The key points whose words end here: those that were made, and the unsure ones.
+  // The key points whose words end here.
   points: number[];
-  unsure: number[];
   endsWarning: boolean;
   endsAdvice: boolean;
 }
@@ -31,63 +28,106 @@ interface Span {
 }
 
 interface Reviewed {
+  text: string;
+  follow_up?: { text?: string | null } | null;
   feedback: { next: Span & { kind: string; underlined?: readonly Highlight[] } };
-  points: readonly (Span & {
-    status: string;
-    in_follow_up: boolean;
-    maybe?: Highlight | null;
-    too_general?: boolean;
-  })[];
+  points: readonly (Span & { status: string; in_follow_up: boolean; too_general?: boolean })[];
 }
 
 export function isWarning(kind: string): boolean {
   return kind === 'red_flag' || kind === 'check';
 }
 
-// The highlights of an answer's own text, or of the reply to its follow-up question.
-export function highlights(answer: Reviewed, inFollowUp: boolean): Highlight[] {
-  const found: Highlight[] = [];
-  answer.points.forEach(({ from, to, status, in_follow_up, maybe, too_general }, index) => {
-    if (in_follow_up !== inFollowUp || too_general) return;
-    if (maybe) found.push({ ...maybe, point: index + 1, isUnsure: true });
-    if (from == null || to == null) return;
-    if (status === 'confirmed' || status === 'claimed') found.push({ from, to, point: index + 1 });
-    if (status === 'contradicted') found.push({ from, to });
-  });
-  if (inFollowUp) return found;
+// The span without the white space at its end. Empty if it has no words of the text.
+function wordsAt(characters: readonly string[], { from, to }: Span): Highlight[] {
+  if (from == null || to == null) return [];
 
-  const { kind, from, to, underlined } = answer.feedback.next;
-  const quoted = from != null && to != null ? [{ from, to }] : [];
-  if (isWarning(kind)) return [...found, ...quoted];
-  return [...found, ...(underlined ?? quoted).map((span) => ({ ...span, isAdvised: true }))];
+  const words = characters.slice(from, to).join('').trimEnd();
+  return words ? [{ from, to: from + Array.from(words).length }] : [];
 }
 
-// Where a warning or advice overlaps a key point, it shows.
-export function segments(text: string, marks: readonly Highlight[]): Segment[] {
+// The key points that were made in words that can be shown, numbered in the order of reading.
+export function quotedPoints(answer: Reviewed) {
+  const own = Array.from(answer.text);
+  const reply = Array.from(answer.follow_up?.text ?? '');
+
+  const quoted = answer.points.flatMap((point, index) => {
+    const { status, too_general, in_follow_up: inFollowUp } = point;
+    if (too_general || (status !== 'confirmed' && status !== 'claimed')) return [];
+    return wordsAt(inFollowUp ? reply : own, point).map((span) => ({ ...span, index, inFollowUp }));
+  });
+
+  // A number follows its words.
+  quoted.sort((a, b) => Number(a.inFollowUp) - Number(b.inFollowUp) || a.to - b.to);
+  return quoted.map((one, at) => ({ ...one, point: at + 1 }));
+}
+
+// The highlights of an answer's own text, or of the reply to its follow-up question.
+export function highlights(answer: Reviewed, inFollowUp: boolean): Highlight[] {
+  const characters = Array.from((inFollowUp ? answer.follow_up?.text : answer.text) ?? '');
+  const made = quotedPoints(answer)
+    .filter((one) => one.inFollowUp === inFollowUp)
+    .map(({ from, to, point }) => ({ from, to, point }));
+  const contradicted = answer.points
+    .filter(({ status, in_follow_up }) => status === 'contradicted' && in_follow_up === inFollowUp)
+    .flatMap((point) => wordsAt(characters, point));
+  if (inFollowUp) return [...made, ...contradicted];
+
+  const { next } = answer.feedback;
+  const spans = next.underlined?.length ? next.underlined : [next];
+  const ofStep = spans
+    .flatMap((span) => wordsAt(characters, span))
+    .map((span) => (isWarning(next.kind) ? span : { ...span, isAdvised: true }));
+
+  return [...made, ...contradicted, ...ofStep];
+}
+
+// Where a warning or advice overlaps a key point, it shows. `cuts` are further edges.
+export function segments(
+  text: string,
+  marks: readonly Highlight[],
+  cuts: readonly number[] = [],
+): Segment[] {
   const characters = Array.from(text);
   const inside = marks
     .map((mark) => ({ ...mark, to: Math.min(mark.to, characters.length) }))
     .filter((mark) => mark.from < mark.to);
-  const edges = new Set([0, characters.length, ...inside.flatMap(({ from, to }) => [from, to])]);
-  const sorted = [...edges].sort((a, b) => a - b);
+  const ofMarks = inside.flatMap(({ from, to }) => [from, to]);
+  const edges = [...new Set([0, characters.length, ...cuts, ...ofMarks])].sort((a, b) => a - b);
+
   const numbers = (some: Highlight[]): number[] => some.flatMap((mark) => mark.point ?? []);
-  return sorted.slice(1).map((to, index) => {
-    const from = sorted[index] ?? 0;
+  const warns = (mark: Highlight): boolean => mark.point === undefined && !mark.isAdvised;
+
+  return edges.slice(1).map((to, index) => {
+    const from = edges[index] ?? 0;
     const covering = inside.filter((mark) => mark.from <= from && mark.to >= to);
     const ending = covering.filter((mark) => mark.to === to);
-    const warns = (mark: Highlight): boolean => mark.point === undefined && !mark.isAdvised;
-    const made = covering.some((mark) => !mark.isUnsure) ? 'good' : 'plain';
+    const made = covering.length > 0 ? 'good' : 'plain';
     const calm = covering.some((mark) => mark.isAdvised) ? 'advised' : made;
+
     return {
       from,
       text: characters.slice(from, to).join(''),
       tone: covering.some(warns) ? 'warning' : calm,
-      isUnderlined: covering.some((mark) => mark.isUnsure),
       within: numbers(covering),
-      points: numbers(ending.filter((mark) => !mark.isUnsure)),
-      unsure: numbers(ending.filter((mark) => mark.isUnsure)),
+      points: numbers(ending),
       endsWarning: ending.some(warns),
       endsAdvice: ending.some((mark) => mark.isAdvised),
     };
   });
+}
+
+// The segments of each paragraph. A mark can run over several paragraphs.
+export function markedParagraphs(
+  text: string,
+  marks: readonly Highlight[],
+): { parts: Segment[]; gap: string }[] {
+  const spans = paragraphs(text);
+  const cuts = spans.flatMap(({ from, to }) => [from, to]);
+  const all = segments(text, marks, cuts);
+
+  return spans.map(({ from, to, gap }) => ({
+    parts: all.filter((part) => part.from >= from && part.from < to),
+    gap,
+  }));
 }

@@ -14,3 +14,8 @@ export function awaitsSelfCheck({ feedback, pending, points }: ReviewedAnswer): 
   if (feedback.band || pending) return false;
   return points.length > 0 && points.every(({ status }) => status !== 'claimed');
 }
+
+// Whether a model decided which key points were made. Otherwise the owner ticks them.
+export function isCheckedByModel({ method, feedback }: ReviewedAnswer): boolean {
+  return (method === 'model' || method === 'llm') && feedback.band !== null;
+}

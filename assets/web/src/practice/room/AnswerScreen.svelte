@@ -1,7 +1,6 @@
 <!-- The open question, the person's words and the dock. Created once for each question. -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import RoomReason from '../jobs/RoomReason.svelte';
   import { session } from '../../session.svelte.ts';
   import { practiceText as s, t } from '#messages';
   import AnswerBox from './AnswerBox.svelte';
@@ -12,6 +11,7 @@
   import LiveFeedback from './LiveFeedback.svelte';
   import MicrophonePicker from './MicrophonePicker.svelte';
   import Preparation from './Preparation.svelte';
+  import RoomReason from './RoomReason.svelte';
   import SpeechNote from './SpeechNote.svelte';
   import type { SpeechStatus } from './speechStatus.svelte.ts';
 
@@ -65,13 +65,7 @@
       <!-- It says so if a language model wrote the question. -->
       <p class="small soft">{because?.text}</p>
     {:else if question && flow.loader.review?.job_ad_id && !flow.isMock}
-      <RoomReason interview={room.id} question={question.question_id} />
-    {/if}
-    {#if flow.rephrased && flow.rephrased.question_id === question?.question_id}
-      <p class="small" data-source="model">
-        {t.labelled({ label: t.room.otherWords, value: flow.rephrased.text })}
-        <span class="soft">{t.room.writtenBy({ model: flow.rephrased.model ?? '' })}</span>
-      </p>
+      <RoomReason interview={room.id} {question} />
     {/if}
   </div>
   {#if question && !flow.isMock && !isFollowUp}

@@ -10,6 +10,7 @@
   import Disclosure from '../../ui/Disclosure.svelte';
   import MarkedText from '../review/MarkedText.svelte';
   import { asksForSelfCheck, awaitsSelfCheck } from '../review/selfCheck.ts';
+  import StepQuotes from '../review/StepQuotes.svelte';
   import type { Answering } from './answering.svelte.ts';
 
   interface Props {
@@ -74,6 +75,9 @@
         <div>
           <h3 class="eyebrow">{s.advice}</h3>
           <p>{advice(last)}</p>
+          {#if !last.pending && last.feedback.next.kind !== 'stretch'}
+            <StepQuotes next={last.feedback.next} />
+          {/if}
         </div>
       {/if}
       {#if notes}

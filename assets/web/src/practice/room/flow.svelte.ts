@@ -6,7 +6,7 @@ import { contentApi } from '../api/content.ts';
 import { freshId } from '../../api/id.ts';
 import { type PracticeReview, reviewApi } from '../api/review.ts';
 import { api } from '../../api/routes.ts';
-import type { Id, Reading, Rephrased } from '../../api/types.ts';
+import type { Id } from '../../api/types.ts';
 import { questionsOrigin } from '../questions/origin.ts';
 import { ReviewLoader } from '../review/loader.svelte.ts';
 import { type Answered, isCoached, mainAnswer, open } from '../../room/fold.ts';
@@ -34,9 +34,6 @@ export class Flow {
   readonly loader = new ReviewLoader();
   readonly hasLlm = session.me?.model_answers ?? false;
   problem = $state('');
-  // A language model's review of each answer, and its wording of the open follow-up question.
-  readings = $state.raw<Readonly<Record<Id, Reading>>>({});
-  rephrased = $state.raw<Rephrased | null>(null);
 
   private caughtUp = $state(false);
   // A mock interview needs a click in this tab before it may speak and listen.
@@ -79,8 +76,7 @@ export class Flow {
       if (room.view.seq >= room.view.last_seq) this.caughtUp = true;
     });
     $effect(() => {
-      const answer = this.reviewingId;
-      if (answer) untrack(() => this.beginReview(answer));
+      if (this.reviewingId) untrack(() => this.beginReview());
     });
     // Choosing other key points starts another check, and so another wait.
     $effect(() => (this.reviewingId && this.isPending ? this.limitWait() : undefined));
@@ -198,10 +194,9 @@ export class Flow {
     return mainAnswer(this.room.view, answer).answer_id !== answer.answer_id;
   }
 
-  private beginReview(answer: Id): void {
+  private beginReview(): void {
     this.problem = '';
     void this.loader.refresh();
-    if (session.me?.careful_reader) void this.loadReading(answer);
   }
 
   private limitWait(): () => void {
@@ -210,12 +205,6 @@ export class Flow {
       clearTimeout(timer);
       this.checkTimedOut = false;
     };
-  }
-
-  // The feedback is complete without the reading, so a failure is not reported.
-  private async loadReading(answer: Id): Promise<void> {
-    const response = await api.read(this.room.id, answer).catch(() => null);
-    if (response?.reading) this.readings = { ...this.readings, [answer]: response.reading };
   }
 
   private async request(ask: () => Promise<Id | null>): Promise<boolean> {
@@ -241,13 +230,6 @@ export class Flow {
     const points = reviewed?.points ?? [];
     const claimed = points.flatMap(({ status }, index) => (status === 'claimed' ? [index] : []));
     const { question_id } = await contentApi.followUp(this.room.id, answer.answer_id, claimed);
-    // With a style, the language model has written the question itself. The rewording is optional.
-    if (question_id && this.hasLlm && !this.style) {
-      api.rephrase(this.room.id, question_id).then(
-        (response) => (this.rephrased = response.source === 'model' ? response : null),
-        () => undefined,
-      );
-    }
     return question_id;
   }
 

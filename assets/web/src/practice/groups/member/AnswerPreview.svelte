@@ -27,7 +27,7 @@
   {#snippet children({ review, isShared })}
     {@const reviewed = review.answers.find((one) => one.answer_id === answer.answer_id)}
     {#if reviewed && isShared && !reviewed.pending}
-      <AnswerFeedback answer={reviewed} reading={null} code={undefined} own={null} isInReport />
+      <AnswerFeedback answer={reviewed} code={undefined} own={null} isInReport />
     {:else}
       <AnswerWords answer={reviewed ?? answer} comments={[]} />
       <p class="small soft">{s.pending}</p>

@@ -1,0 +1,61 @@
+<!-- The last line of the feedback: what checked the answer, and the one way to object. -->
+<script lang="ts">
+  import Lazy from '../../ui/Lazy.svelte';
+  import type { ReviewedAnswer } from '../api/review.ts';
+  import { adviceText, reviewText as s } from '#messages';
+  import type { ReviewLoader } from './loader.svelte.ts';
+
+  interface Props {
+    answer: ReviewedAnswer;
+    own: ReviewLoader | null;
+    isInReport: boolean;
+  }
+  let { answer, own, isInReport }: Props = $props();
+
+  let isOpen = $state(false);
+  let { band, next, dismissed } = $derived(answer.feedback);
+  let canObject = $derived(own !== null && Boolean(band || next.id || dismissed?.length));
+</script>
+
+{#if band || canObject}
+  <div class="small soft" data-checked-by>
+    <p>{band ? s.checkedBy[answer.method] : ''}</p>
+    {#if canObject}
+      <button class="no-print" type="button" aria-haspopup="dialog" onclick={() => (isOpen = true)}>
+        {adviceText.disagree.open}
+      </button>
+    {/if}
+  </div>
+{/if}
+
+{#if isOpen && own}
+  {@const explainsGrade = band !== null && !isInReport}
+  <Lazy load={() => import('./DisagreeDialog.svelte')}>
+    {#snippet children(Dialog)}
+      <Dialog {answer} {own} {explainsGrade} onclose={() => (isOpen = false)} />
+    {/snippet}
+  </Lazy>
+{/if}
+
+<style>
+  div {
+    display: flex;
+    align-items: baseline;
+    justify-content: space-between;
+    gap: var(--s3);
+    margin-block-start: calc(-1 * var(--s2));
+  }
+  button {
+    flex: none;
+    min-height: var(--target);
+    padding: 0;
+    border: 0;
+    background: none;
+    text-decoration: underline;
+    text-underline-offset: 0.15em;
+    cursor: pointer;
+  }
+  button:hover {
+    color: var(--ink);
+  }
+</style>
