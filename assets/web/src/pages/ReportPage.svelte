@@ -195,7 +195,7 @@
       </Loaded>
     {/if}
     {@const own = isOwn ? loader : null}
-    <PracticeReport {review} {report} {own} coaching={coached} {ondelete} />
+    <PracticeReport {review} {report} {readings} {own} coaching={coached} {ondelete} />
     {#if review.answers.length > 0}<Feedback interview={id} />{/if}
   {:else if isReviewed}
     {#if !loader.problem}<p class="soft" role="status">{t.loading}</p>{/if}

@@ -2,7 +2,9 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { ReviewedAnswer } from '../api/review.ts';
+  import type { Reading } from '../../api/types.ts';
   import Lazy from '../../ui/Lazy.svelte';
+  import Careful from '../../report/Careful.svelte';
   import { session } from '../../session.svelte.ts';
   import { reviewText as s } from '#messages';
   import AnswerCode from './AnswerCode.svelte';
@@ -19,6 +21,8 @@
 
   interface Props {
     answer: ReviewedAnswer;
+    // A language model's review, as earlier releases stored it.
+    reading?: Reading | null;
     // For a programming problem, the code that the answer explains.
     code?: WrittenCode | undefined;
     // Only for the owner, who can change the review through it.
@@ -36,6 +40,7 @@
   }
   let {
     answer,
+    reading = null,
     code,
     own,
     isInReport = false,
@@ -114,6 +119,7 @@
     {#if own?.review && canImprove}
       <ImprovedAnswer interview={own.review.interview_id} answer={answer.answer_id} />
     {/if}
+    {#if reading}<Careful {reading} />{/if}
     {@render children?.()}
   </div>
 </div>

@@ -3,6 +3,7 @@
   import Trash from '@lucide/svelte/icons/trash-2';
   import { tick } from 'svelte';
   import type { Coaching, ReviewedAnswer } from '../api/review.ts';
+  import type { Reading } from '../../api/types.ts';
   import Button from '../../ui/Button.svelte';
   import Lazy from '../../ui/Lazy.svelte';
   import { deletionText, practiceReportText, reviewText as s, t, waitText } from '#messages';
@@ -17,12 +18,13 @@
 
   interface Props {
     answer: ReviewedAnswer;
+    reading: Reading | null;
     code: WrittenCode | undefined;
     own: ReviewLoader | null;
     coaching: Coaching | null;
     ondelete: ((answer: ReviewedAnswer) => void) | undefined;
   }
-  let { answer, code, own, coaching, ondelete }: Props = $props();
+  let { answer, reading, code, own, coaching, ondelete }: Props = $props();
 
   let summary = $state<HTMLElement>();
   let ids = $derived([answer.answer_id, answer.follow_up?.answer_id]);
@@ -51,7 +53,7 @@
 </script>
 
 {#snippet feedback()}
-  <AnswerFeedback {answer} {code} {own} isInReport>
+  <AnswerFeedback {answer} {reading} {code} {own} isInReport>
     {#snippet afterStep()}
       {#if own?.review && answer.feedback.next.question && !awaitsHandIn}
         <HarderPractice interview={own.review.interview_id} answer={answer.answer_id} />

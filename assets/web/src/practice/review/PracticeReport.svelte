@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import type { Coaching, PracticeReview, ReviewedAnswer } from '../api/review.ts';
-  import type { Report } from '../../api/types.ts';
+  import type { Reading, Report } from '../../api/types.ts';
   import { steps } from '../../parts/steps.ts';
   import Conflicts from '../../report/Conflicts.svelte';
   import { reportText, reviewText as s, t } from '#messages';
@@ -22,6 +22,7 @@
   interface Props {
     review: PracticeReview;
     report: Report;
+    readings?: Readonly<Record<string, Reading>>;
     // Only for the owner, who can change the review through it.
     own?: ReviewLoader | null;
     coaching?: Coaching | null;
@@ -29,7 +30,15 @@
     // In a dialog above the owner's report, which keeps the keyboard shortcuts.
     isPreview?: boolean;
   }
-  let { review, report, own = null, coaching = null, ondelete, isPreview }: Props = $props();
+  let {
+    review,
+    report,
+    readings = {},
+    own = null,
+    coaching = null,
+    ondelete,
+    isPreview,
+  }: Props = $props();
   const uid = $props.id();
 
   let root = $state<HTMLElement>();
@@ -116,6 +125,7 @@
           <AnswerRow
             bind:this={rows[answer.answer_id]}
             {answer}
+            reading={readings[answer.answer_id] ?? null}
             code={code.of(answer.question_id)}
             {own}
             {coaching}
