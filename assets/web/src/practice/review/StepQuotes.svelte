@@ -22,6 +22,7 @@
     margin: var(--s1) 0 0;
     padding-block-start: var(--s3);
     border-block-start: 1px solid var(--line);
+    font-size: 0.9375rem;
     overflow-wrap: anywhere;
   }
   dd {

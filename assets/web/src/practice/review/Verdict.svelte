@@ -135,6 +135,7 @@
   [data-verdict] {
     align-items: baseline;
     gap: var(--s1) var(--s2);
+    font-size: var(--small);
   }
   .headline {
     flex: 1 1 12rem;

@@ -22,16 +22,16 @@ const PARAGRAPH = { min: 20, ideal: 50, max: 105 };
 
 // What a place is worth as a break, in words of distance from the ideal length. Any sentence end
 // beats any place within a sentence.
-const WORTH = { sentenceEnd: 100, turn: 30, opener: 18, clause: 10 };
+const WORTH = { sentenceEnd: 200, turn: 50, opener: 35, clause: 20 };
 
 const SENTENCE_END = /[.!?…]["'”’»)]*$/u;
 const ABBREVIATION = /^\(?(?:mrs?|ms|dr|prof|st|vs|approx|\p{Lu}|(?:\p{L}\.)+\p{L}|\d{1,2})\.$/iu;
 // Words with which a speaker turns to the next part, and those that only often begin a sentence.
 const TURN =
-  /^(?:and then|and so|and now|but then|after that|in the end|as a result|since then|looking back|for example|for instance|another thing|(?:so|then|now) (?:i|we|what|when|yeah)|anyway|however|eventually|finally|secondly|lastly|currently|outside)\b/u;
-const OPENER = /^(?:(?:and|but) (?:i|we|my|when)|um|uh|okay)\b/u;
+  /^(?:(?:um+|uh+m?) )?(?:and then|and so|and now|but then|after that|in the end|as a result|since then|looking back|for example|for instance|another thing|(?:so|then|now) (?:i|we|what|when|yeah)|anyway|however|eventually|finally|secondly|lastly)\b/u;
+const OPENER = /^(?:(?:um+|uh+m?) (?:and|but|so|i|we)|(?:and|but) (?:i|we|my|it|when)|okay)\b/u;
 // A paragraph does not end on one of these.
-const LEADS_ON = /^(?:and|but|so|or|because|that|the|a|an|to|of|in|i|we|um|uh),?$/iu;
+const LEADS_ON = /^(?:and|but|so|or|because|that|the|an?|to|of|in|i|we|you|um+|uh+m?),?$/iu;
 
 function wordsOf(text: string): Word[] {
   const lengthOf = (part: string): number => Array.from(part).length;
@@ -63,7 +63,7 @@ function worthOfBreak(words: readonly Word[], at: number): number {
   const opening = following.join(' ').toLowerCase().replaceAll(',', '');
   const ofOpening = TURN.test(opening) ? WORTH.turn : OPENER.test(opening) ? WORTH.opener : 0;
 
-  if (endsSentence(before)) return WORTH.sentenceEnd + ofOpening / 2;
+  if (endsSentence(before)) return WORTH.sentenceEnd + ofOpening / 3;
   return ofOpening + (/[,;:]$/u.test(before.text) || before.gap.includes('\n') ? WORTH.clause : 0);
 }
 
