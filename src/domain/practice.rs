@@ -5,6 +5,7 @@ pub(super) mod chosen_rubric;
 pub mod coaching;
 pub mod job_ad;
 pub mod llm_review;
+pub mod needs;
 pub mod practice_privacy;
 pub mod questions;
 

@@ -48,6 +48,8 @@ pub enum RecordKind {
     ParsedCv,
     /// A saved job's title and interview date.
     JobAd,
+    /// A saved job's needs, with the evidence that its owner chose.
+    JobNeeds,
     /// The wording of the caller's question, and their kept answers to it.
     Question,
     /// The caller's notes on a question.

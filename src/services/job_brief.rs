@@ -1,17 +1,44 @@
 //! Reads what the coach knows of the job that a practice is for.
 
 use greenroom_domain::interviews::room::Room;
-use greenroom_feedback::JobBrief;
+use greenroom_domain::practice::needs::JobNeed;
+use greenroom_feedback::{BriefNeed, JobBrief, NeedEvidence};
 use greenroom_insight::Engine;
 use greenroom_store::{Fault, query};
 
-/// `None` unless the practice was created for a saved job.
+use crate::job_needs::{Evidence, JobNeeds, StoredJob};
+
+/// The job's needs and evidence as its owner has them now. If the job was deleted, what the
+/// practice's copy of the ad gives. `None` unless the practice was created for a saved job.
 pub fn of_practice(
     db: &query::Connection,
     engine: &Engine,
     room: &Room,
 ) -> Result<Option<JobBrief>, Fault> {
-    let Some(ad) = query::practice::job_ad::ad_text(db, room.plan.id)? else { return Ok(None) };
-    let title = room.plan.role.clone().unwrap_or_default();
-    Ok(Some(JobBrief::of_ad(engine, title, &ad)))
+    let plan = &room.plan;
+    let Some(practice) = query::practice::job_ad::practice(db, plan.id)? else { return Ok(None) };
+    if let Some(job) = StoredJob::load(db, plan.owner, practice.job_ad)? {
+        return Ok(Some(of_job(job.read(engine))));
+    }
+
+    let ad = query::practice::job_ad::ad_text(db, plan.id)?;
+    Ok(ad.map(|ad| JobBrief::of_ad(engine, plan.role.clone().unwrap_or_default(), &ad)))
+}
+
+fn of_job(job: JobNeeds) -> JobBrief {
+    let with_evidence = |need: &JobNeed| {
+        let evidence = job.evidence(need).and_then(|evidence| match evidence {
+            Evidence::Chosen(line) | Evidence::FilledIn(line) => {
+                Some(NeedEvidence::Cv(line.text.clone()))
+            }
+            Evidence::Own(text) => Some(NeedEvidence::Own(text.to_owned())),
+            Evidence::NoExperience => Some(NeedEvidence::NoExperience),
+            Evidence::Cleared => None,
+        });
+        BriefNeed { text: need.text.clone(), evidence }
+    };
+    let needs = job.items.iter().map(with_evidence).collect();
+
+    let (employer, about_employer) = (job.ad.employer, job.ad.about_employer);
+    JobBrief { title: job.title, employer, about_employer, needs }
 }

@@ -12,6 +12,7 @@ pub mod directory;
 pub mod email_content;
 pub mod guest_links;
 pub mod job_brief;
+pub mod job_needs;
 pub mod jobs;
 pub mod models;
 pub mod notify;

@@ -7,7 +7,7 @@
 //!
 //! **Invariant:** every `transcript.final` event is in exactly one section.
 
-mod encoder;
+pub(crate) mod encoder;
 mod guide;
 mod input;
 pub mod key_points;

@@ -24,6 +24,7 @@ const MATCHINGS_MAX: usize = 256;
 /// The queue and the recent results. Clones share them.
 #[derive(Clone, Default)]
 pub struct OutlineState {
+    pub(crate) encoder_turns: crate::outline::encoder::EncoderTurns,
     shared: Arc<Mutex<Shared>>,
     /// Wakes the worker.
     pub(crate) requested: Arc<Notify>,

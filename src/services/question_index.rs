@@ -10,16 +10,18 @@ pub mod library;
 pub mod wording;
 
 use std::collections::{BTreeMap, HashMap};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 use std::time::{Duration, Instant};
 
 use greenroom_domain::id::PersonId;
 use greenroom_domain::practice::questions::JobPlan;
+use greenroom_insight::coach::BankQuestion;
 use greenroom_store::query::practice::practice_change::Revision;
 
 use self::catalog::OrganisationKit;
 use self::history::Practices;
 use self::library::{Library, Saved};
+use self::wording::Wording;
 
 /// All indexes together: about 50,000 attempts. The least recently used ones go first.
 const BYTES_MAX: usize = 64 << 20;
@@ -51,7 +53,10 @@ pub struct PersonIndex {
 
 /// The indexes on this node.
 #[derive(Default)]
-pub struct QuestionIndexes(Mutex<HashMap<PersonId, Slot>>);
+pub struct QuestionIndexes {
+    slots: Mutex<HashMap<PersonId, Slot>>,
+    bank: OnceLock<Vec<Arc<Wording>>>,
+}
 
 struct Slot {
     index: Arc<tokio::sync::Mutex<PersonIndex>>,
@@ -67,6 +72,11 @@ impl QuestionIndexes {
         let slot = slots.entry(person).or_insert_with(new);
         slot.used = used;
         slot.index.clone()
+    }
+
+    /// The wordings of the node's question bank, which all indexes share.
+    pub fn bank(&self, bank: &[BankQuestion]) -> &[Arc<Wording>] {
+        self.bank.get_or_init(|| bank.iter().map(|question| Wording::of(&question.text)).collect())
     }
 
     /// Whether a person has an index.
@@ -94,6 +104,6 @@ impl QuestionIndexes {
     }
 
     fn slots(&self) -> MutexGuard<'_, HashMap<PersonId, Slot>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+        self.slots.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

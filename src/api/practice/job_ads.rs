@@ -13,6 +13,7 @@ use greenroom_domain::id::{JobAdId, PersonId};
 use greenroom_domain::practice::job_ad::{AD_BYTES_MAX, ADS_MAX, JobAd, JobAdCommand};
 use greenroom_domain::practice::questions::{JobPlan, QuestionChange};
 use greenroom_domain::refusal::Refusal;
+use greenroom_domain::schema_version::NEEDS;
 use greenroom_domain::text_validation;
 use greenroom_domain::time::Day;
 use greenroom_http::auth::caller::Caller;
@@ -63,7 +64,7 @@ pub(crate) struct SavedJobAd {
     text: String,
     #[schema(required)]
     interview_date: Option<Day>,
-    /// When it was added, or its title, date or list last changed. Retention counts from here.
+    /// When it was added, or its title, date, needs or list last changed. Retention counts from here.
     #[schema(format = DateTime)]
     updated_at: String,
 }
@@ -77,6 +78,8 @@ pub(crate) struct JobAdList {
     ads_max: usize,
     /// The most bytes of one ad.
     bytes_max: usize,
+    /// False until an admin has finalized the upgrade that adds `…/needs`.
+    has_needs: bool,
     /// The LLM that can write questions on request; null if the server has none.
     #[schema(required)]
     llm: Option<String>,
@@ -96,6 +99,7 @@ pub(crate) async fn list(
         items: ads.into_iter().map(|ad| SavedJobAd::of(ad, &plans)).collect(),
         ads_max: ADS_MAX,
         bytes_max: AD_BYTES_MAX,
+        has_needs: app.has_schema(NEEDS).await?,
         llm: app.chat.as_ref().map(|llm| llm.model.clone()),
     }))
 }
@@ -179,7 +183,7 @@ async fn find(app: &SharedApp, person: PersonId, ad: JobAdId) -> Result<JobAd, A
     Ok(found.ok_or_else(not_found)?)
 }
 
-fn job_ad_id(text: &str) -> Result<JobAdId, Refusal> {
+pub(super) fn job_ad_id(text: &str) -> Result<JobAdId, Refusal> {
     text.parse().map_err(|_| not_found())
 }
 

@@ -1,4 +1,4 @@
-//! A person's questions: the list, attempts, cue notes, job lists and the daily plan.
+//! A person's questions: the list, attempts, cue notes, jobs' needs and lists, and the daily plan.
 
 mod attempts;
 pub(super) mod cv_marks;
@@ -7,6 +7,8 @@ pub(crate) mod job_list;
 pub(crate) mod job_role;
 pub(crate) mod kept;
 pub(crate) mod list;
+mod need_questions;
+pub(crate) mod needs;
 pub(crate) mod preparation;
 pub(crate) mod refresh;
 pub(crate) mod rubric;

@@ -33,6 +33,8 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 
 use super::answers::AnswerReader;
+use super::questions::refresh;
+use super::questions::scope::job_in;
 use super::{answer_in, key_points, selection};
 use crate::groups::{assignment_for, path_id};
 use crate::interviews::interview_context::view::view_after;
@@ -66,7 +68,7 @@ pub(crate) struct NewPractice {
     /// 1 to 50 texts, which are saved as your own questions.
     #[serde(default)]
     questions: Option<Vec<String>>,
-    /// With `question_ids` or `questions`: the job ad that they are practised for.
+    /// With `question_ids`, `questions` or a harder question: the job ad that they are practised for.
     #[serde(default)]
     job_id: Option<String>,
 }
@@ -107,14 +109,14 @@ pub(crate) async fn create(
         let (plan, questions) = match (assignment, kit_id, retry, question_ids, questions) {
             (None, None, None, Some(ids), None) => chosen::by_id(&app, &write, ids).await?,
             (None, None, None, None, Some(texts)) => chosen::typed(&app, &write, texts).await?,
+            (None, None, Some(answer), None, None) if answer.harder => {
+                harder(&app, &write, answer).await?
+            }
             (.., None, None) if job_id.is_some() => {
                 return Err(Refusal::field("job_id", "give question_ids or questions too").into());
             }
             (Some(it), None, None, None, None) => assigned::planned(&app, &write, it).await?,
             (None, Some(kit), None, None, None) => with_kit(&app, person, kit).await?,
-            (None, None, Some(answer), None, None) if answer.harder => {
-                harder(&app, &write, answer).await?
-            }
             (None, None, Some(answer), None, None) => to_retry(&app, &write, answer).await?,
             _ => {
                 let detail = "give one of assignment_id, kit_id, retry, question_ids and questions";
@@ -164,9 +166,9 @@ async fn to_retry(
             from,
             attempts.original(answer.question_id),
         )?;
-        Ok((attempts, chosen, query::practice::job_ad::practice(db, from)?))
+        Ok((attempts, chosen))
     };
-    let (attempts, chosen, job) = app.replica.read(read).await?;
+    let (attempts, chosen) = app.replica.read(read).await?;
     let original = room.question(attempts.original(answer.question_id));
     let Some(original) = original.filter(|_| !attempts.is_follow_up(answer.question_id)) else {
         let detail = "retry the question that this one follows up";
@@ -177,15 +179,7 @@ async fn to_retry(
         Question { id, asked_seq: None, answer_id: None, skipped_seq: None, ..original.clone() };
     let InterviewPlan { kit_id, role, mode, .. } = room.plan.clone();
     let plan = InterviewPlan { kit_id, mode, ..plan(app, person, title_of(&asked.text), role) };
-    if let Some(mut practice) = job {
-        practice.questions.retain(|one| one.question.text == asked.text);
-        if let [only] = &mut practice.questions[..] {
-            only.question.id = id.to_string();
-            write
-                .staged
-                .after([PracticeCommand::CopyJob { interview: plan.id, from, practice }.into()]);
-        }
-    }
+    write.staged.after(copy_job(app, from, plan.id, &asked).await?);
 
     let assigned = assigned::link_retry(app, write, from, plan.id, asked.text.clone()).await?;
     let chosen = chosen.filter(|_| assigned.is_none());
@@ -222,11 +216,41 @@ async fn harder(
         let detail = "a harder question follows a complete answer; retry this one first";
         return Err(Refusal::field("retry", detail).with_key(ErrorKey::RetryBeforeHarder).into());
     };
-    let plan = plan(app, person, title_of(&text), room.plan.role);
+    let mut plan = plan(app, person, title_of(&text), room.plan.role);
     let asked = question(&KitQuestion { text, ..KitQuestion::default() });
+
+    // The answer may be from a practice for another job than the one that is being prepared.
+    if let Some(job) = &write.body.job_id {
+        let library = refresh::library(app, write.caller.person()?).await?;
+        let job = job_in(&library, job)?;
+        plan.role = Some(job.title.clone());
+        write.staged.after(chosen::attach_job(&plan, Some(job.id), Vec::new()));
+    } else {
+        write.staged.after(copy_job(app, from, plan.id, &asked).await?);
+    }
+
     let points = key_points::choose_general(app, person, (plan.id, asked.id), &asked.text).await?;
     write.staged.after(points);
     Ok((plan, vec![asked]))
+}
+
+/// The command that ties a new practice of one question to the job of an earlier one, if that has
+/// a job.
+async fn copy_job(
+    app: &SharedApp,
+    from: InterviewId,
+    interview: InterviewId,
+    asked: &Question,
+) -> Result<Option<Command>, ApiError> {
+    let job = app.replica.read(move |db| query::practice::job_ad::practice(db, from)).await?;
+    let Some(mut practice) = job else { return Ok(None) };
+
+    practice.questions.retain(|one| one.question.text == asked.text);
+    practice.questions.iter_mut().for_each(|one| one.question.id = asked.id.to_string());
+
+    // Only a question that was made for the job cannot be asked without it.
+    let is_copied = !practice.questions.is_empty() || app.has_schema(PRACTICES).await?;
+    Ok(is_copied.then(|| PracticeCommand::CopyJob { interview, from, practice }.into()))
 }
 
 /// A question as the title of a practice.

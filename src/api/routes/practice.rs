@@ -10,7 +10,9 @@ use greenroom_http::router::{Route, delete, get, patch, post, put};
 use super::NO_BODY;
 use crate::interviews::content;
 use crate::practice::job_ads::{practices, requirements};
-use crate::practice::questions::{detail, job_list, job_role, kept, list, preparation, saved};
+use crate::practice::questions::{
+    detail, job_list, job_role, kept, list, needs, preparation, saved,
+};
 use crate::practice::{
     coach, corrections, cv, deletion, example_answer, follow_up, history, improved_answer, job_ads,
     key_points, kit_list, llm_hint_rewording, llm_review, progress, review, start,
@@ -23,6 +25,7 @@ const KEY_POINTS: &str = "/api/v1/interviews/{id}/questions/{question_id}/key-po
 const QUESTIONS: &str = "/api/v1/me/questions";
 const QUESTION: &str = "/api/v1/me/questions/{id}";
 const NOTES: &str = "/api/v1/me/questions/{id}/notes";
+const NEEDS: &str = "/api/v1/me/job-ads/{id}/needs";
 const PLACE: &str = "/api/v1/me/job-ads/{id}/questions/{question_id}/place";
 const IN_JOB: &str = "/api/v1/me/job-ads/{id}/questions/{question_id}";
 const IN_ROOM: &str = "/api/v1/interviews/{id}/questions/{question_id}/preparation";
@@ -256,6 +259,19 @@ fn questions() -> Vec<Route> {
 
 fn job_plans() -> Vec<Route> {
     vec![
+        get(NEEDS, Person, needs::show)
+            .since(schema_version::NEEDS)
+            .record(RecordKind::JobNeeds)
+            .summary("Get what a job asks for, with your evidence"),
+        put(NEEDS, Person, needs::replace)
+            .since(schema_version::NEEDS)
+            .record(RecordKind::JobNeeds)
+            .summary("Replace a job's needs and your evidence")
+            .access(Tokens::Allowed, Audit::None),
+        post("/api/v1/me/job-ads/{id}/needs/match", Person, needs::compare)
+            .since(schema_version::NEEDS)
+            .summary("Find the lines of your CV that are closest to a job's needs")
+            .access(Tokens::Allowed, Audit::None),
         get("/api/v1/me/job-ads/{id}/questions", Person, job_list::show)
             .summary("Get a job's list with the reason for each question"),
         put("/api/v1/me/job-ads/{id}/role", Person, job_role::change)

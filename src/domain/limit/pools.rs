@@ -82,6 +82,9 @@ pub const PARSER_RESULTS: PoolLimits =
 pub const CONTENT_MODEL: PoolLimits =
     PoolLimits { units: 1, reserve: 0, person: 1, network: 0, waiting: 4 };
 
+/// Runs of the sentence encoder outside a content check: a CV takes all cores for two seconds.
+pub const ENCODER: PoolLimits = CONTENT_MODEL;
+
 /// Candidate lists imported concurrently: the largest takes 60 MB and the log for seconds.
 pub const LIST_IMPORTS: PoolLimits = DOCUMENTS;
 

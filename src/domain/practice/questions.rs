@@ -1,5 +1,5 @@
 //! What a person saves about the questions that they practise: their own questions, cue notes, and
-//! each job's date and list.
+//! each job's date, needs and list.
 
 pub mod daily_plan;
 
@@ -7,9 +7,10 @@ use serde::{Deserialize, Serialize};
 
 use super::chosen_rubric::ChosenRubric;
 use super::job_ad::JobQuestion;
+use super::needs::{CvMatch, JobNeed};
 use crate::command_policy::Policy;
 use crate::id::{AnswerId, InterviewId, JobAdId, PersonId, QuestionKey};
-use crate::schema_version::{IDENTITY, KEPT_ANSWERS, QUESTIONS};
+use crate::schema_version::{IDENTITY, KEPT_ANSWERS, NEEDS, QUESTIONS};
 use crate::time::{Day, Time};
 
 /// Own questions and questions with notes, per person: twice the built-in ones.
@@ -92,6 +93,22 @@ pub enum QuestionChange {
         /// Replaces the record of which questions the person added to the list or removed.
         chosen: Vec<QuestionKey>,
     },
+    /// Replaces a job's needs.
+    SetNeeds {
+        /// The job.
+        job_ad: JobAdId,
+        /// At least one.
+        needs: Vec<JobNeed>,
+    },
+    /// Stores the lines of the CV that are closest to a job's needs.
+    MatchNeeds {
+        /// The job.
+        job_ad: JobAdId,
+        /// The needs of its ad, which are stored unless it has some.
+        read: Vec<JobNeed>,
+        /// `None` without a CV.
+        cv_match: Option<CvMatch>,
+    },
     /// Stores a job's list, with changes.
     EditList {
         /// The job.
@@ -141,6 +158,9 @@ impl QuestionCommand {
             QuestionChange::Delete { .. } => Policy::since(QUESTIONS).vital(),
             QuestionChange::KeepAnswer { .. } => Policy::since(KEPT_ANSWERS),
             QuestionChange::SetRole { .. } => Policy::since(IDENTITY),
+            QuestionChange::SetNeeds { .. } | QuestionChange::MatchNeeds { .. } => {
+                Policy::since(NEEDS)
+            }
         }
     }
 }
@@ -238,4 +258,8 @@ pub struct JobPlan {
     pub is_stored: bool,
     /// The list, in order.
     pub questions: Vec<ListedQuestion>,
+    /// Empty until they are stored. Until then they are read from the ad.
+    pub needs: Vec<JobNeed>,
+    /// The question for each need, listed or not. It is derived, so the store leaves it empty.
+    pub on_needs: Vec<ListedQuestion>,
 }

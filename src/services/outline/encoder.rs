@@ -1,13 +1,16 @@
-//! Runs the sentence encoder for outlines, without the large reader, and caches its vectors.
+//! Runs the sentence encoder for outlines and a job's needs, without the large reader, and caches
+//! its vectors.
 
 use std::collections::HashMap;
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Instant;
 
+use greenroom_domain::limit::pools;
 use greenroom_inference::embedding::{self, SentenceEncoder};
 use greenroom_inference::entailment::ModelError;
 use greenroom_inference::models::{LoadGuard, content};
+use greenroom_runtime::pool::{Pool, Requester};
 use sha2::{Digest, Sha256};
 
 use crate::app::{App, SharedApp};
@@ -16,8 +19,18 @@ use crate::content::local_model;
 /// Cached vectors: 25 MB, enough for dozens of running interviews.
 const VECTORS_MAX: usize = 8_192;
 
+/// Turns at the encoder. Content checks have their own, so neither waits for the other.
+#[derive(Clone)]
+pub(crate) struct EncoderTurns(Arc<Pool>);
+
+impl Default for EncoderTurns {
+    fn default() -> EncoderTurns {
+        EncoderTurns(Arc::new(Pool::new(pools::ENCODER)))
+    }
+}
+
 /// One installed encoder. Dropping it frees the model and the vectors.
-pub(super) struct CachingEncoder {
+pub(crate) struct CachingEncoder {
     pub(super) folder: PathBuf,
     model: Option<Arc<SentenceEncoder>>,
     /// By the SHA-256 of their text, with their last use.
@@ -25,7 +38,7 @@ pub(super) struct CachingEncoder {
 }
 
 /// The folder of this node's encoder, unless it has none that works.
-pub(super) fn folder(app: &App) -> Option<PathBuf> {
+pub(crate) fn folder(app: &App) -> Option<PathBuf> {
     let (folder, guard) = installed(app)?;
     guard.pause_reason().is_none().then_some(folder)
 }
@@ -38,7 +51,7 @@ fn installed(app: &App) -> Option<(PathBuf, LoadGuard)> {
 }
 
 impl CachingEncoder {
-    pub(super) fn new(folder: PathBuf) -> CachingEncoder {
+    pub(crate) fn new(folder: PathBuf) -> CachingEncoder {
         CachingEncoder { folder, model: None, vectors: HashMap::new() }
     }
 
@@ -48,12 +61,16 @@ impl CachingEncoder {
         Some(vector.clone())
     }
 
-    /// Reads the texts at low priority, after the speech that waits to be transcribed.
-    pub(super) async fn encode(
+    /// Reads the texts in the requester's turn, at low priority, after the speech that waits to be
+    /// transcribed.
+    pub(crate) async fn encode(
         &mut self,
         app: &SharedApp,
+        requester: Requester,
         texts: Vec<String>,
     ) -> Result<Vec<(String, Vec<f32>)>, String> {
+        let turn = app.outlines.encoder_turns.0.acquire_for(requester).await;
+        let turn = turn.map_err(|full| full.to_string())?;
         let current = installed(app).filter(|(folder, _)| *folder == self.folder);
         let (folder, guard) = current.ok_or("it was replaced or removed")?;
         let app = app.clone();
@@ -63,7 +80,12 @@ impl CachingEncoder {
             let vectors = model.embed(&Vec::from_iter(texts.iter().map(String::as_str)))?;
             Ok((model, Vec::from_iter(texts.into_iter().zip(vectors))))
         };
-        let (model, read) = local_model::at_low_priority(move || guard.run(work)).await??;
+        let guarded = move || {
+            let _turn = turn;
+            guard.run(work)
+        };
+
+        let (model, read) = local_model::at_low_priority(guarded).await??;
         self.model = Some(model);
         read.iter().for_each(|(text, vector)| self.insert(text, vector.clone()));
         Ok(read)

@@ -14,6 +14,7 @@ use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::id::InterviewId;
 use greenroom_domain::interviews::interview::InterviewKind;
 use greenroom_domain::interviews::outline::{EXCHANGES_BYTES_MAX, OutlineCommand};
+use greenroom_runtime::pool::Requester;
 use greenroom_store::{Fault, query};
 
 use super::encoder::{self, CachingEncoder};
@@ -128,7 +129,7 @@ impl Worker {
             bytes += text.len();
             batch.push(text);
         }
-        match self.encoder.encode(&self.app, batch).await {
+        match self.encoder.encode(&self.app, Requester::NODE, batch).await {
             Ok(read) => job.vectors.extend(read),
             Err(error) => {
                 tracing::error!(

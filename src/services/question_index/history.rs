@@ -70,6 +70,8 @@ pub struct Occurrence {
     pub has_chosen_points: bool,
     /// Whether it was made for a line of the ad or the CV.
     pub is_for_job: bool,
+    /// The job and the id of that line, if it is the ad's.
+    pub ad_line: Option<(JobAdId, QuestionKey)>,
     /// The practice's kit.
     pub kit_id: Option<String>,
 }
@@ -133,7 +135,8 @@ impl AttemptGrade {
         100 * self.made / self.total.max(1)
     }
 
-    fn rank(self) -> (Option<Band>, bool, usize) {
+    /// A better grade has a higher rank.
+    pub fn rank(self) -> (Option<Band>, bool, usize) {
         (self.band, self.is_ready, self.percent())
     }
 

@@ -6,13 +6,15 @@ use std::sync::Arc;
 
 use greenroom_domain::id::{JobAdId, QuestionKey};
 use greenroom_domain::practice::job_ad::JobQuestion;
-use greenroom_domain::practice::questions::{JobPlan, KeptAnswer, SavedKind, SavedQuestion};
+use greenroom_domain::practice::questions::{
+    JobPlan, KeptAnswer, ListedQuestion, SavedKind, SavedQuestion,
+};
 use greenroom_domain::search::{fold, spellings};
 
 use super::PersonIndex;
 use super::catalog::{self, KitEntry};
 use super::history::{Attempt, History, Occurrence, Summary};
-use super::wording::Wording;
+use super::wording::{Wording, has_point_about_job, key_of};
 
 /// A saved question, prepared for search.
 pub struct Saved {
@@ -41,8 +43,10 @@ pub struct Entry {
     pub is_own: bool,
     /// The jobs that list it.
     pub jobs: Vec<JobAdId>,
-    /// The job to whose attempts it is limited, because it is about the employer.
+    /// The job to whose attempts it is limited, because it or a key point is about the job.
     pub only_for: Option<JobAdId>,
+    /// The attempts that this leaves out.
+    pub other_attempts: usize,
 }
 
 /// All questions of one person, at one moment.
@@ -55,7 +59,7 @@ pub struct Library {
     /// The current id for each earlier wording.
     reworded: BTreeMap<QuestionKey, QuestionKey>,
     order: Vec<usize>,
-    /// The questions about the employer, once more for each job.
+    /// The questions about the job, once more for each job.
     by_job: HashMap<(JobAdId, QuestionKey), Entry>,
 }
 
@@ -79,7 +83,8 @@ impl Entry {
     /// A question about which nothing is known.
     pub fn new(id: QuestionKey, wording: Arc<Wording>) -> Entry {
         let (kits, saved, history, summary, is_own, jobs) = Default::default();
-        Entry { id, wording, kits, saved, history, summary, is_own, jobs, only_for: None }
+        let (only_for, other_attempts) = (None, 0);
+        Entry { id, wording, kits, saved, history, summary, is_own, jobs, only_for, other_attempts }
     }
 
     /// Oldest first.
@@ -92,10 +97,12 @@ impl Entry {
         self.history.as_ref()?.best()
     }
 
-    /// The answer that the person chose to keep.
+    /// The answer that the person chose to keep. Only a question about the employer has one for
+    /// each job.
     pub fn kept(&self) -> Option<&KeptAnswer> {
+        let kept_for = self.only_for.filter(|_| self.wording.is_about_employer());
         let mut all = self.saved.as_ref()?.row.kept.iter();
-        all.find(|(job, _)| *job == self.only_for).map(|(_, kept)| kept)
+        all.find(|(job, _)| *job == kept_for).map(|(_, kept)| kept)
     }
 
     /// The attempt that the person chose to keep, unless it was deleted since.
@@ -112,6 +119,11 @@ impl Entry {
     /// Whether it has an attempt.
     pub fn is_tried(&self) -> bool {
         self.summary.last_at.is_some()
+    }
+
+    /// Whether the person answered it, wrote it, or made notes on it.
+    pub fn has_work(&self) -> bool {
+        self.is_tried() || self.saved.is_some()
     }
 
     /// Whether its best attempt would do for the interview.
@@ -155,11 +167,16 @@ fn without_ending(word: &str) -> &str {
     rests.find(|rest| rest.len() >= BYTES_MIN).unwrap_or(word)
 }
 
+/// A job's questions on its needs, and then its list.
+fn made_for(job: &JobPlan) -> impl Iterator<Item = &ListedQuestion> {
+    job.on_needs.iter().chain(&job.questions)
+}
+
 impl Library {
     /// Joins the parts of an index. A kit's wording wins, because rubrics are found by text.
-    pub fn of(index: &PersonIndex) -> Library {
+    pub fn of(index: &PersonIndex, bank: &[Arc<Wording>]) -> Library {
         let in_kits = catalog::questions(&index.kits);
-        let size = in_kits.len() + index.saved.len() + index.practices.histories.len();
+        let size = in_kits.len() + bank.len() + index.saved.len() + index.practices.histories.len();
         let mut library = Library {
             entries: Vec::with_capacity(size),
             jobs: index.jobs.clone(),
@@ -171,7 +188,10 @@ impl Library {
         for kit in in_kits {
             library.entry(kit.wording.id, &kit.wording).kits.push(kit.clone());
         }
-        for listed in index.jobs.iter().flat_map(|job| &job.questions) {
+        for wording in bank {
+            library.entry(wording.id, wording);
+        }
+        for listed in index.jobs.iter().flat_map(made_for) {
             if let Some(made) = &listed.for_ad {
                 library.entry(listed.id, &Wording::of(&made.question.text));
             }
@@ -213,7 +233,7 @@ impl Library {
         entries.map(|entry| self.for_job(entry, Some(job.id))).collect()
     }
 
-    /// A question as a job has it: if it is about the employer, with only that job's attempts.
+    /// A question as a job has it: if it is about the job, with only that job's attempts.
     pub fn for_job<'a>(&'a self, entry: &'a Entry, job: Option<JobAdId>) -> &'a Entry {
         job.and_then(|job| self.by_job.get(&(job, entry.id))).unwrap_or(entry)
     }
@@ -225,9 +245,17 @@ impl Library {
         preferred: Option<JobAdId>,
     ) -> Option<(JobAdId, &JobQuestion)> {
         let found = self.jobs.iter().filter_map(|job| {
-            Some((job.id, job.questions.iter().find(|listed| listed.id == id)?.for_ad.as_ref()?))
+            Some((job.id, made_for(job).find(|listed| listed.id == id)?.for_ad.as_ref()?))
         });
         found.min_by_key(|(job, _)| Some(*job) != preferred)
+    }
+
+    /// The questions that a job's practices asked about a line of its ad, as the job has them.
+    pub fn on_line(&self, job: JobAdId, line: &str) -> Vec<&Entry> {
+        let line = Some((job, key_of(line)));
+        let asked =
+            self.entries.iter().filter(|it| it.last_where(|one| one.ad_line == line).is_some());
+        asked.map(|entry| self.for_job(entry, Some(job))).collect()
     }
 
     fn entry(&mut self, id: QuestionKey, wording: &Arc<Wording>) -> &mut Entry {
@@ -238,25 +266,31 @@ impl Library {
         &mut self.entries[at]
     }
 
-    /// An attempt outside a job's practice counts for the job that was the newest at the time, or
-    /// else for the first.
+    /// An attempt counts only for the job that its practice was for.
     fn divide_by_job(&mut self) {
-        let job_of = |attempt: &Attempt| {
-            let mut earlier = self.jobs.iter().filter(|job| job.id.0 < attempt.interview.0);
-            attempt.job.or_else(|| earlier.next().or(self.jobs.last()).map(|job| job.id))
-        };
         let known = self.entries.iter().filter(|it| it.history.is_some() || it.saved.is_some());
-        for entry in known.filter(|entry| entry.wording.is_about_employer()) {
+        let about_job: Vec<Entry> = known.filter(|it| self.is_about_job(it)).cloned().collect();
+
+        for entry in &about_job {
             for job in &self.jobs {
                 let only_for = Some(job.id);
-                let is_for_job = |attempt: &Attempt| job_of(attempt) == only_for;
-                let history = entry.history.as_ref().map(|all| all.only(is_for_job));
+                let history = entry.history.as_ref().map(|all| all.only(|it| it.job == only_for));
                 let summary = history.as_ref().map(|history| history.summary).unwrap_or_default();
                 let history = history.map(Arc::new);
-                let part = Entry { history, summary, only_for, ..entry.clone() };
+
+                let mut part = Entry { history, summary, only_for, ..entry.clone() };
+                part.other_attempts = entry.attempts().len() - part.attempts().len();
                 self.by_job.insert((job.id, entry.id), part);
             }
         }
+    }
+
+    fn is_about_job(&self, entry: &Entry) -> bool {
+        let in_kit = entry.kits.first().map(|kit| &kit.question);
+        let made = self.for_ad(entry.id, None).map(|(_, made)| &made.question);
+        let chosen = entry.saved.as_ref().and_then(|saved| saved.row.rubric.as_ref());
+        let rubric = in_kit.or(made).or(chosen.map(|chosen| &chosen.question));
+        entry.wording.is_about_employer() || rubric.is_some_and(has_point_about_job)
     }
 
     fn add_saved(&mut self, all: &[Arc<Saved>]) {

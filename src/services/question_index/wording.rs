@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use greenroom_domain::id::QuestionKey;
+use greenroom_domain::interviews::kit::KitQuestion;
 use greenroom_domain::search::fold;
 use greenroom_domain::text_validation::in_one_line;
 use sha2::{Digest, Sha256};
@@ -45,9 +46,19 @@ impl Wording {
 
     /// Whether an answer for one job would be wrong for another.
     pub fn is_about_employer(&self) -> bool {
-        let ends_word = |rest: &str| !rest.starts_with(char::is_alphanumeric);
-        ABOUT_EMPLOYER.iter().any(|words| self.folded.split(words).skip(1).any(ends_word))
+        names_employer(&self.folded)
     }
+}
+
+/// Whether a question has a key point about the job, so that its grade holds for one job only.
+pub(super) fn has_point_about_job(question: &KitQuestion) -> bool {
+    let mut points = question.looks_for.iter().map(|point| fold(point));
+    points.any(|point| names_employer(&point) || point.contains("your company"))
+}
+
+fn names_employer(folded: &str) -> bool {
+    let ends_word = |rest: &str| !rest.starts_with(char::is_alphanumeric);
+    ABOUT_EMPLOYER.iter().any(|words| folded.split(words).skip(1).any(ends_word))
 }
 
 /// The id of a question, whatever its case, spacing and final punctuation. It has the layout of

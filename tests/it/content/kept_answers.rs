@@ -53,7 +53,7 @@ async fn a_second_job_does_not_start_with_the_answer_for_the_first_employer() {
     let (first, second) = (save(api, AD).await, save(api, AD).await);
     let rows = listed(api, &format!("view=job&job={}", id(&first))).await;
     let row = |words: &str| rows.iter().find(|row| text(&row["text"]).contains(words)).unwrap();
-    let (employer, general) = (row("want this job"), row("about yourself"));
+    let (employer, general) = (row("want this job"), row("weakness"));
     for question in [employer, general] {
         attempt(api, question, Some(id(&first)), ANSWER).await;
         let edit = json!({"text": "Mine", "job_id": id(&first)});

@@ -17,6 +17,7 @@ mod kept_answers;
 mod key_points;
 mod load;
 mod model;
+mod needs;
 mod nodes;
 mod practice;
 mod preparation;

@@ -17,6 +17,10 @@ pub(super) async fn case(someone: &Person, path: &str) -> Option<Case> {
             let path = format!("{}/practices", job_ads::save(&someone.api, job_ads::AD).await);
             Case::new(&someone.api, &path, json!({})).other(json!({"use_llm": true}))
         }
+        "/api/v1/me/job-ads/{id}/needs/match" => {
+            let path = format!("{}/needs/match", job_ads::save(&someone.api, job_ads::AD).await);
+            Case::new(&someone.api, &path, json!({}))
+        }
         "/api/v1/me/questions" => {
             let body = |text| json!({"texts": [text]});
             Case::new(&someone.api, path, body("Why?")).other(body("How?")).watch(path)

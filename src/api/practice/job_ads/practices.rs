@@ -18,8 +18,10 @@ use greenroom_http::write::WriteRequest;
 use greenroom_insight::StopSignal;
 use greenroom_insight::coach::job_questions::{self, Sources, choose_for, unasked};
 use greenroom_insight::coach::nearest_kit::Job;
+use greenroom_insight::coach::needs::Need;
 use greenroom_insight::coach::practice_plan::{Planner, RECENT_PRACTICES};
 use greenroom_services::app::SharedApp;
+use greenroom_services::job_needs::for_questions;
 use greenroom_store::query;
 use greenroom_store::query::practice::practice_series;
 use serde::{Deserialize, Serialize};
@@ -49,7 +51,7 @@ pub(crate) struct NewJobPractice {
     #[serde(default)]
     style: Option<PracticeStyle>,
     /// The lines to ask about: some from `GET …/requirements`, verbatim, and your own, which come
-    /// first. If left out, all lines that the ad does not merely prefer.
+    /// first. If left out, the job's needs.
     #[serde(default)]
     requirements: Option<Vec<String>>,
 }
@@ -193,28 +195,30 @@ async fn choose_questions(
             cv,
             query::accounts::person::career(db, person)?,
             earlier.map(|item| item.quote).collect(),
+            for_questions(&query::practice::job_ad::needs(db, job_ad)?.items),
         ))
     };
-    let work = move |(cv, career, earlier): (String, Option<Career>, Vec<String>),
-                     stop: &StopSignal| {
-        let sources = Sources {
-            ad: &ad.text,
-            cv: &cv,
-            career: career.as_ref(),
-            asked_before: &earlier,
-            kits: for_practice(),
-            bank: &shared.bank,
-        };
-        let engine = shared.engine.until(stop);
-        let job = Job { title: &ad.title, role: chosen.as_deref(), needs: &[] };
+    let work =
+        move |(cv, career, earlier, needs): (String, Option<Career>, Vec<String>, Vec<Need>),
+              stop: &StopSignal| {
+            let sources = Sources {
+                ad: &ad.text,
+                cv: &cv,
+                career: career.as_ref(),
+                asked_before: &earlier,
+                kits: for_practice(),
+                bank: &shared.bank,
+            };
+            let engine = shared.engine.until(stop);
+            let job = Job { title: &ad.title, role: chosen.as_deref(), needs: &needs };
 
-        let questions = if has_style {
-            unasked(&engine, &sources, job, lines.as_deref(), &recent)
-        } else {
-            choose_for(&engine, &sources, job, lines.as_deref())
+            let questions = if has_style {
+                unasked(&engine, &sources, job, lines.as_deref(), &recent)
+            } else {
+                choose_for(&engine, &sources, job, lines.as_deref())
+            };
+            (questions, job_questions::role(&engine, &sources, job))
         };
-        (questions, job_questions::role(&engine, &sources, job))
-    };
     Ok(app.analyst.desk.compute_from(Some(person), read, work).await?)
 }
 

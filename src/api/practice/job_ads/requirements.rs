@@ -13,7 +13,7 @@ use greenroom_insight::StopSignal;
 use greenroom_insight::coach::job_questions::{LINE_BYTES_MAX, requirements};
 use greenroom_insight::coach::nearest_kit::Job;
 use greenroom_services::app::SharedApp;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::{find, job_ad_id};
@@ -42,7 +42,7 @@ pub(crate) struct JobAdRequirement {
 }
 
 /// How a job ad lists a line.
-#[derive(Serialize, ToSchema)]
+#[derive(Clone, Copy, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum JobAdRequirementKind {
     Requirement,
@@ -69,7 +69,7 @@ pub(crate) async fn show(
 
     let work = move |stop: &StopSignal| {
         let engine = shared.engine.until(stop);
-        let items = requirements(&engine, &ad.text).into_iter().map(item);
+        let items = requirements(&engine, &ad.text).into_iter().map(JobAdRequirement::from);
         let job = Job { title: &ad.title, role: chosen.as_deref(), needs: &[] };
         let role = job.nearest(&engine, &ad.text);
         let kit = for_practice().iter().find(|kit| kit.id == role);
@@ -79,13 +79,25 @@ pub(crate) async fn show(
     Ok(Json(app.analyst.desk.compute(Some(person), work).await?))
 }
 
-fn item((text, reason): (String, Reason)) -> JobAdRequirement {
-    let kind = match reason {
-        Reason::Preferred => JobAdRequirementKind::Preferred,
-        Reason::Duty => JobAdRequirementKind::Duty,
-        _ => JobAdRequirementKind::Requirement,
-    };
-    JobAdRequirement { text, kind }
+impl From<(String, Reason)> for JobAdRequirement {
+    fn from((text, reason): (String, Reason)) -> JobAdRequirement {
+        let kind = match reason {
+            Reason::Preferred => JobAdRequirementKind::Preferred,
+            Reason::Duty => JobAdRequirementKind::Duty,
+            _ => JobAdRequirementKind::Requirement,
+        };
+        JobAdRequirement { text, kind }
+    }
+}
+
+impl From<JobAdRequirementKind> for Reason {
+    fn from(kind: JobAdRequirementKind) -> Reason {
+        match kind {
+            JobAdRequirementKind::Requirement => Reason::Requirement,
+            JobAdRequirementKind::Preferred => Reason::Preferred,
+            JobAdRequirementKind::Duty => Reason::Duty,
+        }
+    }
 }
 
 /// The lines that a person chose, each on one line.

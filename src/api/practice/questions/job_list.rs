@@ -48,6 +48,8 @@ pub(crate) struct JobListItem {
     #[schema(required)]
     kit_id: Option<String>,
     own: bool,
+    /// Whether your best answer for this job would do for the interview.
+    ready: bool,
 }
 
 /// Where a question goes in a job's list.
@@ -71,7 +73,7 @@ pub(crate) async fn show(
     let job = job_in(&library, &job)?;
     let suggested = suggestion::all(&app, person.id, job.id).await?;
     let role = job_role::outdated(job, &suggested).map_or(&suggested.role, |kit| &kit.id);
-    let item = |listed: &ListedQuestion| JobListItem::of(listed, &library, &suggested);
+    let item = |listed: &ListedQuestion| JobListItem::of(listed, &library, job, &suggested);
     let is_spare = |one: &&ListedQuestion| job.questions.iter().all(|listed| listed.id != one.id);
     Ok(Json(JobList {
         items: job.questions.iter().filter_map(item).collect(),
@@ -168,6 +170,24 @@ async fn to_list(
     Ok(ListedQuestion { id: entry.id, for_ad: made.filter(|it| it.reason.is_in_ad()) })
 }
 
+/// A list in which new questions take the places of those that do not stay. Further ones come
+/// before `last`.
+pub(super) fn exchanged(
+    old: &[ListedQuestion],
+    stays: impl Fn(&ListedQuestion) -> bool,
+    mut new: impl Iterator<Item = ListedQuestion>,
+    last: Option<QuestionKey>,
+) -> Vec<ListedQuestion> {
+    let mut list = Vec::new();
+    for one in old {
+        list.extend(if stays(one) { Some(one.clone()) } else { new.next() });
+    }
+
+    let end = list.iter().position(|one| Some(one.id) == last).unwrap_or(list.len());
+    list.splice(end..end, new);
+    list
+}
+
 pub(super) fn edit(
     person: PersonId,
     job: &JobPlan,
@@ -180,7 +200,12 @@ pub(super) fn edit(
 
 impl JobListItem {
     /// `None` if the question is gone, or its kit is closed.
-    fn of(listed: &ListedQuestion, library: &Library, all: &Suggested) -> Option<JobListItem> {
+    fn of(
+        listed: &ListedQuestion,
+        library: &Library,
+        job: &JobPlan,
+        all: &Suggested,
+    ) -> Option<JobListItem> {
         let (entry, made) = (library.current(listed.id), listed.for_ad.as_ref());
         let text = entry.map(|it| &it.wording.text).or(made.map(|it| &it.question.text))?;
         let quote = |made: &JobQuestion| {
@@ -194,6 +219,7 @@ impl JobListItem {
             quote: made.and_then(quote),
             kit_id: kit.map(|kit| kit.kit_id.clone()),
             own: entry.is_some_and(|entry| entry.is_own),
+            ready: entry.is_some_and(|entry| library.for_job(entry, Some(job.id)).is_ready()),
         })
     }
 }

@@ -95,7 +95,7 @@ pub(super) fn outdated(job: &JobPlan, suggested: &Suggested) -> Option<&'static 
 }
 
 /// The questions that the person added to the list or removed.
-async fn choices(
+pub(super) async fn choices(
     app: &SharedApp,
     person: &Person,
     job: &JobPlan,
@@ -106,17 +106,16 @@ async fn choices(
         return Ok(recorded.unwrap_or_default());
     }
 
-    // An earlier release kept no record, so every difference from the suggestions counts.
+    // An earlier release kept no record, so every difference from its suggestions counts. Of
+    // today's, such a list is only known to have had the common ones.
     let today = suggestion::all(app, person.id, id).await?;
-    let suggested: Vec<_> = match outdated(job, &today) {
-        // Of today's suggestions, such a list is only known to have had the common ones.
-        Some(kit) => {
-            let common = for_practice().iter().filter(|kit| kit.id == COMMON_KIT);
-            let common = common.flat_map(|kit| of_kit(today.list(), kit));
-            common.chain(of_kit(&job.questions, kit)).collect()
-        }
-        None => today.list().to_vec(),
+    let role = outdated(job, &today).map_or(today.role.as_str(), |kit| kit.id.as_str());
+    let suggested_from = |kit: &Kit| match kit.id.as_str() {
+        COMMON_KIT => of_kit(today.list(), kit),
+        id if id == role => of_kit(&job.questions, kit),
+        _ => Vec::new(),
     };
+    let suggested: Vec<_> = for_practice().iter().flat_map(suggested_from).collect();
     Ok(with_choices(Vec::new(), &suggested, &job.questions))
 }
 
@@ -128,19 +127,13 @@ fn exchanged(
     after: &[ListedQuestion],
 ) -> Vec<ListedQuestion> {
     let has = |list: &[ListedQuestion], one: &ListedQuestion| list.iter().any(|it| it.id == one.id);
-    let mut new = after.iter().filter(|one| !chosen.contains(&one.id) && !has(&job.questions, one));
+    let new = after.iter().filter(|one| !chosen.contains(&one.id) && !has(&job.questions, one));
 
-    let mut list = Vec::new();
-    for one in &job.questions {
-        let has_work = library.find(one.id).is_some_and(|it| it.is_tried() || it.saved.is_some());
-        let stays = has_work || chosen.contains(&one.id) || has(after, one);
-        list.extend(if stays { Some(one.clone()) } else { new.next().cloned() });
-    }
-
-    let closing = list.iter().position(|one| after.last().is_some_and(|last| last.id == one.id));
-    let end = closing.unwrap_or(list.len());
-    list.splice(end..end, new.cloned());
-    list
+    let stays = |one: &ListedQuestion| {
+        let has_work = library.find(one.id).is_some_and(|entry| entry.has_work());
+        has_work || chosen.contains(&one.id) || has(after, one)
+    };
+    job_list::exchanged(&job.questions, stays, new.cloned(), suggestion::closing())
 }
 
 /// The listed questions that are from a kit.

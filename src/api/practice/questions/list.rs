@@ -68,10 +68,11 @@ pub(crate) async fn show(
         (filter.kit.is_empty() || entry.kits.iter().any(|kit| kit.kit_id == filter.kit))
             && entry.matches(&words)
     };
+    let is_answered = |entry: &Entry| entry.is_tried() || entry.other_attempts > 0;
     let (mut found, mut counts) = (Vec::new(), QuestionViewCounts::default());
     for entry in scope.library.in_order().map(|entry| scope.view(entry)).filter(matches) {
         counts.job += usize::from(scope.is_in_job(entry));
-        counts.answered += usize::from(entry.is_tried());
+        counts.answered += usize::from(is_answered(entry));
         counts.own += usize::from(entry.is_own);
         counts.all += 1;
         found.push(entry);
@@ -79,7 +80,7 @@ pub(crate) async fn show(
     match filter.view.as_str() {
         "" | "all" => {}
         "job" => found = scope.listed().into_iter().filter(matches).collect(),
-        "answered" => found.retain(|entry| entry.is_tried()),
+        "answered" => found.retain(|entry| is_answered(entry)),
         "own" => found.retain(|entry| entry.is_own),
         _ => {
             return Err(Refusal::field("view", "must be all, job, answered or own")

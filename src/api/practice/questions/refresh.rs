@@ -17,7 +17,7 @@ use greenroom_services::question_index::PersonIndex;
 use greenroom_services::question_index::catalog::OrganisationKit;
 use greenroom_services::question_index::history::{Attempt, Occurrence, PracticeRecord};
 use greenroom_services::question_index::library::{Library, Saved};
-use greenroom_services::question_index::wording::Wording;
+use greenroom_services::question_index::wording::{Wording, key_of};
 use greenroom_store::query::practice::practice_change::{self, Revision};
 use greenroom_store::{Fault, query};
 
@@ -71,7 +71,7 @@ pub(crate) async fn library(app: &SharedApp, person: &Person) -> Result<Arc<Libr
     if known.is_none_or(|(old, new)| old.saved != new.saved) {
         read_saved(app, person, index).await?;
     }
-    let library = Arc::new(Library::of(index));
+    let library = Arc::new(Library::of(index, app.question_indexes.bank(&app.bank)));
     (index.library, index.revision) = (Some(library.clone()), revision);
     app.question_indexes.resize(person, index);
     Ok(library)
@@ -151,8 +151,12 @@ async fn read_saved(
     };
     let (saved, mut jobs) = app.replica.read(read).await?;
     for job in &mut jobs {
-        let same = index.jobs.iter().find(|old| old.id == job.id && old.title == job.title);
-        job.questions = match same {
+        let old = index.jobs.iter().find(|old| old.id == job.id && old.needs == job.needs);
+        job.on_needs = match old {
+            Some(old) => old.on_needs.clone(),
+            None => suggestion::on_needs(app, person, job).await?,
+        };
+        job.questions = match old.filter(|old| old.title == job.title) {
             _ if job.is_stored => continue,
             Some(old) => old.questions.clone(),
             None => suggestion::for_job(app, person, job.id).await?,
@@ -198,6 +202,8 @@ fn record(
             continue;
         }
         let mut for_job = job.iter().flat_map(|job| &job.questions);
+        let made = for_job.find(|one| one.question.text == question.text);
+        let ad_line = made.filter(|made| made.reason.is_in_ad()).map(|made| key_of(&made.quote));
         let chosen = query::practice::coaching::chosen_rubric(db, interview, question.id)?;
         let occurrence = Occurrence {
             interview,
@@ -205,7 +211,8 @@ fn record(
             wording: Wording::of(&question.text),
             typed_at: is_typed.then_some(room.plan.created_at),
             has_chosen_points: chosen.is_some(),
-            is_for_job: for_job.any(|one| one.question.text == question.text),
+            is_for_job: made.is_some(),
+            ad_line: place.1.zip(ad_line),
             kit_id: kit_id.clone(),
         };
         questions.push((occurrence, attempts));

@@ -2,22 +2,24 @@
 //!
 //! **Invariant:** no question here has words of the CV, because a stored list outlasts the CV.
 
-use greenroom_domain::id::{JobAdId, PersonId};
+use greenroom_domain::id::{JobAdId, PersonId, QuestionKey};
 use greenroom_domain::interviews::kit::KitQuestion;
 use greenroom_domain::practice::career::Career;
 use greenroom_domain::practice::job_ad::{JobAd, JobQuestion, Reason};
-use greenroom_domain::practice::questions::ListedQuestion;
+use greenroom_domain::practice::questions::{JobPlan, ListedQuestion};
 use greenroom_formats::kits::for_practice;
 use greenroom_insight::StopSignal;
 use greenroom_insight::coach::job_questions::{Ranked, Sources, rank};
 use greenroom_insight::coach::nearest_kit::{Job, NO_ROLE};
+use greenroom_insight::coach::needs::Need;
 use greenroom_insight::coach::practice_plan::{CLOSING, COMMON_KIT};
 use greenroom_services::app::SharedApp;
+use greenroom_services::job_needs;
 use greenroom_services::question_index::wording::key_of;
 use greenroom_store::{Fault, query};
 
-/// Three a day cover them in five days.
-const QUESTIONS: usize = 14;
+/// A shorter list is completed. Three a day cover it in five days.
+const QUESTIONS_MIN: usize = 14;
 
 /// The common questions that nearly every interview has.
 const COMMON: [&str; 5] = ["about-you", "why-this-job", "strengths", "weakness", "why-hire-you"];
@@ -25,11 +27,8 @@ const COMMON: [&str; 5] = ["about-you", "why-this-job", "strengths", "weakness",
 /// The common questions that complete a short list. None is close to one of those above.
 const FILLERS: [&str; 2] = ["greatest-achievement", "handle-criticism"];
 
-/// Questions on the lines of the ad. One on the CV and the role's fill the rest.
-const ON_AD_MAX: usize = 6;
-
-/// Those among them that are not the role's own, if a role is near.
-const BESIDE_ROLE_MAX: usize = 3;
+/// Questions of a clear role that even a list with many needs has. One on the CV counts among them.
+const OF_ROLE_MIN: usize = 3;
 
 /// Common questions that assume a past job or a gap. A person can still choose them.
 const NOT_FOR_EVERYONE: [&str; 4] = ["cv-gap", "why-leaving", "liked-least", "leadership-style"];
@@ -39,6 +38,8 @@ const NOT_FOR_EVERYONE: [&str; 4] = ["cv-gap", "why-leaving", "liked-least", "le
 pub(super) struct Suggested {
     /// The list that it starts with, and then the spare questions.
     pub(super) questions: Vec<ListedQuestion>,
+    /// How many it starts with.
+    length: usize,
     /// The line of the CV that the question on a result was chosen for.
     pub(super) cv_quote: Option<String>,
     /// The id of the role's kit.
@@ -50,12 +51,38 @@ pub(super) struct Suggested {
 impl Suggested {
     /// The list that a job starts with.
     pub(super) fn list(&self) -> &[ListedQuestion] {
-        &self.questions[..self.questions.len().min(QUESTIONS)]
+        &self.questions[..self.length]
     }
 }
 
 pub(super) fn suits_everyone(question: &KitQuestion) -> bool {
     !NOT_FOR_EVERYONE.contains(&question.id.as_str())
+}
+
+/// The question that ends a list.
+pub(super) fn closing() -> Option<QuestionKey> {
+    common().find(|one| one.id == CLOSING).map(|one| key_of(&one.text))
+}
+
+/// A question that was made for a job, as a list stores it.
+pub(super) fn made(one: JobQuestion) -> ListedQuestion {
+    ListedQuestion { id: key_of(&one.question.text), for_ad: Some(one) }
+}
+
+/// The question for each of a job's needs.
+pub(super) async fn on_needs(
+    app: &SharedApp,
+    person: PersonId,
+    job: &JobPlan,
+) -> Result<Vec<ListedQuestion>, Fault> {
+    let (engine, id, stored) = (app.engine.clone(), job.id, job.needs.clone());
+    let read = move |db: &query::Connection| query::practice::job_ad::find(db, person, id);
+    let work = move |ad: Option<JobAd>, stop: &StopSignal| {
+        let (engine, ad) = (engine.until(stop), ad.map(|ad| ad.text).unwrap_or_default());
+        let needs = job_needs::or_in_ad(&engine, stored, &ad);
+        needs.iter().map(|need| made(job_needs::question(&engine, need))).collect()
+    };
+    app.analyst.desk.compute_from(Some(person), read, work).await
 }
 
 pub(super) async fn for_job(
@@ -89,69 +116,63 @@ pub(super) async fn for_role(
             query::practice::job_ad::find(db, person, job)?,
             cv,
             query::accounts::person::career(db, person)?,
+            job_needs::for_questions(&query::practice::job_ad::needs(db, job)?.items),
         ))
     };
-    let work = move |(ad, cv, career): (Option<JobAd>, String, Option<Career>),
-                     stop: &StopSignal| {
-        let Some(ad) = ad else { return Suggested::default() };
-        let sources = Sources {
-            ad: &ad.text,
-            cv: &cv,
-            career: career.as_ref(),
-            asked_before: &[],
-            kits: for_practice(),
-            bank: &shared.bank,
+    let work =
+        move |(ad, cv, career, needs): (Option<JobAd>, String, Option<Career>, Vec<Need>),
+              stop: &StopSignal| {
+            let Some(ad) = ad else { return Suggested::default() };
+            let sources = Sources {
+                ad: &ad.text,
+                cv: &cv,
+                career: career.as_ref(),
+                asked_before: &[],
+                kits: for_practice(),
+                bank: &shared.bank,
+            };
+            let job = Job { title: &ad.title, role: role.as_deref(), needs: &needs };
+            mix(rank(&shared.engine.until(stop), &sources, job), role.is_none())
         };
-        let job = Job { title: &ad.title, role: role.as_deref(), needs: &[] };
-        mix(rank(&shared.engine.until(stop), &sources, job), role.is_none())
-    };
     app.analyst.desk.compute_from(Some(person), read, work).await
 }
 
-/// Takes a common question, one on the ad and one of the role in turn.
-fn mix(Ranked { role, on_ad, on_cv, .. }: Ranked, is_by_title: bool) -> Suggested {
-    let listed = |one: &KitQuestion| ListedQuestion { id: key_of(&one.text), for_ad: None };
-    let made =
-        |one: JobQuestion| ListedQuestion { id: key_of(&one.question.text), for_ad: Some(one) };
-    let common = for_practice().iter().filter(|kit| kit.id == COMMON_KIT);
-    let common = common.flat_map(|kit| &kit.questions);
-    let mut likely = common.clone().filter(|one| COMMON.contains(&one.id.as_str())).map(listed);
+fn common() -> impl Iterator<Item = &'static KitQuestion> {
+    for_practice().iter().filter(|kit| kit.id == COMMON_KIT).flat_map(|kit| &kit.questions)
+}
 
-    let mut of_role: Vec<_> = role.iter().flat_map(|kit| &kit.questions).collect();
-    let role = role.as_ref().map_or(NO_ROLE, |kit| kit.id.as_str()).to_owned();
-    let mut first_on_ad = on_ad.clone();
-    let mut beside_role = 0;
-    first_on_ad.retain(|one| {
-        let is_own = role == NO_ROLE || of_role.iter().any(|it| it.text == one.question.text);
-        beside_role += usize::from(!is_own);
-        is_own || beside_role <= BESIDE_ROLE_MAX
-    });
-    first_on_ad.truncate(ON_AD_MAX);
-    of_role.retain(|one| first_on_ad.iter().all(|it| it.question.text != one.text));
+/// Takes a common question, one on a need and one of the role in turn.
+fn mix(ranked: Ranked, is_by_title: bool) -> Suggested {
+    let listed = |one: &KitQuestion| ListedQuestion { id: key_of(&one.text), for_ad: None };
+    let role = ranked.role.as_ref().map_or(NO_ROLE, |kit| kit.id.as_str()).to_owned();
 
     // The other questions on the CV name a post or a skill.
-    let mut result = on_cv.into_iter().find(|one| one.reason == Reason::CvAchievement);
+    let mut result = ranked.on_cv.into_iter().find(|one| one.reason == Reason::CvAchievement);
     let cv_quote = result.as_mut().map(|one| std::mem::take(&mut one.quote));
-    let room = QUESTIONS - 1 - COMMON.len() - first_on_ad.len();
-    let of_role = result.map(made).into_iter().chain(of_role.into_iter().map(listed));
-    let mut first_on_ad = first_on_ad.into_iter().map(made);
-    let mut first_of_role = of_role.clone().take(room);
-    let turns =
-        (0..QUESTIONS).flat_map(|_| [likely.next(), first_on_ad.next(), first_of_role.next()]);
-    let mut questions: Vec<ListedQuestion> = turns.flatten().collect();
+    let in_kit = ranked.role.iter().flat_map(|kit| &kit.questions).map(listed);
+    let of_role: Vec<_> = result.map(made).into_iter().chain(in_kit).collect();
 
-    let fillers = common.clone().filter(|one| FILLERS.contains(&one.id.as_str()));
-    let spare = common.clone().filter(|one| suits_everyone(one) && one.id != CLOSING);
-    let spare = fillers.chain(spare).map(listed);
-    let spare = on_ad.into_iter().map(made).chain(of_role).chain(spare);
-    for question in spare {
+    let room = QUESTIONS_MIN.saturating_sub(COMMON.len() + ranked.on_ad.len() + 1);
+    let room = if role == NO_ROLE { room } else { room.max(OF_ROLE_MIN) };
+    let turns = QUESTIONS_MIN.max(ranked.on_ad.len());
+    let mut likely = common().filter(|one| COMMON.contains(&one.id.as_str())).map(listed);
+    let mut on_needs = ranked.on_ad.into_iter().map(made);
+    let mut first_of_role = of_role.iter().take(room).cloned();
+    let turns = (0..turns).flat_map(|_| [likely.next(), on_needs.next(), first_of_role.next()]);
+    let mut questions: Vec<ListedQuestion> = turns.flatten().collect();
+    let last = questions.len().max(QUESTIONS_MIN - 1);
+
+    let fillers = common().filter(|one| FILLERS.contains(&one.id.as_str()));
+    let spare = common().filter(|one| suits_everyone(one) && one.id != CLOSING);
+    for question in of_role.into_iter().chain(fillers.chain(spare).map(listed)) {
         if questions.iter().all(|other| other.id != question.id) {
             questions.push(question);
         }
     }
 
     // If the role has too few questions, the first spare ones come before the closing.
-    let last = questions.len().min(QUESTIONS - 1);
-    questions.splice(last..last, common.filter(|one| one.id == CLOSING).map(listed));
-    Suggested { questions, cv_quote, role, is_by_title }
+    let last = last.min(questions.len());
+    questions.splice(last..last, common().filter(|one| one.id == CLOSING).map(listed));
+    let length = questions.len().min(last + 1);
+    Suggested { questions, length, cv_quote, role, is_by_title }
 }

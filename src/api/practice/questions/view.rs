@@ -17,6 +17,9 @@ pub(crate) struct PracticeQuestion {
     text: String,
     /// Your answers, with retries and without replies to follow-up questions.
     attempts: usize,
+    /// If it or a key point is about the job: your answers for another job or for none, which
+    /// do not count here.
+    other_attempts: usize,
     /// Null if no attempt's content was checked.
     #[schema(required)]
     best_band: Option<Band>,
@@ -66,6 +69,7 @@ impl PracticeQuestion {
             id: entry.id,
             text: entry.wording.text.clone(),
             attempts: entry.attempts().len(),
+            other_attempts: entry.other_attempts,
             best_band: best.and_then(|grade| grade.band),
             last_tried_at: entry.summary.last_at,
             ready: entry.is_ready(),

@@ -125,7 +125,7 @@ fn title(entries: &[&Entry], job: Option<&JobPlan>, is_typed: bool) -> String {
 }
 
 /// The command that ties a practice to the chosen job, or else to that of its first job question.
-fn attach_job(
+pub(super) fn attach_job(
     plan: &InterviewPlan,
     job: Option<JobAdId>,
     origins: Vec<JobOrigin>,

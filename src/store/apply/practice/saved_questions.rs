@@ -1,6 +1,7 @@
 //! Applies the commands on a person's own questions, cue notes and job plans.
 
 pub(super) mod kept;
+mod needs;
 
 use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::id::{InterviewId, JobAdId, PersonId, QuestionId, QuestionKey};
@@ -56,6 +57,10 @@ pub(in crate::apply) fn apply(
             let sql = "UPDATE job_plan SET kit_id = ?2 WHERE job_ad = ?1";
             db.execute(sql, params![job_ad, kit_id])?;
             rows.store_chosen(*job_ad, chosen)?;
+        }
+        QuestionChange::SetNeeds { job_ad, needs } => rows.set_needs(*job_ad, needs)?,
+        QuestionChange::MatchNeeds { job_ad, read, cv_match } => {
+            rows.match_needs(*job_ad, read, cv_match.as_ref())?;
         }
         QuestionChange::EditList { job_ad, suggested, add, remove } => {
             rows.edit_list(*job_ad, suggested, add, remove)?;

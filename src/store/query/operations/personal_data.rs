@@ -24,12 +24,13 @@ const SECRETS: [&str; 6] =
 const OF_KITS: [&str; 4] = ["kit_id", "competency", "focus", "asks"];
 
 /// Columns that hold JSON.
-const DOCUMENTS: [&str; 15] = [
+const DOCUMENTS: [&str; 16] = [
     "parts",
     "detail",
     "unchecked",
     "changes",
     "ticks",
+    "needs",
     "analysis",
     "data",
     "body",

@@ -2,7 +2,8 @@
 
 use greenroom_domain::id::{InterviewId, JobAdId, PersonId, QuestionKey};
 use greenroom_domain::practice::job_ad::{JobAd, JobPractice};
-use greenroom_domain::schema_version::IDENTITY;
+use greenroom_domain::practice::needs::StoredNeeds;
+use greenroom_domain::schema_version::{IDENTITY, NEEDS};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row, params};
 
@@ -43,6 +44,18 @@ pub fn chosen(db: &Connection, ad: JobAdId) -> Result<Option<Vec<QuestionKey>>, 
     let sql = "SELECT chosen_ids FROM job_plan WHERE job_ad = ?1 AND chosen_ids IS NOT NULL";
     let ids: Option<String> = db.query_row(sql, [ad], |row| row.get(0)).optional()?;
     Ok(ids.map(|ids| serde_json::from_str(&ids)).transpose()?)
+}
+
+/// A job's needs. They are empty until they are stored.
+pub fn needs(db: &Connection, ad: JobAdId) -> Result<StoredNeeds, Fault> {
+    if schema_version::current(db)? < NEEDS {
+        return Ok(StoredNeeds::default());
+    }
+
+    let sql = "SELECT needs FROM job_plan WHERE job_ad = ?1 AND needs IS NOT NULL";
+    let stored: Option<String> =
+        db.prepare_cached(sql)?.query_row([ad], |row| row.get(0)).optional()?;
+    Ok(stored.map(|json| serde_json::from_str(&json)).transpose()?.unwrap_or_default())
 }
 
 /// The questions of a practice, if it was made for an ad.

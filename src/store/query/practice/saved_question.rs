@@ -7,6 +7,7 @@ use greenroom_domain::time::{Day, Time};
 use rusqlite::{Connection, Params, Row, params};
 use serde::de::DeserializeOwned;
 
+use super::job_ad;
 use crate::query::{Fault, time, word};
 
 /// Questions that one retention command deletes. The job repeats the command until none is due.
@@ -47,12 +48,15 @@ pub fn job_plans(db: &Connection, person: PersonId) -> Result<Vec<JobPlan>, Faul
                LEFT JOIN job_plan AS p ON p.job_ad = a.id WHERE a.person = ?1 ORDER BY a.id DESC";
     let plan = |row: &Row<'_>| {
         let questions: Option<Vec<_>> = document(row, "body")?;
+        let id = row.get("id")?;
         Ok(JobPlan {
-            id: row.get("id")?,
+            id,
             title: row.get("title")?,
             date: row.get::<_, Option<i64>>("interview_on")?.map(Day),
             is_stored: questions.is_some(),
             questions: questions.unwrap_or_default(),
+            needs: job_ad::needs(db, id)?.items,
+            on_needs: Vec::new(),
         })
     };
     db.prepare_cached(sql)?.query_and_then([person], plan)?.collect()

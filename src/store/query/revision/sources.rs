@@ -28,6 +28,11 @@ pub(super) const SOURCES: &[(RecordKind, u32, &str)] = &[
         "SELECT interview_on FROM job_plan WHERE job_ad = :id AND interview_on NOT NULL",
     ),
     (
+        JobNeeds,
+        NEEDS,
+        "SELECT needs -> 'items' FROM job_plan WHERE job_ad = :id AND needs NOT NULL",
+    ),
+    (
         Question,
         QUESTIONS,
         "SELECT text FROM saved_question WHERE person = :caller AND kind != 'noted'

@@ -132,6 +132,8 @@ async fn practice(walk: &mut Walk, org: &Org) {
     let ad = json!({"text": "Engineer\nRequirements\n- 3 years of SQL\n- You have led a team"});
     let ad = api.post("/api/v1/me/job-ads", ad).await.ok(201);
     walk.check(api, &format!("/api/v1/me/job-ads/{}", id(&ad)), only("title")).await;
+    let needs = only("text").map(|need| json!({"items": [need]}));
+    walk.check(api, &format!("/api/v1/me/job-ads/{}/needs", id(&ad)), needs).await;
 
     let added = api.post("/api/v1/me/questions", json!({"texts": ["Why rye?"]})).await.ok(201);
     let question = format!("/api/v1/me/questions/{}", id(&added["items"][0]));

@@ -12,6 +12,7 @@ use greenroom_domain::hiring::booking::BookingCommand;
 use greenroom_domain::hiring::quote::QuoteCommand;
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::practice::job_ad::JobAdCommand;
+use greenroom_domain::practice::questions::QuestionChange;
 use greenroom_domain::schema_version::{GROUPS, IDENTITY};
 use rusqlite::Connection;
 
@@ -71,6 +72,9 @@ const QUESTIONS: &str = "
 const KEPT_ANSWERS: &str = "SELECT 'kept-answers/' || id, kept FROM saved_question
     WHERE person = ?1 AND kept IS NOT NULL AND ?2 = ?2";
 
+const NEEDS: &str = "SELECT 'job-needs/' || job_ad, needs -> 'items' FROM job_plan
+    WHERE person = ?1 AND needs IS NOT NULL AND ?2 = ?2";
+
 const ACCOUNT: &str = "SELECT 'account/email', email FROM person WHERE id = ?1 AND ?2 = ?2
     UNION ALL SELECT 'account/display_name', display_name FROM person WHERE id = ?1";
 
@@ -118,6 +122,9 @@ impl Record {
                 }
             }
             Command::Question(step) if step.change.keeps_answer() => of(step.person, KEPT_ANSWERS),
+            Command::Question(step) if matches!(step.change, QuestionChange::SetNeeds { .. }) => {
+                of(step.person, NEEDS)
+            }
             Command::Question(step) => of(step.person, QUESTIONS),
             Command::JobAd(JobAdCommand::Rename { person, .. }) => of(*person, JOB_ADS),
             Command::Interview(InterviewCommand::Scorecard { interview, .. }) => {

@@ -1,0 +1,83 @@
+//! What a job asks for, and the evidence that a person has for it.
+//!
+//! **Invariant:** a line of the CV is stored only as its [`TextId`]. No words of a CV outlive it,
+//! and a changed CV is never misquoted.
+
+use serde::{Deserialize, Serialize};
+
+use super::job_ad::Reason;
+
+/// Needs of one job: those that are read from its ad, and as many again.
+pub const NEEDS_MAX: usize = 16;
+
+/// Bytes of a need. Its question quotes it, and may be read aloud.
+pub const NEED_BYTES_MAX: usize = 300;
+
+/// Bytes of evidence in a person's own words: a line as in a CV, not the story.
+pub const EVIDENCE_BYTES_MAX: usize = 400;
+
+/// A hash of the words of a text, in hexadecimal.
+pub type TextId = String;
+
+/// Something that a job asks for.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct JobNeed {
+    /// In the ad's words, or as the person edited them.
+    pub text: String,
+    /// How the ad lists it.
+    pub reason: Reason,
+    /// `None` until the person chooses. A very close line of the CV then counts.
+    pub choice: Option<EvidenceChoice>,
+}
+
+/// What a person chose as their evidence for a need.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum EvidenceChoice {
+    /// A line of their CV.
+    Cv(TextId),
+    /// Their own words.
+    Own(String),
+    /// They have no experience of it.
+    NoExperience,
+    /// They removed the evidence, so no line is filled in again.
+    Cleared,
+}
+
+/// The lines of a CV that are closest to a job's needs.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CvMatch {
+    /// Identifies all the lines that were compared.
+    pub cv: TextId,
+    /// False if they were compared by word overlap alone.
+    pub by_model: bool,
+    /// One for each need at that time.
+    pub needs: Vec<ClosestLines>,
+}
+
+/// The lines that are closest to one need.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ClosestLines {
+    /// The need's text.
+    pub need: TextId,
+    /// The closest first.
+    pub lines: Vec<TextId>,
+    /// Whether the first is close enough to be filled in.
+    pub is_sure: bool,
+}
+
+/// The column `job_plan.needs`.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct StoredNeeds {
+    /// The most important first. Never empty once they are stored.
+    pub items: Vec<JobNeed>,
+    /// `None` until they have been compared with a CV.
+    pub cv_match: Option<CvMatch>,
+}
+
+impl JobNeed {
+    /// Whether the person said that they have no experience of it.
+    pub fn has_no_experience(&self) -> bool {
+        self.choice == Some(EvidenceChoice::NoExperience)
+    }
+}
