@@ -9,6 +9,11 @@ export type JobPractice = Schemas['JobPracticePlan'];
 export type JobQuestion = JobPractice['questions'][number];
 export type JobList = Schemas['JobList'];
 export type JobListItem = Schemas['JobListItem'];
+export type JobNeedList = Schemas['JobNeedList'];
+export type JobNeed = Schemas['JobNeed'];
+export type CvLine = Schemas['CvLine'];
+export type NeedBody = Schemas['JobNeedBody'];
+export type EvidenceChoice = Schemas['NeedEvidenceBody'];
 
 export const jobAds = {
   list: (): Promise<JobAdList> => http.get('/me/job-ads'),
@@ -19,6 +24,11 @@ export const jobAds = {
     http.get('/me/job-ads/{id}/questions', { path: { id } }),
   place: (id: string, question_id: string, body: Schemas['JobListPlace']): Promise<void> =>
     http.put('/me/job-ads/{id}/questions/{question_id}/place', { path: { id, question_id }, body }),
+  needs: (id: string): Promise<JobNeedList> => http.get('/me/job-ads/{id}/needs', { path: { id } }),
+  setNeeds: (id: string, items: NeedBody[], headers: Precondition): Promise<JobNeedList> =>
+    http.put('/me/job-ads/{id}/needs', { headers, path: { id }, body: { items } }),
+  matchNeeds: (id: string): Promise<void> =>
+    http.post('/me/job-ads/{id}/needs/match', { path: { id } }),
   setRole: (id: string, role_id: string): Promise<void> =>
     http.put('/me/job-ads/{id}/role', { path: { id }, body: { role_id } }),
   rename: (id: string, title: string, headers: Precondition): Promise<JobAd> =>

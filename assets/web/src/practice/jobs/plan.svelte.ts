@@ -9,11 +9,8 @@ import { jobs as s } from '#messages';
 
 export const COMMON_KIT = 'common-questions';
 
-// A swap stays with questions on the ad, for the role or for any job while there are some.
-function kindOf({ reason, kit_id }: JobListItem): string {
-  if (reason) return 'ad';
-  return kit_id === COMMON_KIT ? 'common' : 'role';
-}
+// A swap stays with questions for the role, or for any job, while there are some.
+const isCommon = ({ kit_id }: JobListItem): boolean => kit_id === COMMON_KIT;
 
 export class Plan {
   readonly list: Resource<JobList>;
@@ -28,10 +25,11 @@ export class Plan {
   }
 
   async swap(old: JobListItem, position: number): Promise<void> {
-    const spares = this.list.value?.spares ?? [];
+    // A question on a need has its own row.
+    const spares = this.list.value?.spares.filter(({ reason }) => !reason) ?? [];
     const fresh = spares.filter(({ id }) => !this.declined.includes(id));
     const next =
-      fresh.find((one) => kindOf(one) === kindOf(old)) ??
+      fresh.find((one) => isCommon(one) === isCommon(old)) ??
       fresh[0] ??
       this.declined.flatMap((id) => spares.filter((one) => one.id === id))[0];
     if (!next) return toast.fail(s.noSpare);

@@ -1,8 +1,10 @@
-// Deletes a job ad so that it can be restored, with its date, role, questions and written answers.
+// Deletes a job ad so that it can be restored, with its date, role, needs, questions and written
+// answers.
 import { allPages } from '../../lib/api/pages.ts';
 import { saveOnLatest } from '../../lib/api/versions.ts';
 import { type JobAd, jobAds } from '../api/jobAds.ts';
 import { questionsApi, unlessMissing } from '../api/questions.ts';
+import { bodyOf } from './needs.svelte.ts';
 
 // Returns the function that restores it.
 export async function removeAd({
@@ -14,6 +16,7 @@ export async function removeAd({
   const wanted = await questionsOf(id);
   const written = await writtenAnswersOf(id);
   const { role } = await jobAds.questions(id);
+  const needs = (await jobAds.list()).has_needs ? (await jobAds.needs(id)).items.map(bodyOf) : [];
   await jobAds.remove(id);
   return async () => {
     const { id: job } = await jobAds.add(text, title);
@@ -21,6 +24,13 @@ export async function removeAd({
       await saveOnLatest(
         () => jobAds.one(job),
         (headers) => jobAds.setDate(job, interview_date, headers),
+      );
+    }
+
+    if (needs.length > 0) {
+      await saveOnLatest(
+        () => jobAds.needs(job),
+        (headers) => jobAds.setNeeds(job, needs, headers),
       );
     }
 

@@ -1,4 +1,4 @@
-<!-- The plan for one saved job ad: its questions, and the way to start. -->
+<!-- The plan for one saved job ad: what it asks for, its questions, and the way to start. -->
 <script lang="ts">
   import FileText from '@lucide/svelte/icons/file-text';
   import Modal from '../../parts/Modal.svelte';
@@ -11,8 +11,8 @@
   import { type JobAd, jobAds } from '../api/jobAds.ts';
   import { longDay } from '../jobs/days.ts';
   import InterviewDate from '../jobs/InterviewDate.svelte';
+  import JobOverview from '../jobs/JobOverview.svelte';
   import { addedNote } from '../jobs/namesakes.ts';
-  import PlanQuestions from '../jobs/PlanQuestions.svelte';
   import RenameAd from '../jobs/RenameAd.svelte';
   import { dailyText, jobs as s, sheetText } from '#messages';
 
@@ -22,10 +22,11 @@
   let renaming = $state(false);
   let editsDate = $state(false);
   let showsAd = $state(false);
+  let employer = $state<string | null>(null);
   let about = $derived.by(() => {
     if (!ad) return '';
     const date = ad.interview_date && sheetText.interview({ day: longDay(ad.interview_date) });
-    return [addedNote(ad, ads.value?.items ?? []), date].filter(Boolean).join(' · ');
+    return [employer, addedNote(ad, ads.value?.items ?? []), date].filter(Boolean).join(' · ');
   });
 
   function changed(next: JobAd): void {
@@ -56,7 +57,9 @@
   <Loaded resource={ads}>
     {#if ad}
       <!-- A new title can have another nearest role. -->
-      {#key ad.title}<PlanQuestions job={ad.id} />{/key}
+      {#key ad.title}
+        <JobOverview job={ad.id} hasNeeds={ads.value?.has_needs ?? false} onemployer={(name) => (employer = name)} />
+      {/key}
       <Modal bind:open={renaming} title={s.rename}><RenameAd {ad} onrenamed={changed} /></Modal>
       <Modal bind:open={showsAd} title={s.text}><p class="ad">{ad.text}</p></Modal>
       {#if editsDate}

@@ -70,7 +70,8 @@
   }
 
   function answerHarder({ interview_id, answer: { answer_id } }: QuestionAttempt): void {
-    start('harder', { style: 'coached', retry: { interview_id, answer_id, harder: true } });
+    const retry = { interview_id, answer_id, harder: true };
+    start('harder', { style: 'coached', retry, job_id: job?.id ?? null });
   }
 
   async function toggleInJob({ id: jobId, title }: { id: string; title: string }): Promise<void> {

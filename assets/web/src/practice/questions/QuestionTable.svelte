@@ -58,7 +58,11 @@
           >
             <bdi>{text}</bdi>
           </a>
-          {#if showsRole && kit}<span class="small soft">{kit.title}</span>{/if}
+          {#if question.attempts === 0 && question.other_attempts > 0}
+            <span class="small soft">{s.notForThisJob}</span>
+          {:else if showsRole && kit}
+            <span class="small soft">{kit.title}</span>
+          {/if}
         </th>
         <td class="best">
           {#if question.attempts > 0}

@@ -5,10 +5,11 @@
   import Button from '../../ui/Button.svelte';
   import Confirm from '../../ui/Confirm.svelte';
   import TabPanel from '../../ui/TabPanel.svelte';
-  import { type QuestionDetail, questionsApi } from '../api/questions.ts';
+  import { NO_JOB, type QuestionDetail, questionsApi } from '../api/questions.ts';
   import MarkedText from '../review/MarkedText.svelte';
   import { isWarning } from '../review/marks.ts';
   import { questionsText as s, reviewText, waitText } from '#messages';
+  import { questionsUrl } from './address.svelte.ts';
   import Attempts from './Attempts.svelte';
   import AttemptText from './AttemptText.svelte';
   import CueNotesField from './CueNotesField.svelte';
@@ -125,14 +126,20 @@
   {:else if question.is_code}
     <p class="soft">{s.untriedCode}</p>
   {:else}
-    <p class="soft">{s.untried}</p>
-    {#if question.job_quote}
+    {#if question.other_attempts === 0}<p class="soft">{s.untried}</p>{/if}
+    {#if question.job_quote && !question.text.includes(`“${question.job_quote}`)}
       <div>
         <h3 class="eyebrow">{s.fromAd}</h3>
         <p>{question.job_quote}</p>
       </div>
     {/if}
     {@render keyPoints()}
+  {/if}
+  {#if question.other_attempts > 0 && tab !== 'example'}
+    <p class="small soft">
+      {s.otherAttempts}
+      <a href={questionsUrl({ job: NO_JOB, question: question.id })}>{s.allAttempts}</a>
+    </p>
   {/if}
 </TabPanel>
 <div class="notes" hidden={tab === 'attempts' && attempts > 0}>

@@ -11,6 +11,8 @@
   import CvEditor from './CvEditor.svelte';
   import { ownDrafts } from '../../lib/draft.svelte.ts';
 
+  // `onclosed` runs once an edit has been sent.
+  let { onclosed }: { onclosed?: () => void } = $props();
   const cv = new OwnCv(ownDrafts());
   // Released links open the CV with `?about`.
   let open = $derived(queryParam('about') !== null);
@@ -28,7 +30,7 @@
 
   function closed(): void {
     setQueryParam('about', null);
-    void cv.save();
+    void cv.save().then(() => onclosed?.());
   }
 </script>
 
