@@ -238,18 +238,21 @@ test('a pasted ad becomes a plan, whose questions are swapped, removed and start
   await button('Plan my interview').click();
 
   await page.getByRole('heading', { name: 'Warehouse supervisor' }).waitFor();
-  const rows = page.getByRole('region', { name: /questions$/ }).getByRole('listitem');
+  await page.getByRole('rowheader', { name: '3 years of experience in stock control' }).waitFor();
+  const unfold = () => page.getByRole('heading', { name: 'Other questions' }).click();
+  await unfold();
+  const rows = page.getByRole('list', { name: /questions$/ }).getByRole('listitem');
   const shown = () => rows.locator('.question').allTextContents();
   const click = async (row, name) => {
     await rows.nth(row).getByRole('button', { name }).click();
     await page.getByText(name === 'Swap' ? 'Question swapped.' : 'Question removed.').first().waitFor();
   };
-  await rows.getByText('3 years of experience in stock control').first().waitFor();
   const role = page.getByLabel('Nearest role');
   assert.equal(await role.inputValue(), 'warehouse');
   await role.selectOption('driver');
   await rows.getByText('driving licences').waitFor();
   await page.reload();
+  await unfold();
   assert.equal(await role.inputValue(), 'driver');
   const first = await shown();
   await browser.look(page, 'job-plan');
@@ -259,7 +262,7 @@ test('a pasted ad becomes a plan, whose questions are swapped, removed and start
   assert.deepEqual(swapped.toSpliced(1, 1), first.toSpliced(1, 1));
   await click(2, 'Remove');
   await button('Undo').click();
-  await page.getByRole('heading', { name: '14 questions' }).waitFor();
+  await page.getByText('14 questions').waitFor();
   assert.deepEqual(await shown(), swapped);
 
   const size = page.viewportSize();
@@ -268,8 +271,53 @@ test('a pasted ad becomes a plan, whose questions are swapped, removed and start
   const { y, height } = await button('Start practice').boundingBox();
   assert.ok(y + height < 500, 'Start needs no scrolling');
   await button('Start practice').click();
-  assert.deepEqual(await questionsOf(await openedPractice()), swapped);
+  const asked = await questionsOf(await openedPractice());
+  assert.deepEqual(asked.filter((question) => !question.includes('“')), swapped);
+  assert.equal(asked.length, swapped.length + 3);
   await resize(page, size);
+});
+
+test('evidence is chosen for one need after another, and the needs are edited and answered', async () => {
+  const [{ id }] = (await call('GET', '/me/job-ads')).items;
+  const route = `/me/job-ads/${id}/needs`;
+  const texts = ['Count stock in the freezer', 'Drive a forklift', 'Lead a night shift'];
+  await call('PUT', route, { items: texts.map((text) => ({ text })) });
+  await call('PUT', '/me/context', { cv_text: CV });
+  await open(`/jobs/${id}`);
+  const row = (name) => page.getByRole('row', { name });
+  const dialog = page.getByRole('dialog');
+
+  // The first save is held back until the second choice has been made.
+  const held = Promise.withResolvers();
+  await page.route(`**${route}`, async (request) => {
+    if (request.request().method() === 'PUT') await held.promise;
+    await request.continue();
+  });
+  await row(texts[0]).getByRole('button', { name: /Choose a line|Counted/ }).click();
+  await dialog.getByRole('button', { name: 'Counted the stock' }).click();
+  await dialog.getByRole('group', { name: texts[1] }).waitFor();
+  await browser.accessible(page, 'evidence');
+  await button('I have no experience of this yet').click();
+  held.resolve();
+  await dialog.getByRole('group', { name: texts[2] }).getByText('Write your own').click();
+  await page.getByLabel('What have you done that shows it?').fill('I covered nights in May');
+  await page.keyboard.press('Enter');
+  await row(texts[2]).getByText('I covered nights in May').waitFor();
+  await page.unroute(`**${route}`);
+  const kinds = async () => (await call('GET', route)).items.map(({ evidence }) => evidence?.kind);
+  assert.deepEqual(await kinds(), ['cv', 'no_experience', 'own']);
+
+  await button('Edit the list').click();
+  await page.getByLabel('Need 1', { exact: true }).fill('Count the frozen stock');
+  await button('Remove need 2').click();
+  await button('Save').click();
+  await row('Count the frozen stock').getByText('Counted the stock').waitFor();
+  assert.deepEqual(await kinds(), ['cv', 'own']);
+  await button('Undo').click();
+  await row(texts[1]).getByText('No experience yet').waitFor();
+
+  await row(texts[1]).getByRole('button', { name: 'Answer' }).click();
+  assert.match((await questionsOf(await openedPractice()))[0], /“Drive a forklift”/);
 });
 
 test('a saved ad is renamed, deleted, restored and used again', async () => {
@@ -291,6 +339,8 @@ test('a saved ad is renamed, deleted, restored and used again', async () => {
   assert.equal((await call('GET', `/me/questions/${employer}`)).kept?.text, 'The quiet.');
   await browser.accessible(page, 'saved ads');
   await link('Night supervisor').click();
+  await page.getByText('I covered nights in May').waitFor();
+  await page.getByRole('heading', { name: 'Other questions' }).click();
   await page.getByText('Why nights?').waitFor();
 
   await call('POST', '/me/job-ads', { title: 'Night supervisor', text: `Quay Foods\n${AD}` });

@@ -145,6 +145,9 @@
     font-size: var(--lead);
     overflow-wrap: anywhere;
   }
+  h3::first-letter {
+    text-transform: uppercase;
+  }
   .option {
     display: flex;
     flex: none;

@@ -78,7 +78,7 @@
           {@const { evidence, story } = need}
           {@const isWeak = story && !story.ready && story.best_band}
           <tr>
-            <th scope="row" id="{uid}-{at}"><bdi>{need.text}</bdi></th>
+            <th scope="row" id="{uid}-{at}" dir="auto">{need.text}</th>
             <td class="evidence">
               <button
                 type="button"
@@ -173,6 +173,10 @@
     font-size: inherit;
     font-weight: 530;
     overflow-wrap: anywhere;
+  }
+  /* A need that is cut from a sentence begins in lower case. */
+  tbody th::first-letter {
+    text-transform: uppercase;
   }
   .evidence {
     width: 42%;

@@ -3,6 +3,7 @@
   import RoleChoice from '../../shared/kits/RoleChoice.svelte';
   import Button from '../../ui/Button.svelte';
   import type { JobList, JobListItem } from '../api/jobAds.ts';
+  import { quotesLine } from '../room/quotedLine.ts';
   import { jobs as s } from '#messages';
   import { COMMON_KIT, type Plan } from './plan.svelte.ts';
   import Reason from './Reason.svelte';
@@ -36,10 +37,10 @@
     <li>
       <div>
         <p class="question" id="{uid}-{at}">{text}</p>
-        {#if reason}
-          <Reason question={{ reason, quote, text }} />
-        {:else}
+        {#if !reason}
           <p class="small soft">{sourceOf(item)}</p>
+        {:else if !quote || !quotesLine(text, quote)}
+          <Reason question={{ reason, quote }} />
         {/if}
       </div>
       <div class="actions">

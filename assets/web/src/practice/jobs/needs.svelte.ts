@@ -77,7 +77,9 @@ export class Needs {
       valuesOf: ({ items }: JobNeedList) => items.map(bodyOf),
     };
     const write = () =>
-      saveUnchanged(saved, source, (tag) => jobAds.setNeeds(this.job, source.valuesOf(before), tag));
+      saveUnchanged(saved, source, (tag) =>
+        jobAds.setNeeds(this.job, source.valuesOf(before), tag),
+      );
     this.show(await this.inTurn(write));
   }
 

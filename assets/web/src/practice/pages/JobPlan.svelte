@@ -58,7 +58,11 @@
     {#if ad}
       <!-- A new title can have another nearest role. -->
       {#key ad.title}
-        <JobOverview job={ad.id} hasNeeds={ads.value?.has_needs ?? false} onemployer={(name) => (employer = name)} />
+        <JobOverview
+          job={ad.id}
+          hasNeeds={ads.value?.has_needs ?? false}
+          onemployer={(name) => (employer = name)}
+        />
       {/key}
       <Modal bind:open={renaming} title={s.rename}><RenameAd {ad} onrenamed={changed} /></Modal>
       <Modal bind:open={showsAd} title={s.text}><p class="ad">{ad.text}</p></Modal>

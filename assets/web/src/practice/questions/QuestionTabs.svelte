@@ -8,6 +8,7 @@
   import { NO_JOB, type QuestionDetail, questionsApi } from '../api/questions.ts';
   import MarkedText from '../review/MarkedText.svelte';
   import { isWarning } from '../review/marks.ts';
+  import { quotesLine } from '../room/quotedLine.ts';
   import { questionsText as s, reviewText, waitText } from '#messages';
   import { questionsUrl } from './address.svelte.ts';
   import Attempts from './Attempts.svelte';
@@ -127,7 +128,7 @@
     <p class="soft">{s.untriedCode}</p>
   {:else}
     {#if question.other_attempts === 0}<p class="soft">{s.untried}</p>{/if}
-    {#if question.job_quote && !question.text.includes(`“${question.job_quote}`)}
+    {#if question.job_quote && !quotesLine(question.text, question.job_quote)}
       <div>
         <h3 class="eyebrow">{s.fromAd}</h3>
         <p>{question.job_quote}</p>
