@@ -217,8 +217,10 @@ pub(crate) fn label(content: &Content, at: usize) -> String {
 #[cfg(test)]
 mod tests {
     use greenroom_domain::interviews::content_check::{PointStatus, RubricPoint};
+    use greenroom_domain::practice::job_ad::Reason;
     use greenroom_insight::Engine;
     use greenroom_insight::coach::job_questions::{Sources, choose};
+    use greenroom_insight::coach::needs;
 
     use super::*;
 
@@ -236,20 +238,30 @@ mod tests {
         for question in question_bank::bank() {
             assert_eq!(id_of_notes(&question.looks_for), question.id);
         }
-        let ad = "Your tasks\n- Plan the shifts of twelve pickers\n\nRequirements\n\
-            - Experience in stock control\n- Good Excel skills\n- Knowledge of customs law\n\
-            - A degree in logistics\n- A calm manner on busy days";
+        let engine = Engine::built_in();
+        let ask = |need, is_new| needs::question(&engine, need, Reason::Requirement, is_new);
+        let forms = [
+            "Plan the shifts",
+            "Experience in stock control",
+            "Good Excel skills",
+            "Knowledge of customs law",
+            "A degree in logistics",
+            "A calm manner on busy days",
+        ];
+        let on_needs = forms.map(|need| ask(need, false)).into_iter().chain([ask(forms[0], true)]);
+
+        let ad = "Your tasks\n- Plan the shifts of twelve pickers";
         let cv = "Experience\nShift leader, Northwind Logistics, 2019 - 2023\n\
             - Cut picking errors by 40% in one year\n\nSkills: Excel, SAP";
-        let sources =
-            [Sources { ad, ..Sources::default() }, Sources { ad, cv, ..Sources::default() }];
-        let questions = sources.iter().flat_map(|sources| choose(&Engine::built_in(), sources));
+        let questions = on_needs.chain(choose(&engine, &Sources { ad, cv, ..Sources::default() }));
         let used: Vec<&str> = questions.map(|one| id_of_notes(&one.question.looks_for)).collect();
         for notes in TEMPLATE_NOTES.iter() {
             assert!(notes.example.is_some(), "{}", notes.id);
         }
         // The other notes are for the questions of stored practices.
-        for id in ["experience", "post", "skill", "tool-or-similar", "gap", "result"] {
+        let ids = "any-line experience tool-or-similar knowledge qualification no-experience post \
+            skill result";
+        for id in ids.split(' ') {
             assert!(used.contains(&id), "{id}: {used:?}");
         }
     }

@@ -1,34 +1,23 @@
-//! Chooses the questions of a practice for a job: for lines of the ad, and for claims in the CV.
+//! Chooses the questions of a practice for a job: for its needs, and for claims in the CV.
 //!
-//! **Invariant:** a question is a built-in one, or a template with at most a name filled in. The
-//! line of the ad or the CV is its reason, and never part of its text in a practice.
-//! **Invariant:** every question has a rubric with one follow-up question per point, and a text and
-//! a topic that no other question of the practice has.
+//! **Invariant:** no question is chosen for what a CV leaves out.
+//! **Invariant:** every question has a rubric with one follow-up question per point, and a text
+//! that no other question of the practice has.
 
-mod ad_line;
-mod candidates;
 mod cv_claims;
-mod employer;
-pub(super) mod for_kit;
 mod phrases;
-mod run_on_lists;
-pub(super) mod templates;
-mod topics;
+mod role_fit;
+mod templates;
 
-use ad_line::AdLine;
-use candidates::{Candidate, Matcher, best, on_any_line};
-use employer::Employer;
-use greenroom_domain::interviews::kit::{Kit, KitQuestion};
+use greenroom_domain::interviews::kit::Kit;
 use greenroom_domain::practice::career::Career;
-use greenroom_domain::practice::job_ad::{JobQuestion, Origin, Reason};
-use phrases::words_of;
+use greenroom_domain::practice::job_ad::{JobQuestion, Reason};
 pub use templates::GAP_OPENING;
-use topics::TABLE;
 
 use super::BankQuestion;
 use super::nearest_kit::Job;
-use crate::cv::profile::lines::Lines;
-use crate::cv::profile::{JobProfile, RequirementWeight, job_description};
+use super::needs::{self, AdLines, Need};
+use crate::cv::profile::job_description;
 use crate::engine::Engine;
 use crate::text::Document;
 use crate::text::language_detection::is_foreign;
@@ -39,7 +28,7 @@ pub const QUESTIONS_MAX: usize = 7;
 /// Bytes of a line that can be asked about. A longer one is a paragraph.
 pub const LINE_BYTES_MAX: usize = 400;
 
-/// Questions on the lines of an ad in a practice with a style.
+/// Questions on the needs of a job in a practice with a style.
 pub(super) const AD_QUESTIONS_MAX: usize = 4;
 
 /// What the questions are chosen from.
@@ -64,81 +53,65 @@ pub struct Sources<'a> {
 pub struct Ranked {
     /// The nearest role, with those of its questions that suit the job.
     pub role: Option<Kit>,
-    /// At most one for each topic of the ad. A line gets a second only after all had a first.
+    /// One for each need, in their order.
     pub on_ad: Vec<JobQuestion>,
-    /// Those on the same topics, to swap in.
-    pub others: Vec<JobQuestion>,
     /// Those on claims in the CV.
     pub on_cv: Vec<JobQuestion>,
 }
 
-/// An ad with the lines that can be asked about.
-struct ReadAd<'a> {
-    document: Document,
-    job: JobProfile,
-    /// Its requirements, then its duties.
-    lines: Vec<AdLine>,
-    matcher: Matcher<'a>,
-    /// The nearest role, with those of its questions that suit the job.
-    role: Option<Kit>,
-}
-
-/// Questions that are ranked: enough for a job's list.
-const RANKED_MAX: usize = 20;
-
-/// What a line loses for each recent practice that asked about it.
-const ASKED_BEFORE: i32 = 20;
-
-/// What a line gains because the person added it.
-const ADDED: i32 = 60;
-
-/// Words of a first line that may be the job title.
-const HEADING_WORDS_MAX: usize = 12;
-
 /// Whether a text is in English and has a requirement or a duty.
 pub fn is_ad(engine: &Engine, text: &str) -> bool {
     let engine = engine.call();
-    let ad = job_description::read(engine.lexicon(), engine.skills(), text);
-    let has_lines = !ad.job.requirements.is_empty() || !ad.duties.is_empty();
-    has_lines && !is_foreign(&Document::read(engine.lexicon(), text))
+    if is_foreign(&Document::read(engine.lexicon(), text)) {
+        return false;
+    }
+
+    let pasted = job_description::read(engine.lexicon(), engine.skills(), text);
+    !pasted.job.requirements.is_empty()
+        || !pasted.duties.is_empty()
+        || !AdLines::read(&engine, text).needs().is_empty()
 }
 
 /// The lines of an ad that can be asked about, each once: its requirements, then its duties.
 pub fn requirements(engine: &Engine, ad: &str) -> Vec<(String, Reason)> {
-    let (engine, sources) = (engine.call(), Sources { ad, ..Sources::default() });
-    let read = ReadAd::of(&engine, &sources, Job::default());
-    read.lines.iter().map(|line| (line.plain(), line.reason)).collect()
+    AdLines::read(engine, ad).listed().map(|(text, reason)| (text.to_owned(), reason)).collect()
 }
 
 /// The questions for an ad, in the order in which to ask them. Empty if the ad is not in English or
-/// has no requirement or duty to ask about. If no line calls for a question of its own, the first
-/// gets a general one.
+/// has no requirement or duty to ask about.
 pub fn choose(engine: &Engine, sources: &Sources<'_>) -> Vec<JobQuestion> {
     choose_for(engine, sources, Job::default(), None)
 }
 
-/// Like [`choose`], for a saved job. With `lines`, each of them and no other gets a question, and
-/// those that the ad does not have are asked about first.
+/// Like [`choose`], for a saved job. With `lines`, they are asked about in place of its needs, and
+/// those that the ad does not have come first.
 pub fn choose_for(
     engine: &Engine,
     sources: &Sources<'_>,
     job: Job<'_>,
     lines: Option<&[String]>,
 ) -> Vec<JobQuestion> {
-    let engine = engine.call();
-    let ad = ReadAd::of(&engine, sources, job);
-
-    let mut candidates = ad.candidates(lines);
-    if candidates.is_empty() {
-        let open = ad.lines.iter().filter(|line| !line.is_qualification());
-        let first = open.min_by_key(|line| line.is_bonus());
-        candidates.extend(first.into_iter().flat_map(on_any_line));
+    let ad = AdLines::read(engine, sources.ad);
+    let mut questions = in_turn(engine, sources, &to_ask(&ad, job, lines), &[]);
+    questions.truncate(QUESTIONS_MAX);
+    if questions.is_empty() {
+        return questions;
     }
-    ad.arrange(candidates)
+    let claims = cv_claims::questions(&engine.call(), sources, &ad.job, &questions);
+    questions.truncate(QUESTIONS_MAX - claims.len());
+
+    // An interview opens with the current post; the other claims alternate with the ad.
+    let mut claims = claims.into_iter();
+    let mut mixed = Vec::from_iter(claims.next());
+    for pair in questions.chunks(2) {
+        mixed.extend(pair.iter().cloned().chain(claims.next()));
+    }
+    mixed.extend(claims);
+    mixed
 }
 
-/// The questions for one practice of a series: on the ad or the chosen `lines`, the best first, and
-/// then on the CV. `recent` has the texts not to repeat.
+/// The questions for one practice of a series: on the needs or the chosen `lines`, and then on the
+/// CV. `recent` has the texts not to repeat.
 pub fn unasked(
     engine: &Engine,
     sources: &Sources<'_>,
@@ -146,11 +119,10 @@ pub fn unasked(
     lines: Option<&[String]>,
     recent: &[String],
 ) -> Vec<JobQuestion> {
-    let engine = engine.call();
-    let ad = ReadAd::of(&engine, sources, job);
-    let mut candidates = ad.candidates(lines);
-    candidates.retain(|one| !recent.contains(&one.question.question.text));
-    let (mut questions, mut on_cv) = ad.take(candidates, RANKED_MAX);
+    let ad = AdLines::read(engine, sources.ad);
+    let mut questions = in_turn(engine, sources, &to_ask(&ad, job, lines), recent);
+
+    let mut on_cv = cv_claims::questions(&engine.call(), sources, &ad.job, &questions);
     on_cv.retain(|one| !sources.asked_before.contains(&one.quote));
     questions.extend(on_cv);
     questions
@@ -158,127 +130,53 @@ pub fn unasked(
 
 /// The nearest role, with those of its questions that suit the job.
 pub fn role(engine: &Engine, sources: &Sources<'_>, job: Job<'_>) -> Option<Kit> {
-    let engine = engine.call();
-    let ad = ReadAd::of(&engine, sources, job);
-    ad.role
+    role_fit::role(engine, sources, job, &AdLines::read(engine, sources.ad))
 }
 
 /// All questions for a job's list.
 pub fn rank(engine: &Engine, sources: &Sources<'_>, job: Job<'_>) -> Ranked {
-    let engine = engine.call();
-    let ad = ReadAd::of(&engine, sources, job);
-    let mut candidates = ad.candidates(None);
-    let (mut on_ad, on_cv) = ad.take(candidates.clone(), RANKED_MAX);
-    // An ad in prose has several topics in one line.
-    let is_taken = |one: &&Candidate| on_ad.iter().any(|it| it.question == one.question.question);
-    let taken: Vec<&String> = candidates.iter().filter(is_taken).map(|one| &one.topic).collect();
-    let left = candidates.iter().filter(|one| !taken.contains(&&one.topic)).cloned().collect();
-    on_ad.extend(best(left, RANKED_MAX - on_ad.len()).into_iter().map(|one| one.question));
-    candidates.sort_by_key(|one| -one.rank);
-    let mut others: Vec<JobQuestion> = Vec::new();
-    for Candidate { question, .. } in candidates {
-        let is_new =
-            on_ad.iter().chain(&others).all(|old| old.question.text != question.question.text);
-        if is_new && others.len() < RANKED_MAX {
-            others.push(question);
-        }
-    }
-    Ranked { role: ad.role, on_ad, others, on_cv }
+    let ad = AdLines::read(engine, sources.ad);
+    let ask =
+        |need: &Need| needs::question(engine, &need.text, need.reason, need.has_no_experience);
+    let on_ad: Vec<JobQuestion> = to_ask(&ad, job, None).iter().map(ask).collect();
+
+    let on_cv = cv_claims::questions(&engine.call(), sources, &ad.job, &on_ad);
+    Ranked { role: role_fit::role(engine, sources, job, &ad), on_ad, on_cv }
 }
 
-impl<'a> ReadAd<'a> {
-    fn of(engine: &'a Engine, sources: &'a Sources<'a>, job: Job<'_>) -> ReadAd<'a> {
-        let read = |text: &str| Document::read(engine.lexicon(), text);
-        let document = read(sources.ad);
-        let text = if is_foreign(&document) { "" } else { sources.ad };
-        let ad = job_description::read(engine.lexicon(), engine.skills(), text);
-        let employer = Employer::of(&Lines::read(&document));
-        let requirements = ad.job.requirements.iter().map(|line| match line.weight {
-            RequirementWeight::Must => (line, Reason::Requirement),
-            RequirementWeight::Nice => (line, Reason::Preferred),
-        });
-        let mut lines: Vec<AdLine> = Vec::new();
-        for (line, reason) in requirements.chain(ad.duties.iter().map(|it| (it, Reason::Duty))) {
-            let line = AdLine::read(engine, &line.text, reason);
-            if line.is_askable(&employer) && lines.iter().all(|old| old.plain() != line.plain()) {
-                lines.push(line);
-            }
+/// The chosen lines, or else the person's needs, or else those of the ad.
+fn to_ask(ad: &AdLines, job: Job<'_>, lines: Option<&[String]>) -> Vec<Need> {
+    let needs = if job.needs.is_empty() { ad.needs() } else { job.needs.to_vec() };
+    let Some(lines) = lines else { return needs };
+
+    let listed: Vec<(&str, Reason)> = ad.listed().collect();
+    let (mut added, mut known): (Vec<Need>, Vec<Need>) = (Vec::new(), Vec::new());
+    for (at, text) in lines.iter().enumerate() {
+        if lines[..at].contains(text) {
+            continue;
         }
-
-        // The title is often not recognised, and is then usually the first line.
-        let heading = text.trim_start().lines().next();
-        let heading = heading.filter(|line| line.split(' ').count() <= HEADING_WORDS_MAX);
-        let in_ad = ad.job.title.as_deref().or(heading).unwrap_or_default();
-        let title = read(&format!("{} {in_ad}", job.title));
-        let nearest = job.nearest(engine, text);
-        let mut words = words_of(&title);
-        let trades = TABLE.trades(nearest, &words);
-
-        words.extend(lines.iter().filter(|line| !line.is_bonus()).flat_map(AdLine::own_words));
-        let mut role = sources.kits.iter().find(|kit| kit.id == nearest).cloned();
-        if let Some(kit) = &mut role {
-            kit.questions.retain(|question| TABLE.suits(nearest, &question.id, &words));
+        let need = |reason| Need { text: text.clone(), reason, has_no_experience: false };
+        let in_ad = listed.iter().find(|(line, _)| line == text).map(|(_, reason)| need(*reason));
+        match needs.iter().find(|own| own.text == *text).cloned().or(in_ad) {
+            Some(found) => known.push(found),
+            None => added.push(need(Reason::Requirement)),
         }
-
-        let cv = Some(read(sources.cv)).filter(|cv| !cv.tokens.is_empty() && !is_foreign(cv));
-        let hits = cv.iter().flat_map(|cv| engine.skills().find(cv, sources.cv));
-        let cv_skills = hits.map(|hit| engine.skills().name(hit.skill)).collect();
-        let matcher = Matcher { engine, sources, trades, employer, cv, cv_skills };
-        ReadAd { document, job: ad.job, lines, matcher, role }
     }
-
-    /// The possible questions on the chosen lines, which always have some, or on all but a bonus.
-    fn candidates(&self, chosen: Option<&[String]>) -> Vec<Candidate> {
-        let Matcher { engine, sources, employer, .. } = &self.matcher;
-        let mut found = Vec::new();
-        for line in &self.lines {
-            if chosen.map_or(!line.is_bonus(), |chosen| chosen.contains(&line.plain())) {
-                found.extend(self.matcher.of_line(line));
-                found.extend(chosen.into_iter().flat_map(|_| on_any_line(line)));
-            }
-        }
-        let is_added = |text: &&String| self.lines.iter().all(|line| line.plain() != **text);
-        for text in chosen.unwrap_or_default().iter().filter(is_added) {
-            let line = AdLine::read(engine, text, Reason::Requirement);
-            let own = line.is_askable(employer).then(|| self.matcher.of_line(&line));
-            let all = own.into_iter().flatten().chain(on_any_line(&line));
-            found.extend(all.map(|one| Candidate { rank: one.rank + ADDED, ..one }));
-        }
-        for one in &mut found {
-            let repeats = sources.asked_before.iter().filter(|old| **old == one.question.quote);
-            one.rank -= ASKED_BEFORE * repeats.count() as i32;
-        }
-        found
-    }
-
-    /// The best questions on the ad, and those on the CV that repeat none of them.
-    fn take(&self, all: Vec<Candidate>, count: usize) -> (Vec<JobQuestion>, Vec<JobQuestion>) {
-        let chosen = best(all, count).into_iter().map(|one| (one.question, one.topic));
-        let (on_ad, topics): (Vec<_>, Vec<_>) = chosen.unzip();
-        let Matcher { engine, sources, .. } = self.matcher;
-        (on_ad, cv_claims::questions(engine, sources, &self.job, &self.document, &topics))
-    }
-
-    /// Chooses among the questions on an ad, and mixes in those on the CV.
-    fn arrange(&self, candidates: Vec<Candidate>) -> Vec<JobQuestion> {
-        let (mut questions, claims) = self.take(candidates, QUESTIONS_MAX);
-        if questions.is_empty() {
-            return questions;
-        }
-        questions.truncate(QUESTIONS_MAX - claims.len());
-        // An interview opens with the current post; the other claims alternate with the ad.
-        let mut claims = claims.into_iter();
-        let mut mixed = Vec::from_iter(claims.next());
-        for pair in questions.chunks(2) {
-            mixed.extend(pair.iter().cloned().chain(claims.next()));
-        }
-        mixed.extend(claims);
-        mixed
-    }
+    [added, known].concat()
 }
 
-fn for_quote(question: KitQuestion, reason: Reason, quote: &str, origin: Origin) -> JobQuestion {
-    JobQuestion { question, reason, quote: quote.to_owned(), origin }
+/// A question for each need, in a wording that is not `recent`. Those asked least come first.
+fn in_turn(
+    engine: &Engine,
+    sources: &Sources<'_>,
+    needs: &[Need],
+    recent: &[String],
+) -> Vec<JobQuestion> {
+    let fresh =
+        |need| needs::wordings(engine, need).find(|one| !recent.contains(&one.question.text));
+    let mut questions: Vec<JobQuestion> = needs.iter().filter_map(fresh).collect();
+    questions.sort_by_key(|one| sources.asked_before.iter().filter(|it| **it == one.quote).count());
+    questions
 }
 
 #[cfg(test)]

@@ -3,11 +3,12 @@
 //! **Invariant:** a draft has a trade's specialist question only through its nearest role.
 
 use greenroom_domain::interviews::kit::{Competency, Kit, KitQuestion};
+use greenroom_domain::practice::job_ad::Reason;
 
-use super::job_questions::Sources;
-use super::job_questions::for_kit::{self, JobTopics};
+use super::job_questions::{self, Sources};
 use super::kit_library::{self, JOB_SKILLS, LibraryEntry, words_of};
 use super::nearest_kit::{Job, NO_ROLE, heading, title_in};
+use super::needs::{self, AdLines, Need};
 use crate::engine::Engine;
 
 /// The questions of the phone screen. They share the draft's first competency.
@@ -17,8 +18,6 @@ const SCREEN: [&str; 3] = ["walk-through-cv", "why-this-job", "start-date"];
 const LEADING: [&str; 2] = ["leadership-2", "leadership-3"];
 const LEADERS: [&str; 7] =
     ["supervisor", "leader", "foreman", "foreperson", "superintendent", "head", "director"];
-
-const SAFETY: &str = "safety-honesty";
 
 /// Questions that complete a draft if the ad calls for too few.
 const FALLBACK: [&str; 7] = [
@@ -34,37 +33,28 @@ const FALLBACK: [&str; 7] = [
 /// The phone screen, and an interview of about 45 minutes.
 const QUESTIONS_MAX: usize = SCREEN.len() + 7;
 
-/// Questions on the ad's tools and activities beside those of a role, and without a role.
-const SKILLS_WITH_ROLE: usize = 1;
-const SKILLS_WITHOUT_ROLE: usize = 3;
+/// Questions on the job's needs beside those of a role.
+const NEEDS_WITH_ROLE: usize = 4;
 
-/// Places left for the general skills in the ad, if quoted duties could fill them all.
-const GENERAL_PLACES: usize = 3;
+/// Places left for general questions without a role, if the needs could fill them all.
+const GENERAL_PLACES: usize = 1;
+
+/// Wordings of the question on a need: one for the kit, and one to swap it for.
+const WORDINGS: usize = 2;
 
 /// One for the phone screen, and as many as an interviewer can rate after one interview.
 const COMPETENCIES_MAX: usize = 6;
 
-/// More questions on one competency would crowd out the others. The duties of a job are exempt.
+/// More questions on one competency would crowd out the others. The needs of a job are exempt.
 const PER_COMPETENCY_MAX: usize = 3;
-
-/// Questions on the lines of an ad, from the best: several for each line of a long ad.
-const AD_QUESTIONS_MAX: usize = 80;
 
 /// A library question that suits a job.
 #[derive(Clone, Debug)]
 pub struct Suggestion<'a> {
     /// The question.
     pub entry: LibraryEntry<'a>,
-    /// The lines of the ad that call for it, the best first.
-    pub lines: Vec<String>,
-    topic: Option<String>,
-}
-
-impl Suggestion<'_> {
-    /// The topic of such a question is its line.
-    fn quotes_ad(&self) -> bool {
-        self.topic.as_ref().is_some_and(|topic| self.lines.contains(topic))
-    }
+    /// The need that it asks about, if any.
+    pub need: Option<Need>,
 }
 
 /// A drafted kit, and the questions to change it with.
@@ -94,43 +84,27 @@ fn has_word(text: &str, words: &[&str]) -> bool {
 /// Drafts a kit. The ad may be empty.
 pub fn draft<'a>(engine: &Engine, sources: &Sources<'a>, job: Job<'_>) -> KitDraft<'a> {
     let library = kit_library::entries(sources.kits, sources.bank);
-    let topics = for_kit::read(engine, sources, job);
-    let role = topics.role.as_ref().filter(|kit| kit.id != NO_ROLE);
-    let own: &[KitQuestion] = role.map_or(&[], |kit| kit.questions.as_slice());
+    let role = job_questions::role(engine, sources, job).filter(|kit| kit.id != NO_ROLE);
+    let own: &[KitQuestion] = role.as_ref().map_or(&[], |kit| kit.questions.as_slice());
 
-    let mut suggestions = for_lines(&topics, &library);
-    suggestions.retain(|one| one.entry.trade.is_none() || role.is_some());
+    let mut suggestions = Vec::new();
+    for need in AdLines::read(engine, sources.ad).needs() {
+        let questions = needs::wordings(engine, &need).take(WORDINGS);
+        let entries = questions.filter_map(|one| LibraryEntry::for_need(one.question));
+        suggestions.extend(entries.map(|entry| Suggestion { entry, need: Some(need.clone()) }));
+    }
 
     let of_role =
         own.iter().filter_map(|it| library.iter().find(|one| one.question.text == it.text));
     for entry in of_role.chain(library.iter().filter(|one| one.trade.is_none())) {
         if suggestions.iter().all(|old| old.entry.question.text != entry.question.text) {
-            suggestions.push(Suggestion { entry: entry.clone(), lines: Vec::new(), topic: None });
+            suggestions.push(Suggestion { entry: entry.clone(), need: None });
         }
     }
 
     let kit = choose(&suggestions, own, job.title).into_kit(job.title);
-    let role = role.map_or(NO_ROLE, |kit| kit.id.as_str()).to_owned();
+    let role = role.map_or_else(|| NO_ROLE.to_owned(), |kit| kit.id);
     KitDraft { kit, role, suggestions }
-}
-
-/// The questions that the ad calls for, each once.
-fn for_lines<'a>(topics: &JobTopics, library: &[LibraryEntry<'a>]) -> Vec<Suggestion<'a>> {
-    let mut found: Vec<Suggestion<'a>> = Vec::new();
-    for one in &topics.matches {
-        let text = &one.question.text;
-        if let Some(at) = found.iter().position(|old| old.entry.question.text == *text) {
-            if !found[at].lines.contains(&one.line) {
-                found[at].lines.push(one.line.clone());
-            }
-        } else if found.len() < AD_QUESTIONS_MAX {
-            let built_in = library.iter().find(|entry| entry.question.text == *text).cloned();
-            let entry = built_in.or_else(|| LibraryEntry::for_skill(&one.question));
-            let (lines, topic) = (vec![one.line.clone()], Some(one.topic.clone()));
-            found.extend(entry.map(|entry| Suggestion { entry, lines, topic }));
-        }
-    }
-    found
 }
 
 /// `own` has the questions of the role, if one is near.
@@ -138,9 +112,9 @@ fn choose(all: &[Suggestion<'_>], own: &[KitQuestion], title: &str) -> Selection
     let named =
         |id: &str| all.iter().find(|one| one.entry.trade.is_none() && one.entry.question.id == id);
     let of_role = all.iter().filter(|one| own.iter().any(|it| it.text == one.entry.question.text));
-    let duties = all.iter().filter(|one| one.entry.competency.id == JOB_SKILLS);
-    let skills = duties.clone().filter(|one| !one.quotes_ad());
-    let quoting = duties.clone().filter(|one| one.quotes_ad());
+    // A candidate is not rated on what the ad only prefers.
+    let is_required = |need: &Need| need.reason != Reason::Preferred;
+    let on_needs = all.iter().filter(|one| one.need.as_ref().is_some_and(is_required));
 
     let mut chosen = Selection::default();
     chosen.fill(SCREEN.into_iter().filter_map(named), QUESTIONS_MAX);
@@ -151,20 +125,14 @@ fn choose(all: &[Suggestion<'_>], own: &[KitQuestion], title: &str) -> Selection
         chosen.fill(LEADING.into_iter().filter_map(named), QUESTIONS_MAX);
     }
 
-    let leading = chosen.topics.len().saturating_sub(SCREEN.len());
-    let places = if own.is_empty() { SKILLS_WITHOUT_ROLE } else { SKILLS_WITH_ROLE };
-    chosen.fill(skills, SCREEN.len() + leading + places);
+    let count = if own.is_empty() {
+        QUESTIONS_MAX - GENERAL_PLACES
+    } else {
+        SCREEN.len() + NEEDS_WITH_ROLE
+    };
+    chosen.fill(on_needs.clone(), count);
     chosen.fill(of_role, QUESTIONS_MAX);
-    // The skills reserved their places first, but are asked after the role's questions.
-    chosen.groups.sort_by_key(|(competency, _)| competency.id == JOB_SKILLS);
-    chosen.fill(quoting, QUESTIONS_MAX - GENERAL_PLACES + leading);
-
-    // Safety matters most, and then what an ad asks for in several lines.
-    let mut general: Vec<_> = all.iter().filter(|one| !one.lines.is_empty()).collect();
-    general.retain(|one| one.entry.trade.is_none() && one.entry.competency.id != JOB_SKILLS);
-    general
-        .sort_by_key(|one| std::cmp::Reverse((one.entry.competency.id == SAFETY, one.lines.len())));
-    chosen.fill(general.into_iter().chain(duties), QUESTIONS_MAX);
+    chosen.fill(on_needs, QUESTIONS_MAX - GENERAL_PLACES);
     chosen.fill(FALLBACK.into_iter().filter_map(named), QUESTIONS_MAX);
     chosen
 }
@@ -173,7 +141,7 @@ fn choose(all: &[Suggestion<'_>], own: &[KitQuestion], title: &str) -> Selection
 #[derive(Default)]
 struct Selection {
     groups: Vec<(Competency, Vec<KitQuestion>)>,
-    /// One for each question: its topic, or else its text.
+    /// One for each question: its need, or else its text.
     topics: Vec<String>,
 }
 
@@ -181,7 +149,7 @@ impl Selection {
     /// Adds questions on new topics until there are `count` in all.
     fn fill<'s, 'a: 's>(&mut self, from: impl Iterator<Item = &'s Suggestion<'a>>, count: usize) {
         for one in from {
-            let topic = one.topic.as_ref().unwrap_or(&one.entry.question.text);
+            let topic = one.need.as_ref().map_or(&one.entry.question.text, |need| &need.text);
             if self.topics.len() < count && !self.topics.contains(topic) && self.add(&one.entry) {
                 self.topics.push(topic.clone());
             }

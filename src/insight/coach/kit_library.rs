@@ -13,7 +13,7 @@ use super::practice_plan::COMMON_KIT;
 /// The kit whose questions suit every job.
 const ANY_JOB_KIT: &str = "any-job";
 
-/// The competency of questions about a tool or an activity.
+/// The competency of questions about the needs of a job.
 pub(super) const JOB_SKILLS: &str = "job-skills";
 
 /// Minutes for a question that states none: an example and its follow-ups.
@@ -66,9 +66,9 @@ impl<'a> LibraryEntry<'a> {
         LibraryEntry { question, competency, trade }
     }
 
-    /// The entry for a question about a tool or an activity.
-    pub(super) fn for_skill(question: &KitQuestion) -> Option<Self> {
-        let question = KitQuestion { id: "skill".to_owned(), ..question.clone() };
+    /// The entry for a question about a need.
+    pub(super) fn for_need(question: KitQuestion) -> Option<Self> {
+        let question = KitQuestion { id: "need".to_owned(), ..question };
         Some(Self::new(question, general(JOB_SKILLS)?, None))
     }
 

@@ -1,7 +1,8 @@
 //! Finds the built-in role that is nearest to a job.
 //!
 //! **Invariant:** only the person or a job title chooses a role. The rest of an ad also describes
-//! the employer and the colleagues, and a question of the wrong trade is worse than a general one.
+//! the employer and the colleagues, so it can only rule a role out. A question of the wrong trade is
+//! worse than a general one.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -79,6 +80,9 @@ const HEADING_BYTES_MAX: usize = 80;
 const UNKNOWN_WORDS_MAX: usize = 6;
 const LABELS: WordList = WordList::of("description job overview position role summary title");
 
+/// A shorter ad says too little for a missing word to rule a role out.
+const FULL_AD_WORDS_MIN: usize = 60;
+
 /// An entry of `assets/questions/kit-keywords.toml`, which explains the fields.
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
@@ -87,6 +91,8 @@ struct Keywords {
     fields: Names,
     not: Names,
     search: Names,
+    in_ad: Names,
+    not_in_ad: Names,
 }
 
 /// Names, each as its words.
@@ -113,9 +119,17 @@ pub struct Job<'a> {
 impl<'a> Job<'a> {
     /// The id of the role's kit, or [`NO_ROLE`].
     pub fn nearest(self, engine: &Engine, ad: &str) -> &'a str {
-        let known = self.role.or_else(|| role_of(self.title));
-        known.or_else(|| role_of(&title_in(engine, ad)?)).unwrap_or(NO_ROLE)
+        let by_title = || role_of(self.title).or_else(|| role_of(&title_in(engine, ad)?));
+        self.role.or_else(|| by_title().filter(|id| !is_in_doubt(id, ad))).unwrap_or(NO_ROLE)
     }
+}
+
+/// Whether an ad shows that its title may mean another trade, as "teacher" does in a nursery.
+fn is_in_doubt(role: &str, ad: &str) -> bool {
+    let Some(Keywords { in_ad, not_in_ad, .. }) = KEYWORDS.get(role) else { return false };
+    let words = words_of(ad);
+    let needs_proof = !in_ad.0.is_empty() && words.len() >= FULL_AD_WORDS_MIN;
+    needs_proof && !in_ad.is_in(&words) || not_in_ad.is_in(&words)
 }
 
 /// The kits that can be a job's role, including [`NO_ROLE`].

@@ -1,13 +1,29 @@
-//! What a job ad asks for, in its own words.
+//! What a job ad asks for, in its own words. Plans, practices, kit drafts and assignments all read
+//! an ad here.
+//!
+//! **Invariant:** a need is a part of the ad, verbatim but for white space and marks of bold text.
 
-use greenroom_domain::interviews::kit::KitQuestion;
-use greenroom_domain::practice::job_ad::{JobQuestion, Origin, Reason};
+mod ad_lines;
+mod clause;
+mod employer;
+mod layout;
+mod questions;
+mod ranking;
+mod sentences;
+mod vocabulary;
 
-use super::job_questions::{requirements, templates};
+pub(super) use ad_lines::AdLines;
+use greenroom_domain::practice::job_ad::Reason;
+pub(super) use questions::wordings;
+pub use questions::{is_for_no_experience, question};
+
 use crate::engine::Engine;
 
 /// Needs that are read from one ad: as many as an interview asks about.
 pub const READ_MAX: usize = 8;
+
+/// Bytes of a need that is read from an ad: two lines of a table.
+pub const NEED_BYTES_MAX: usize = 160;
 
 /// What an ad says about the job and the employer.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -31,24 +47,23 @@ pub struct Need {
     pub has_no_experience: bool,
 }
 
-/// The question about a need, which quotes it. It depends on nothing but the arguments.
-pub fn question(_: &Engine, need: &str, reason: Reason, has_no_experience: bool) -> JobQuestion {
-    let mut question = templates::quoting(need, need.len());
-    if has_no_experience {
-        let text =
-            format!("The job asks for this: “{need}”. What is the nearest that you have done?");
-        question = KitQuestion { text, ..templates::for_gap(templates::SkillKind::Tool, "") };
-    }
-    JobQuestion { question, reason, quote: need.to_owned(), origin: Origin::Template }
-}
-
-/// Whether a question has the key points for a person without experience of its need.
-pub fn is_for_no_experience(question: &KitQuestion) -> bool {
-    question.looks_for == templates::for_gap(templates::SkillKind::Tool, "").looks_for
-}
-
 /// Reads an ad. It has no needs if it is not in English.
 pub fn read(engine: &Engine, ad: &str) -> AdSummary {
-    let needs = requirements(engine, ad).into_iter().take(READ_MAX).collect();
-    AdSummary { needs, ..AdSummary::default() }
+    let lines = AdLines::read(engine, ad);
+    AdSummary {
+        needs: ranking::best(&lines),
+        about_employer: lines.employer.described_in(&lines.sentences),
+        employer: lines.employer.name,
+    }
 }
+
+impl AdLines {
+    /// The needs of a person who has not edited them.
+    pub(super) fn needs(&self) -> Vec<Need> {
+        let need = |(text, reason)| Need { text, reason, has_no_experience: false };
+        ranking::best(self).into_iter().map(need).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests;

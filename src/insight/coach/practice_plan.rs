@@ -113,15 +113,6 @@ impl<'a> Planner<'a> {
         self.complete(own, self.suited(&PLACES.general, kit), kit)
     }
 
-    /// Leaves some of the role's questions for later practices, if an ad calls for most of them.
-    pub fn spread(&self, questions: &mut Vec<JobQuestion>, kit: &Kit) {
-        let mut places = 0..self.share(kit);
-        questions.retain(|one| {
-            !has(kit, &one.question.text)
-                || !self.is_recent(&one.question) && places.next().is_some()
-        });
-    }
-
     /// How many of a role's questions this practice may ask, so that each later one has one too.
     fn share(&self, kit: &Kit) -> usize {
         let fresh = kit.questions.iter().filter(|question| !self.is_recent(question)).count();
@@ -143,9 +134,8 @@ impl<'a> Planner<'a> {
             return own;
         }
 
-        let on_ad = taken.iter().filter(|question| has(kit, &question.text)).count();
         own.retain(|question| !self.is_recent(question));
-        own.truncate(self.share(kit).saturating_sub(on_ad));
+        own.truncate(self.share(kit));
 
         let any_job = self.kits.iter().filter(|other| other.id == ANY_JOB_KIT);
         let open = any_job.flat_map(|other| &other.questions).collect();

@@ -4,14 +4,21 @@
 
 use greenroom_insight::Engine;
 use greenroom_insight::coach::job_questions::{QUESTIONS_MAX, Sources, choose};
+use greenroom_insight::coach::needs::{NEED_BYTES_MAX, READ_MAX, read};
 use libfuzzer_sys::fuzz_target;
 
 fuzz_target!(|text: &str| {
     let sources = Sources { ad: text, cv: text, ..Sources::default() };
     let questions = choose(&Engine::built_in(), &sources);
     assert!(questions.len() <= QUESTIONS_MAX);
+
+    let needs = read(&Engine::built_in(), text).needs;
+    assert!(needs.len() <= READ_MAX);
+    assert!(needs.iter().all(|(need, _)| (1..=NEED_BYTES_MAX).contains(&need.len())));
+
     let line = text.split_whitespace().collect::<Vec<_>>().join(" ");
-    for question in questions {
-        assert!(line.contains(&question.quote), "not a quote: {:?}", question.quote);
+    let plain = line.replace("**", "");
+    for quote in questions.into_iter().map(|question| question.quote) {
+        assert!(line.contains(&quote) || plain.contains(&quote), "not a quote: {quote:?}");
     }
 });

@@ -58,7 +58,7 @@ pub(crate) struct KitLibraryQuestion {
     /// The title of its built-in kit. Null if it suits any job.
     #[schema(required)]
     kit_title: Option<String>,
-    /// The lines of the ad that call for it. Empty in a search.
+    /// The need that it asks about, in the ad's words. Empty for a built-in question.
     ad_lines: Vec<String>,
 }
 
@@ -80,8 +80,8 @@ pub(crate) struct KitSuggestionResponse {
     /// Null if the kit is not in English.
     #[schema(required)]
     role: Option<RoleChoice>,
-    /// The questions that suit the job, including the kit's: the best 80 for the ad, then those of
-    /// the trade, then those for any job.
+    /// The questions that suit the job, including the kit's: two for each need in the ad, then those
+    /// of the trade, then those for any job.
     questions: Vec<KitLibraryQuestion>,
     /// Whether the ad is not in English. The questions do not follow such an ad.
     ad_is_foreign: bool,
@@ -151,7 +151,10 @@ pub(crate) async fn suggest(
         let draft = kit_draft::draft(&engine, &sources, Job { title: &title, role, needs: &[] });
         let role = Some(RoleChoice::new(draft.role));
         let kit = catalog::whole(&draft.kit, &extras::built_in(&draft.kit));
-        let questions = draft.suggestions.into_iter().map(|one| view(one.entry, one.lines));
+        let questions = draft
+            .suggestions
+            .into_iter()
+            .map(|one| view(one.entry, Vec::from_iter(one.need.map(|need| need.text))));
         KitSuggestionResponse { kit, role, questions: questions.collect(), ad_is_foreign, language }
     };
     Ok(Json(app.analyst.desk.compute(Some(person), work).await?))

@@ -2,11 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use greenroom_domain::interviews::kit::KitQuestion;
 use greenroom_domain::practice::career::CareerStageKind;
 use greenroom_domain::practice::job_ad::{JobQuestion, Origin, Reason};
 use greenroom_domain::text_validation::in_one_line;
 
-use super::{LINE_BYTES_MAX, Sources, for_quote, templates};
+use super::{LINE_BYTES_MAX, Sources, templates};
 use crate::cv::profile::lines::{Line, Lines};
 use crate::cv::profile::{JobProfile, ProfileStage, ReviewedProfile, Skill};
 use crate::engine::Engine;
@@ -17,19 +18,29 @@ use crate::text::{Document, cut};
 /// Words of an achievement: fewer are a label with a figure.
 const ACHIEVEMENT_WORDS_MIN: usize = 4;
 
-/// At most one question of each kind. `asked` has the topics of the questions about the ad.
+/// At most one question of each kind. None is on a skill that a question of `on_ad` names.
 pub(super) fn questions(
     engine: &Engine,
     sources: &Sources<'_>,
     job: &JobProfile,
-    ad: &Document,
-    asked: &[String],
+    on_ad: &[JobQuestion],
 ) -> Vec<JobQuestion> {
+    let read = |text: &str| Document::read(engine.lexicon(), text);
     let reviewed = engine.reviewed_profile(sources.cv, sources.career);
-    let document = Document::read(engine.lexicon(), sources.cv);
+    let document = read(sources.cv);
     let cv = Cv { lines: Lines::read(&document), reviewed, asked_before: sources.asked_before };
-    let is_new = |skill: &Skill| !asked.iter().any(|topic| topic.eq_ignore_ascii_case(&skill.name));
-    [cv.post(), cv.achievement(ad), cv.skill(job, is_new)].into_iter().flatten().collect()
+
+    let hits = on_ad.iter().flat_map(|one| engine.skills().find(&read(&one.quote), &one.quote));
+    let asked: Vec<&str> = hits.map(|hit| engine.skills().name(hit.skill)).collect();
+    let is_new = |skill: &Skill| !asked.contains(&&*skill.name);
+    [cv.post(), cv.achievement(&read(sources.ad)), cv.skill(job, is_new)]
+        .into_iter()
+        .flatten()
+        .collect()
+}
+
+fn for_quote(question: KitQuestion, reason: Reason, quote: &str) -> JobQuestion {
+    JobQuestion { question, reason, quote: quote.to_owned(), origin: Origin::Template }
 }
 
 struct Cv<'a> {
@@ -55,7 +66,7 @@ impl Cv<'_> {
             Some((recency, post, self.quote_at(placed.from)?))
         });
         let (_, post, quote) = described.rev().max_by_key(|(recency, ..)| *recency)?;
-        Some(for_quote(templates::for_post(&post), Reason::CvPost, &quote, Origin::Template))
+        Some(for_quote(templates::for_post(&post), Reason::CvPost, &quote))
     }
 
     /// The line with a figure that shares the most words with the ad.
@@ -82,27 +93,19 @@ impl Cv<'_> {
         });
         let (_, quote) = ranked.rev().max_by_key(|(rank, _)| *rank)?;
         let question = templates::for_achievement();
-        Some(for_quote(question, Reason::CvAchievement, &quote, Origin::Template))
+        Some(for_quote(question, Reason::CvAchievement, &quote))
     }
 
-    /// A skill that the ad names too, or else the first. The first skill of a requirement gets a
-    /// question of its own, so it comes last.
+    /// A skill that the ad names too, or else the first.
     fn skill(&self, job: &JobProfile, is_new: impl Fn(&Skill) -> bool) -> Option<JobQuestion> {
         let rank = |skill: &&Skill| {
-            let lines = || job.requirements.iter();
-            let is_asked = lines().any(|line| line.skills.first() == Some(&skill.name));
-            (!is_asked, lines().any(|line| line.skills.contains(&skill.name)), skill.years)
+            (job.requirements.iter().any(|line| line.skills.contains(&skill.name)), skill.years)
         };
         let skills = self.reviewed.profile.skills.iter().filter(|one| one.to > 0 && is_new(one));
         let skill = skills.rev().max_by_key(rank)?;
         let own_words = || in_one_line(&cut(&self.lines.document.text, (skill.from, skill.to)));
         let quote = self.quote_at(skill.from).unwrap_or_else(own_words);
-        Some(for_quote(
-            templates::for_cv_skill(&skill.name),
-            Reason::CvSkill,
-            &quote,
-            Origin::Template,
-        ))
+        Some(for_quote(templates::for_cv_skill(&skill.name), Reason::CvSkill, &quote))
     }
 
     fn quote_at(&self, point: u32) -> Option<String> {

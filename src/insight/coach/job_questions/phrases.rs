@@ -1,11 +1,6 @@
-//! Finds the phrases of `assets/questions/job-topics.toml`, which explains their notation.
+//! Finds the phrases of `assets/questions/role-fit.toml`, which explains their notation.
 
 use serde::Deserialize;
-
-use crate::text::Document;
-
-/// Words that `..` stands for.
-const GAP_WORDS_MAX: usize = 3;
 
 /// Alternative phrases, each as its words.
 #[derive(Default, Deserialize)]
@@ -25,25 +20,16 @@ impl Phrases {
         self.0.is_empty()
     }
 
-    /// The index of the word with which the earliest phrase begins.
-    pub(super) fn find(&self, words: &[&str]) -> Option<usize> {
-        (0..words.len()).find(|at| self.0.iter().any(|phrase| begins(phrase, &words[*at..])))
+    /// Whether one of them is among some words in lower case.
+    pub(super) fn is_in(&self, words: &[String]) -> bool {
+        (0..words.len()).any(|at| self.0.iter().any(|phrase| begins(phrase, &words[at..])))
     }
 }
 
-/// The words of a text, in lower case.
-pub(super) fn words_of(document: &Document) -> Vec<&str> {
-    (0..document.tokens.len()).map(|at| document.fold_at(at)).collect()
-}
-
-fn begins(phrase: &[String], words: &[&str]) -> bool {
-    let Some((wanted, rest)) = phrase.split_first() else { return true };
-    if wanted == ".." {
-        return (0..=GAP_WORDS_MAX.min(words.len())).any(|gap| begins(rest, &words[gap..]));
-    }
-    let is_wanted = |word: &&str| match wanted.strip_suffix('*') {
+fn begins(phrase: &[String], words: &[String]) -> bool {
+    let is_wanted = |(wanted, word): (&String, &String)| match wanted.strip_suffix('*') {
         Some(start) => word.starts_with(start),
         None => matches!(word.strip_prefix(wanted.as_str()), Some("" | "s")),
     };
-    words.first().is_some_and(is_wanted) && begins(rest, &words[1..])
+    phrase.len() <= words.len() && phrase.iter().zip(words).all(is_wanted)
 }

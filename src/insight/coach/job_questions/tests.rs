@@ -1,7 +1,9 @@
 //! Tests of which questions an ad gets. The ads and CVs are model-written.
 
+use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
+use greenroom_domain::interviews::kit::KitQuestion;
 use serde::de::DeserializeOwned;
 
 use super::*;
@@ -17,7 +19,7 @@ fn read<T: DeserializeOwned>(file: &str) -> T {
     toml::from_str(&std::fs::read_to_string(format!("{ASSETS}/{file}")).unwrap()).unwrap()
 }
 
-pub(super) static KITS: LazyLock<Vec<Kit>> = LazyLock::new(|| {
+static KITS: LazyLock<Vec<Kit>> = LazyLock::new(|| {
     let files = std::fs::read_dir(format!("{ASSETS}/kits")).unwrap();
     let names = files.map(|file| file.unwrap().file_name().into_string().unwrap());
     let kit = |name: String| {
@@ -31,91 +33,75 @@ pub(super) static KITS: LazyLock<Vec<Kit>> = LazyLock::new(|| {
     names.filter(|name| name.ends_with(".toml")).map(kit).collect()
 });
 
-pub(super) static BANK: LazyLock<Vec<BankQuestion>> =
-    LazyLock::new(|| read::<QuestionFile<_>>("questions/practice.toml").questions);
-
 static ENGINE: LazyLock<Engine> = LazyLock::new(Engine::built_in);
 
 fn sources<'a>(ad: &'a str, cv: &'a str) -> Sources<'a> {
-    Sources { ad, cv, kits: &KITS, bank: &BANK, ..Sources::default() }
+    Sources { ad, cv, kits: &KITS, ..Sources::default() }
 }
 
-fn on_ad(title: &str, line: &str, cv: &str) -> Vec<String> {
-    let ad = format!("{title}\n\nRequirements\n- {line}");
-    let ranked = rank(&ENGINE, &sources(&ad, cv), Job::default());
-    ranked.on_ad.into_iter().map(|one| one.question.text).collect()
+/// A cook's ad with six needs.
+const AD: &str = "Cook\n\nDuties\n- Prepare sauces and soups\n- Fillet fish for the grill\n\
+    - Order produce from local farms\n- Write the weekly menu\n- Train two apprentices in pastry\n\
+    Requirements\n- Knowledge of allergen law";
+
+fn quotes(questions: &[JobQuestion]) -> Vec<&str> {
+    questions.iter().map(|one| one.quote.as_str()).collect()
 }
 
 #[test]
-fn a_line_gets_a_question_of_its_trade_or_about_its_skill() {
-    for (title, line, words) in [
-        ("Staff nurse", "Administers medicines as prescribed", "one of the tablets"),
-        ("Bookkeeper", "Reconciling the bank each week", "did not reconcile"),
-        ("Teacher", "Plans and delivers lively lessons", "a lesson you planned"),
-        ("Storekeeper", "Inventory management is second nature", "you have in stock control?"),
-        ("Clerk", "Wizard-level MS Excel", "in which you used Excel."),
-        ("Data analyst", "Experience with SQL in small teams", "in which you used SQL."),
-        ("Developer", "Two years as a React developer", "in which you used React."),
-    ] {
-        let asked = on_ad(title, line, "");
-        assert!(matches!(&asked[..], [one] if one.contains(words)), "{line}: {asked:?}");
+fn a_list_has_the_question_of_each_need_whatever_the_cv_says() {
+    let ask = |(text, reason): &(String, Reason)| needs::question(&ENGINE, text, *reason, false);
+    let expected: Vec<_> = needs::read(&ENGINE, AD).needs.iter().map(ask).collect();
+    assert_eq!(expected.len(), 6);
+
+    for cv in ["", "I have built the reports for a shop in PostgreSQL and Python."] {
+        assert_eq!(rank(&ENGINE, &sources(AD, cv), Job::default()).on_ad, expected);
     }
 }
 
 #[test]
-fn a_line_without_a_good_match_gets_no_question() {
-    for (title, line) in [
-        ("Data analyst", "Works beside React engineers"),
-        ("Data analyst", "Partners with developers who write Java and Kotlin"),
-        ("Account executive", "Experience selling Salesforce"),
-        ("Electrician", "Reconciles differences of opinion"),
-        ("Clerk", "GCSE grade C in maths and Excel"),
-        ("Clerk", "A degree in data entry"),
-        ("Clerk", "An award-winning team known for its attention to detail"),
-        ("Clerk", "Able to work weekends under pressure"),
-        ("Clerk", "Knowledge of sauces"),
-        ("Clerk", "Experience with Excel is a bonus"),
-    ] {
-        assert_eq!(on_ad(title, line, ""), [""; 0], "{line}");
+fn the_persons_needs_replace_those_of_the_ad() {
+    let need = |text: &str, has_no_experience| Need {
+        text: text.to_owned(),
+        reason: Reason::Duty,
+        has_no_experience,
+    };
+    let own = [need("Bake sourdough", false), need("Write the weekly menu", true)];
+    let (sources, job) = (sources(AD, ""), Job { needs: &own, ..Job::default() });
+
+    let listed = rank(&ENGINE, &sources, job).on_ad;
+    assert_eq!(quotes(&listed), ["Bake sourdough", "Write the weekly menu"]);
+    let is_new = |at: usize| needs::is_for_no_experience(&listed[at].question);
+    assert_eq!((is_new(0), is_new(1)), (false, true));
+    assert_eq!(choose_for(&ENGINE, &sources, job, None), listed);
+
+    let lines = ["Write the weekly menu", "Nights", "Nights"].map(String::from);
+    let chosen = choose_for(&ENGINE, &sources, job, Some(&lines));
+    assert_eq!((quotes(&chosen), &chosen[1]), (vec!["Nights", &lines[0]], &listed[1]));
+}
+
+#[test]
+fn a_series_takes_the_needs_in_turn_and_repeats_no_question() {
+    let (mut asked_before, mut recent) = (Vec::new(), Vec::new());
+    for round in 0..5 {
+        let sources = Sources { asked_before: &asked_before, ..sources(AD, "") };
+        let mut questions = unasked(&ENGINE, &sources, Job::default(), None, &recent);
+        assert_eq!(questions.len(), 6);
+
+        questions.truncate(AD_QUESTIONS_MAX);
+        for one in questions {
+            assert!(!recent.contains(&one.question.text), "{one:?}");
+            recent.push(one.question.text);
+            asked_before.push(one.quote);
+        }
+        assert!(round == 0 || BTreeSet::from_iter(&asked_before).len() == 6, "{asked_before:?}");
     }
 }
 
 #[test]
-fn a_skill_that_the_cv_lacks_is_asked_as_such() {
-    let cv = "I have built the reports for a shop in PostgreSQL and Python, and did the stocktake.";
-    for (line, gap) in [
-        ("Experience with Tableau", Some("with Tableau.")),
-        ("Python and Tableau", Some("with Tableau.")),
-        ("Experience of cash handling", Some("in handling cash and payments.")),
-        ("Experience with Java or Python", None),
-        ("Good SQL", None),
-        ("Experience of stock control", None),
-    ] {
-        let asked = &on_ad("Clerk", line, cv)[0];
-        let about = asked.strip_prefix(GAP_OPENING).and_then(|it| it.split(" What").next());
-        assert_eq!(about, gap, "{asked}");
-        assert!(!on_ad("Clerk", line, "")[0].starts_with(GAP_OPENING));
-    }
-}
-
-#[test]
-fn no_question_or_rubric_has_words_of_a_line() {
-    let ad = "Clerk\n\nRequirements\n- Knowledge of zorbing\n- Excel for zorbing reports";
-    let sources = sources(ad, "Experience\n- Cut zorbing errors by 40% in one year");
-    let lines = ["Knowledge of zorbing", "Zorbing at weekends"].map(String::from);
-    let chosen = choose_for(&ENGINE, &sources, Job::default(), Some(&lines[..]));
-    let quotes: Vec<&str> = chosen.iter().map(|one| one.quote.as_str()).collect();
-    assert_eq!(quotes[1..], [&lines[1], &lines[0]]);
-    for one in chosen.into_iter().chain(choose(&ENGINE, &sources)) {
-        assert!(!format!("{:?}", one.question).contains("orbing"), "{one:?}");
-    }
-}
-
-#[test]
-fn an_ad_without_a_match_is_still_an_ad_and_gets_a_practice() {
-    let ad = "Cook\n\nRequirements\n- Knowledge of sauces\n- A way with fish";
-    assert!(is_ad(&ENGINE, ad) && !is_ad(&ENGINE, "We offer 30 days of holiday."));
-    assert_eq!(choose(&ENGINE, &sources(ad, "")).len(), 1);
+fn a_text_is_an_ad_if_it_asks_for_something() {
+    assert!(is_ad(&ENGINE, AD) && is_ad(&ENGINE, "The cook will prepare sauces and soups."));
+    assert!(!is_ad(&ENGINE, "We offer 30 days of holiday."));
 }
 
 #[test]
@@ -170,10 +156,38 @@ fn a_first_line_that_the_ad_uses_as_the_employer_is_no_title() {
 
 #[test]
 fn a_role_that_spans_trades_keeps_the_questions_of_this_one() {
-    let has_allergy = |title: &str| {
-        let kit = role(&ENGINE, &sources("", ""), Job { title, ..Job::default() }).unwrap();
-        assert_eq!(kit.id, "hospitality");
-        kit.questions.iter().any(|question| question.id == "food-allergy")
-    };
-    assert!(has_allergy("Sous chef") && !has_allergy("Hotel receptionist"));
+    let ad = "Duties\n- Keep the hotel's kitchen clean for its guests\n- Help in the classroom";
+    for (title, question, is_asked) in [
+        ("Sous chef", "food-allergy", true),
+        ("Hotel receptionist", "food-allergy", false),
+        ("Hotel receptionist", "guest-privacy", true),
+        ("Dishwasher", "busiest-shift", true),
+        ("Dishwasher", "below-standard", false),
+        ("Dishwasher", "guest-privacy", false),
+        ("History teacher", "good-lesson", true),
+        ("Teaching assistant", "good-lesson", false),
+    ] {
+        let kit = role(&ENGINE, &sources(ad, ""), Job { title, ..Job::default() }).unwrap();
+        assert_eq!(kit.questions.iter().any(|one| one.id == question), is_asked, "{title}");
+    }
+}
+
+#[test]
+fn an_ad_can_put_its_titles_role_in_doubt_but_not_the_persons_choice() {
+    let ad = "Assistant teacher\n\nDuties\n- Feed the toddlers and change their diapers";
+    assert_eq!(Job::default().nearest(&ENGINE, ad), "any-job");
+
+    let chosen = Job { role: Some("teacher"), ..Job::default() };
+    let whole = KITS.iter().find(|kit| kit.id == "teacher");
+    assert_eq!(role(&ENGINE, &sources(ad, ""), chosen).as_ref(), whole);
+}
+
+#[test]
+fn every_rule_names_questions_of_its_role() {
+    for (id, rules) in &*role_fit::RULES {
+        let kit = KITS.iter().find(|kit| kit.id == *id).unwrap();
+        for name in rules.iter().flat_map(|rule| rule.questions.split_whitespace()) {
+            assert!(kit.questions.iter().any(|one| one.id == name), "{id}/{name}");
+        }
+    }
 }

@@ -7,8 +7,10 @@ mod sections;
 mod title;
 mod verbs;
 
+use std::collections::BTreeSet;
 use std::ops::Range;
 
+pub(crate) use boilerplate::is_about_terms;
 use boilerplate::is_boilerplate;
 use free_headings::{begins_with_verb, is_in_duty_list};
 use greenroom_domain::fixed_point::Milli;
@@ -68,6 +70,8 @@ pub(crate) struct Ad {
     pub(crate) job: JobProfile,
     /// What the job involves, in the order of the text.
     pub(crate) duties: Vec<Requirement>,
+    /// The first code point of each sentence outside its lists and its boilerplate.
+    pub(crate) prose: BTreeSet<u32>,
 }
 
 /// What a line of an ad states.
@@ -108,7 +112,7 @@ pub(crate) fn read(lexicon: &Lexicon, skills: &SkillIndex, text: &str) -> Ad {
     let (hits, amounts) = (skills.find(&document, text), amounts(&document));
     let title = title::find(&lines).map(|at| lines.text(&at));
     let job = JobProfile { title: title.clone(), complete: true, ..JobProfile::default() };
-    let mut ad = Ad { job, duties: Vec::new() };
+    let mut ad = Ad { job, duties: Vec::new(), prose: BTreeSet::new() };
     let (mut section, mut has_items, mut needs_bullet) = (Section::Prose, false, false);
     let mut is_long_duty = false;
     for (at, line) in lines.all.iter().enumerate().skip(page_text::ad_start(&lines)) {
@@ -147,7 +151,13 @@ pub(crate) fn read(lexicon: &Lexicon, skills: &SkillIndex, text: &str) -> Ad {
         };
         let mut found = requirement(&lines, &line.tokens, skills, &hits, &amounts);
         let words = lines.words(&line.tokens);
-        match classify(&words, &line, within, &found).filter(|_| !is_boilerplate(&words, within)) {
+        if is_boilerplate(&words, within) {
+            continue;
+        }
+        if within == Section::Prose && !line.is_bullet {
+            ad.prose.insert(found.from);
+        }
+        match classify(&words, &line, within, &found) {
             None => {}
             Some(Statement::Duty) if ad.duties.len() < limit::REQUIREMENTS_MAX => {
                 ad.duties.push(found);

@@ -177,6 +177,14 @@ impl<'a> Lines<'a> {
 pub(crate) struct Words(String);
 
 impl Words {
+    /// The words of a text that has not been tokenised.
+    pub(crate) fn of(text: &str) -> Words {
+        let text = text.to_lowercase().replace('’', "'");
+        let words = text.split(|c: char| !c.is_alphanumeric() && c != '\'');
+        let words = words.map(|word| word.trim_matches('\'')).filter(|word| !word.is_empty());
+        Words(format!(" {} ", words.collect::<Vec<_>>().join(" ")))
+    }
+
     /// Whether one of the phrases is in here. Bars separate them, and `*` at the end of one stands
     /// for any ending.
     pub(crate) fn has(&self, phrases: &str) -> bool {

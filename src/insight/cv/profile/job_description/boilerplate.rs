@@ -100,6 +100,11 @@ pub(super) fn is_boilerplate(words: &Words, section: Section) -> bool {
         || words.starts_with("no|if you|if this|interested|ready to|don't|come|apply to|to apply")
 }
 
+/// Whether a line is legal text, or about benefits or how to apply.
+pub(crate) fn is_about_terms(words: &Words) -> bool {
+    words.has(NEVER) || words.has(DISCLAIMERS) || words.has(BENEFITS)
+}
+
 /// "With 30 years of experience, we lead the region", "Norvale has a track record of growth".
 fn is_company_history(words: &Words, section: Section) -> bool {
     const PAST: &str = "years|years'|decade*|track record|expertise in|experience in";

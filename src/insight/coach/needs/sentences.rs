@@ -1,0 +1,98 @@
+//! Finds the duties that the ad's parser misses, because their heading is unusual or missing.
+
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+use super::ad_lines::{AdLine, plain};
+use super::vocabulary::{HEADING_ENDS, opens_with_verb};
+use crate::cv::profile::job_description::is_about_terms;
+use crate::cv::profile::lines::{Lines, Words};
+use crate::text::Document;
+
+/// Lines in a row that begin with a verb, and so are a list of duties under any heading.
+const RUN_MIN: usize = 3;
+
+/// Words of a heading. A duty has more.
+const HEADING_WORDS_MAX: usize = 4;
+
+/// The headings of what the job demands of the body.
+const CONDITIONS: &str = "physical|working conditions|work conditions|work environment|\
+    working environment|environmental conditions|environmental factors";
+
+/// A sentence with one of these is about the job, whatever its heading.
+const ABOUT_JOB: &str = "responsible for|duties include|responsibilities include|in this role|\
+    year of experience as|years of experience as";
+
+/// Every sentence, heading and list item of an ad.
+pub(super) struct Sentences {
+    /// Each with its first code point.
+    all: Vec<(u32, String)>,
+    /// The code points of the sections on physical demands.
+    conditions: Vec<Range<u32>>,
+}
+
+impl Sentences {
+    pub(super) fn read(document: &Document) -> Sentences {
+        let lines = Lines::read(document);
+        let mut all: Vec<(u32, String)> = Vec::new();
+        for line in &lines.all {
+            let text = plain(&lines.text(&line.tokens));
+            match all.last_mut() {
+                Some((_, last)) if matches!(&**last, "St" | "Mt") => {
+                    *last = format!("{last}. {text}")
+                }
+                _ => all.push((lines.span(&line.tokens).0, text)),
+            }
+        }
+
+        let (mut conditions, mut start) = (Vec::new(), None);
+        for (from, text) in all.iter().filter(|(_, text)| is_short(text)) {
+            let words = Words::of(text);
+            let last = words.each().last().unwrap_or_default();
+            let is_heading = HEADING_ENDS.has(last) || matches!(last, "demands" | "experience");
+            if words.starts_with(CONDITIONS) && (is_heading || !words.starts_with("physical")) {
+                start = start.or(Some(*from));
+            } else if is_heading {
+                conditions.extend(start.take().map(|start| start..*from));
+            }
+        }
+        conditions.extend(start.map(|start| start..u32::MAX));
+        Sentences { all, conditions }
+    }
+
+    /// Whether a code point is below a heading such as "Physical demands".
+    pub(super) fn is_about_conditions(&self, point: u32) -> bool {
+        self.conditions.iter().any(|section| section.contains(&point))
+    }
+
+    /// The sentences that may state a duty or a requirement. `prose` has the starts of those that
+    /// are in no list, and not under a heading such as "Benefits".
+    pub(super) fn about_job(&self, prose: &BTreeSet<u32>) -> impl Iterator<Item = AdLine> {
+        let is_task = |text: &String| !is_short(text) && opens_with_verb(text);
+        let tasks: Vec<bool> = self.all.iter().map(|(_, text)| is_task(text)).collect();
+
+        self.all.iter().enumerate().filter_map(move |(at, (from, text))| {
+            let near = &tasks[at.saturating_sub(RUN_MIN - 1)..tasks.len().min(at + RUN_MIN)];
+            let is_in_run = near.windows(RUN_MIN).any(|run| run.iter().all(|is_task| *is_task));
+            // A lone order is more often "Visit our website", unless it opens a section.
+            let opens_section = at > 0 && is_short(&self.all[at - 1].1);
+            let words = Words::of(text);
+
+            let is_about_job = if tasks[at] {
+                (is_in_run || opens_section && prose.contains(from)) && !words.has("you|your")
+            } else {
+                prose.contains(from) || words.has(ABOUT_JOB)
+            };
+            (is_about_job && !is_about_terms(&words) && !self.is_about_conditions(*from))
+                .then(|| AdLine { text: text.clone(), reason: None, is_prose: true, from: *from })
+        })
+    }
+
+    pub(super) fn into_texts(self) -> Vec<String> {
+        self.all.into_iter().map(|(_, text)| text).collect()
+    }
+}
+
+fn is_short(text: &str) -> bool {
+    text.split(' ').count() <= HEADING_WORDS_MAX
+}

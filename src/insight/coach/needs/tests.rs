@@ -1,0 +1,156 @@
+//! Tests of what is read from an ad, and asked about it. The ads are model-written.
+
+use std::collections::BTreeSet;
+use std::sync::LazyLock;
+
+use greenroom_domain::practice::job_ad::JobQuestion;
+
+use super::*;
+
+static ENGINE: LazyLock<Engine> = LazyLock::new(Engine::built_in);
+
+const DUTIES: [&str; 4] = [
+    "Greet visitors at the front desk",
+    "Process invoices and expenses in QuickBooks weekly",
+    "Arrange travel and events",
+    "Keep remote colleagues informed by newsletter",
+];
+
+fn needs(ad: &str) -> BTreeSet<String> {
+    read(&ENGINE, ad).needs.into_iter().map(|(text, _)| text).collect()
+}
+
+fn set(texts: &[&str]) -> BTreeSet<String> {
+    texts.iter().map(|text| (*text).to_owned()).collect()
+}
+
+#[test]
+fn a_list_is_read_whatever_became_of_its_line_breaks() {
+    for separator in ["\n- ", "\n", "", ".", "  ", " • "] {
+        let ad = format!("Office assistant\n\nResponsibilities:\n{}", DUTIES.join(separator));
+        assert_eq!(
+            needs(&ad.replace(":\n", &format!(":{separator}").replace(":.", ":"))),
+            set(&DUTIES),
+            "{ad}"
+        );
+    }
+
+    let run_on = format!("Duties\n{0} {0}", DUTIES.join(" "));
+    let unknown_heading = format!("Benefits\nFree tea\n\nContributions\n{}", DUTIES.join("\n"));
+    for ad in [run_on, unknown_heading] {
+        assert_eq!(needs(&ad), set(&DUTIES), "{ad}");
+    }
+}
+
+#[test]
+fn prose_gives_the_words_that_say_what_is_asked() {
+    for (sentence, need) in [
+        ("The Clerk will file insurance claims.", "file insurance claims"),
+        ("You'll be responsible for feeding the otters.", "feeding the otters"),
+        ("As our cook, you will also bake rye bread.", "bake rye bread"),
+        ("The ideal candidate has experience of lambing ewes.", "experience of lambing ewes"),
+        ("Duties\n- Under supervision, repair water pumps", "repair water pumps"),
+        ("Requirements\n- Knowledge of customs law is required", "Knowledge of customs law"),
+        (
+            "Duties\n- Prepare the monthly payroll for three sites, including the overtime of the \
+             drivers, the pension deductions and the statutory reports",
+            "Prepare the monthly payroll for three sites",
+        ),
+    ] {
+        assert_eq!(needs(sentence), set(&[need]));
+    }
+}
+
+#[test]
+fn terms_conditions_headings_and_repeats_are_no_needs() {
+    for other in [
+        "- Perform other duties as assigned",
+        "- Work Monday to Friday, 9 to 5",
+        "- Front Desk Operations",
+        "- Working alongside a friendly vicar",
+        "- Greet all visitors who come to the front desk",
+        "Requirements\n- High school diploma or equivalent\n- Able to lift 50 lbs",
+        "Physical Requirements\n- Operate office machinery\n- Identify wires by colour",
+        "Benefits\n- Dental insurance\n- Generous parental leave",
+        "Norvale is an equal opportunity employer. Visit our website for details.",
+    ] {
+        let found = needs(&format!("Clerk\n\nDuties\n- {}\n{other}", DUTIES[0]));
+        assert_eq!(found, set(&DUTIES[..1]), "{other}");
+    }
+}
+
+#[test]
+fn general_and_preferred_lines_only_fill_a_short_list() {
+    let requirements = "Requirements\n- A team player\n- Excellent communication skills\n\
+        Nice to have\n- Knowledge of charity law";
+    let short = format!("Duties\n- {}\n{requirements}", DUTIES[..2].join("\n- "));
+    assert_eq!(needs(&short).len(), 5);
+
+    let more = "Order stationery\n- Take minutes at board meetings\n- Update the donor database\n\
+        - Sort incoming post\n- Book meeting rooms\n- Scan archived contracts";
+    let long = needs(&format!("Duties\n- {}\n- {more}\n{requirements}", DUTIES.join("\n- ")));
+    assert_eq!(long.len(), READ_MAX);
+    assert!(long.iter().all(|need| !requirements.contains(need)), "{long:?}");
+}
+
+#[test]
+fn the_employer_is_named_only_without_doubt() {
+    for (text, name) in [
+        ("Norvale Foods Ltd\n\nNorvale Foods is a family bakery.", Some("Norvale Foods")),
+        ("\nAt Riverside Trust, we house young people.", Some("Riverside Trust")),
+        ("Leeds\n\nOur kitchen in Leeds is hiring.", None),
+        ("\nSalesforce is a tool that we use.", None),
+        ("\nQuay Search is seeking a cook for our client.", None),
+        ("\nNorvale is hiring. Brindle is seeking a cook.", None),
+    ] {
+        let ad = format!("Cook\n{text}\n\nDuties\n- Bake rye bread");
+        assert_eq!(read(&ENGINE, &ad).employer.as_deref(), name, "{text}");
+    }
+}
+
+#[test]
+fn the_sentences_about_the_employer_have_no_terms_or_legal_text() {
+    let about = [
+        "Riverside Trust is a charity that houses young people",
+        "We believe that nobody should sleep rough",
+    ];
+    let ad = format!(
+        "Cook\n\n{}. We are looking for a cook to join us. We offer 30 days of holiday a year. \
+         Riverside Trust is an equal opportunity employer.\n\nDuties\n- Bake rye bread",
+        about.join(". ")
+    );
+    assert_eq!(read(&ENGINE, &ad).about_employer, about);
+}
+
+#[test]
+fn a_question_quotes_its_need_and_its_key_points_suit_the_form() {
+    for (need, point) in [
+        ("Reconcile the zorb accounts", "a specific situation"),
+        ("Two years of zorb sales", "hands-on experience"),
+        ("Good Excel skills for zorbs", "a similar tool"),
+        ("Knowledge of zorb law", "my knowledge"),
+        ("A current zorb licence", "relevant training"),
+        ("Calm among zorbs {}", "a specific situation"),
+    ] {
+        let [usual, new] = [false, true].map(|it| question(&ENGINE, need, Reason::Requirement, it));
+        assert!(usual.question.looks_for[0].contains(point), "{usual:?}");
+        assert!(is_for_no_experience(&new.question) && !is_for_no_experience(&usual.question));
+        assert_ne!(usual.question.text, new.question.text);
+
+        for JobQuestion { question, quote, .. } in [usual, new] {
+            assert!(quote == need && question.text.contains(&format!("“{need}”")), "{question:?}");
+            assert!(!format!("{:?}", (question.looks_for, question.follow_ups)).contains("zorb"));
+        }
+    }
+}
+
+/// Answers and notes are stored under a question's text.
+#[test]
+fn the_text_of_a_question_does_not_change() {
+    let text = question(&ENGINE, DUTIES[2], Reason::Duty, false).question.text;
+    assert_eq!(
+        text,
+        "The job includes this: “Arrange travel and events”. Give me an example of how you have \
+         handled this, and how it turned out."
+    );
+}
