@@ -262,7 +262,7 @@ async fn a_drafted_kit_can_be_published_and_has_no_questions_of_another_trade() 
         assert_eq!(questions.iter().any(|one| one["kit_title"].is_string()), trade, "{title}");
         let mut kit = draft["kit"].take();
         assert_eq!(kit["title"], title);
-        assert!(kit["questions"].to_string().contains("in stock control"), "{title}");
+        assert!(kit["questions"].to_string().contains("“Experience of stock control”"), "{title}");
         kit.as_object_mut().unwrap().remove("id");
         ann.post("/api/v1/kits", kit).await.ok(201);
     }
