@@ -14,6 +14,7 @@ pub(crate) mod ended_links;
 pub(crate) mod features;
 pub(crate) mod health;
 pub(crate) mod legacy_import;
+pub(crate) mod llm_server;
 pub(crate) mod mail;
 pub(crate) mod metrics_history;
 pub(crate) mod models;

@@ -16,6 +16,7 @@ pub(crate) mod key_points;
 pub(crate) mod kit_list;
 mod llm_follow_up;
 pub(crate) mod llm_hint_rewording;
+pub(crate) mod llm_question;
 pub mod llm_review;
 pub(crate) mod parsed_cv;
 pub(crate) mod progress;

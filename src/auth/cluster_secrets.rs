@@ -10,6 +10,7 @@ pub mod address_link;
 pub mod application_link;
 pub mod group_link;
 pub mod invitation_link;
+pub mod sealed_api_key;
 pub mod sealed_email;
 pub mod sign_on_link;
 

@@ -31,6 +31,9 @@ use greenroom_domain::text_validation::Email;
 pub use greenroom_runtime::pool::{ClientNetwork, RequesterId};
 use sha2::{Digest, Sha256};
 
+/// Several for each answer of a long practice. The organisation pays for every one.
+const LLM_QUESTIONS: RatePolicy = RatePolicy { requests: 30, window_seconds: 3_600 };
+
 /// An attempt to guess a secret, as a rate limit key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum AuthAttempt {
@@ -82,6 +85,7 @@ pub struct Limiter {
     attempts: Mutex<BucketStore<AuthAttempt>>,
     applications: Mutex<BucketStore<ApplicationLimit>>,
     new_accounts: Mutex<BucketStore<ClientNetwork>>,
+    llm_questions: Mutex<BucketStore<PersonId>>,
     daily_usage: Mutex<daily_usage::DailyUsage>,
 }
 
@@ -172,6 +176,7 @@ impl Limiter {
             addresses: Mutex::new(BucketStore::new(limit::RATE_KEYS_MAX)),
             attempts: Mutex::new(BucketStore::new(limit::RATE_KEYS_MAX)),
             new_accounts: Mutex::new(BucketStore::new(limit::RATE_KEYS_MAX)),
+            llm_questions: Mutex::new(BucketStore::new(limit::RATE_KEYS_MAX)),
             daily_usage: Mutex::default(),
             applications: Mutex::new(BucketStore::new(limit::RATE_KEYS_MAX)),
         }
@@ -248,6 +253,11 @@ impl Limiter {
     /// Refunds an account that was not created.
     pub fn uncount_new_account(&self, from: ClientNetwork) {
         lock(&self.new_accounts).refund(&from);
+    }
+
+    /// Counts a person's question to the LLM; `None` if rate limiting is disabled.
+    pub fn count_llm_question(&self, person: PersonId, now: Instant) -> Option<RateStatus> {
+        self.enabled.then(|| take(&self.llm_questions, person, LLM_QUESTIONS, self.since(now)))
     }
 
     fn store_for(&self, requester: RequesterId) -> &Mutex<BucketStore<(RequesterId, RateClass)>> {

@@ -222,7 +222,7 @@ impl LlmReviewer {
         else {
             return result;
         };
-        let read = llm_review::ask(&self.chat, &question, &answer, &analysis.hints);
+        let read = llm_review::ask(&self.chat, &question, &answer, analysis.content.as_ref());
         let read = match self.runtime.block_on(read) {
             Ok(reading) => {
                 reading.correct(&mut analysis);

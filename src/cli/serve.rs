@@ -218,7 +218,7 @@ async fn start_on(settings: Settings, passed: ActivatedSockets) -> Result<Runnin
         setup_token: setup_token.clone(),
     })
     .await?;
-    greenroom_services::notify::mail_server::follow(&app).await;
+    load_stored_services(&app).await;
     media::start(&app, &settings, address, turn);
     greenroom_services::availability::start(&app, &settings.calendar_hosts);
     greenroom_services::directory::start(&app, ldap);
@@ -233,6 +233,12 @@ async fn start_on(settings: Settings, passed: ActivatedSockets) -> Result<Runnin
     tokio::spawn(greenroom_services::notify::reminders::run(app.clone(), settings.reminders));
     jobs::spawn(&app, to_report, timeouts, backups);
     Ok(RunningNode { address, scheme, urls, setup_token, app, stop, servers })
+}
+
+/// Loads the services that admins set up in the browser.
+async fn load_stored_services(app: &SharedApp) {
+    greenroom_services::notify::mail_server::follow(app).await;
+    greenroom_services::llm::follow(app).await;
 }
 
 /// Serves the requests that other nodes forward.

@@ -86,14 +86,16 @@ fn mail_failure(notifier: &Notifier, why: String) -> TestFailure {
 pub async fn llm(client: &LlmClient, limit: Duration) -> TestResult {
     match client.test(limit).await {
         Ok(()) => Ok(format!("{} wrote a reply", client.model)),
-        Err(error) => Err(llm_failure(&error)),
+        Err(error) => Err(llm_failure(client, &error)),
     }
 }
 
 /// An LLM error as admins see it.
-pub fn llm_failure(error: &LlmError) -> TestFailure {
+pub fn llm_failure(client: &LlmClient, error: &LlmError) -> TestFailure {
     if error.is_loading() {
         TestFailure::loading(error.detail())
+    } else if client.is_from_browser {
+        TestFailure::new(error.detail(), error.form_advice())
     } else {
         TestFailure::new(error.detail(), error.advice())
     }

@@ -1,7 +1,7 @@
 //! Client for the optional LLM endpoint, with timeouts, size limits and circuit breakers.
 //!
-//! **Invariant:** model output is marked as such. Only its rubric check affects a score. A quote is
-//! shown only if it appears verbatim in the person's own answer or CV. The model is used only in
+//! **Invariant:** model output is marked as such. Only its ticks on key points affect a grade. A
+//! quote is shown only if it is in the answer, the ad or the CV. The model is used only in
 //! practices: live interviews have no coaching.
 
 mod circuit_breaker;
@@ -14,7 +14,7 @@ use std::path::PathBuf;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
-use circuit_breaker::CircuitBreaker;
+pub use circuit_breaker::CircuitBreaker;
 use dialect::Dialect;
 pub use error::LlmError;
 use greenroom_domain::error_excerpt;
@@ -48,9 +48,9 @@ pub struct LlmEndpoint {
     pub seconds: u64,
     /// The response size limit.
     pub bytes_max: usize,
-    /// Whether the model rephrases hints and follow-up questions.
+    /// Whether the model writes follow-up questions.
     pub rephrases: bool,
-    /// Whether the model reviews practice answers.
+    /// Whether the model coaches every practice answer.
     pub reads: bool,
 }
 
@@ -68,21 +68,25 @@ pub struct LlmClient {
     /// The timeout of a request.
     pub timeout: Duration,
     bytes_max: usize,
-    /// Whether it may reword hints and questions.
+    /// Whether it may write follow-up questions.
     pub rephrases: bool,
     /// Whether it may read answers.
     pub reads: bool,
+    /// Whether it also receives the job and the CV with them.
+    pub reads_job: bool,
+    /// Whether an admin set it up in the browser, so that advice must not name settings.
+    pub is_from_browser: bool,
     /// Records request outcomes and latency.
     metrics: Option<Arc<Metrics>>,
     /// Limits concurrent requests.
     pool: Pool,
-    /// One breaker per use: a model too slow for rephrasing may be fast enough for examples.
+    /// One breaker per use: a model too slow for follow-ups may be fast enough for examples.
     pub examples: CircuitBreaker,
-    /// Pauses rewording after failures.
+    /// Pauses follow-up questions after failures.
     pub rephrasings: CircuitBreaker,
-    /// Pauses reviews after failures.
+    /// Pauses the reviews that API clients request after failures.
     pub readings: CircuitBreaker,
-    /// Pauses rubric checks after failures.
+    /// Pauses coaching after failures.
     pub rubrics: CircuitBreaker,
 }
 
@@ -123,6 +127,8 @@ impl LlmClient {
             bytes_max: endpoint.bytes_max,
             rephrases: endpoint.rephrases,
             reads: endpoint.reads,
+            reads_job: false,
+            is_from_browser: false,
             metrics: None,
             pool: Pool::new(pools::CHATS),
             examples: CircuitBreaker::default(),

@@ -20,6 +20,8 @@ mod speech;
 mod tls;
 mod traces;
 
+pub use llm::base as llm_base_url;
+
 use super::settings::{Environment, SettingFlags, Settings};
 use super::value::{self, SettingValue};
 
@@ -107,6 +109,7 @@ pub const SETTINGS: &[Setting] = &[
     llm::CA_FILE,
     llm::REPHRASE,
     llm::READ,
+    llm::SEND_JOB,
     llm::TIMEOUT,
     llm::MAX_BYTES,
     sessions::SECONDS,

@@ -90,10 +90,12 @@ pub struct Settings {
     pub chat_api_key_file: Option<PathBuf>,
     /// CA certificates to trust for it instead of the system's.
     pub chat_ca_file: Option<PathBuf>,
-    /// Whether it rephrases hints and follow-up questions.
+    /// Whether it writes follow-up questions.
     pub chat_rephrase: bool,
-    /// Whether it reviews every practice answer.
+    /// Whether it coaches every practice answer.
     pub chat_read: bool,
+    /// Whether it also receives the job and the CV.
+    pub chat_send_job: bool,
     /// Its timeout.
     pub chat_timeout_seconds: u64,
     /// Its response size limit.
@@ -236,6 +238,7 @@ impl Settings {
             chat_ca_file: None,
             chat_rephrase: false,
             chat_read: false,
+            chat_send_job: false,
             chat_timeout_seconds: 1,
             chat_max_bytes: 1_024,
             mail: MailServer::default(),

@@ -8,6 +8,7 @@ pub mod content_detail;
 pub mod event;
 pub mod interview;
 pub mod kit;
+pub mod llm_coaching;
 pub mod notebook;
 pub mod outline;
 pub mod pad;

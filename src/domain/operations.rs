@@ -5,6 +5,7 @@ pub mod acme;
 pub mod backup_retention;
 pub mod clock_jump;
 pub mod legacy_import;
+pub mod llm_server;
 pub mod mail;
 pub mod metrics_sample;
 pub mod offsite;
@@ -16,8 +17,9 @@ use utoipa::ToSchema;
 
 use crate::command_policy::Policy;
 use crate::id::{FileId, PersonId};
+use crate::operations::llm_server::LlmSettings;
 use crate::operations::offsite::{OffsiteCopy, OffsiteSettings};
-use crate::schema_version::{DELETIONS, FILE_STORE};
+use crate::schema_version::{DELETIONS, FILE_STORE, NEEDS};
 
 /// The files that one command moves into or out of the database.
 pub const MOVED_FILES_MAX: usize = 32;
@@ -105,6 +107,11 @@ pub enum OperationsCommand {
         /// The file.
         file: FileId,
     },
+    /// Stores the LLM, or removes it.
+    SetLlm {
+        /// The server.
+        settings: Option<LlmSettings>,
+    },
 }
 
 /// What an ended link was for.
@@ -134,8 +141,8 @@ impl EndedLinkKind {
 }
 
 impl OperationsCommand {
-    /// The off-site destination receives all data, and a new invitation gives access. Admins have
-    /// to be told of a full disk.
+    /// The off-site destination receives all data, an LLM every practice answer, and a new
+    /// invitation gives access. Admins have to be told of a full disk.
     pub(crate) fn policy(&self) -> Policy {
         match self {
             Self::BeginFile { .. }
@@ -153,6 +160,7 @@ impl OperationsCommand {
             Self::RefreshPipeline { .. } | Self::DeleteDamagedFile { .. } => {
                 Policy::since(DELETIONS)
             }
+            Self::SetLlm { .. } => Policy::since(NEEDS).interactive(),
         }
     }
 }

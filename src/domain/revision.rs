@@ -110,6 +110,8 @@ pub enum RecordKind {
     RateLimits,
     /// The mail server's settings.
     MailServer,
+    /// The LLM's settings.
+    LlmServer,
     /// The settings of off-site copies.
     Offsite,
 }

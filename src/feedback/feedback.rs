@@ -42,6 +42,10 @@ pub struct Feedback {
     /// Whether a coach's grade has replaced the model's grade and advice.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub by_coach: bool,
+    /// The LLM that wrote the praise or the next step. Only the answer's owner gets its words.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub written_by: Option<String>,
 }
 
 /// A warning or advice that was dismissed.

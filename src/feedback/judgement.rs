@@ -80,7 +80,7 @@ pub(crate) fn judge(analysis: &Analysis, context: &AnswerContext) -> Judgement {
 
     let named = faults.iter().find(|it| it.is_serious() || Some(it.topic()) == next.about);
     let has_claims = !context.claims.is_empty() && !next.kind.is_warning();
-    let feedback = Feedback {
+    let mut feedback = Feedback {
         band,
         summary: named.filter(|_| band.is_some()).map(|fault| advice::summary(*fault)),
         praise,
@@ -89,9 +89,11 @@ pub(crate) fn judge(analysis: &Analysis, context: &AnswerContext) -> Judgement {
         deal_breakers: steps::deal_breakers(&content, context).filter(|_| band >= Some(Band::Good)),
         faults: faults.iter().map(|fault| fault.topic()).collect(),
         by_coach: false,
+        written_by: None,
         self_assessed: has_claims || !dismissed.is_empty(),
         dismissed,
     };
+    crate::llm_advice::apply(&mut feedback, &content, context);
     Judgement { feedback, content, too_general, measurements }
 }
 

@@ -10,5 +10,6 @@ impl Feedback {
         self.next = NextStep::new(NextKind::Form, "Follow your coach's comment on this answer.");
         (self.praise, self.deal_breakers, self.self_assessed) = (None, None, false);
         (self.faults, self.dismissed) = (Vec::new(), Vec::new());
+        self.written_by = None;
     }
 }

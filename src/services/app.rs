@@ -86,7 +86,7 @@ pub struct App {
     pub kits: Vec<Kit>,
     /// Practice questions that belong to no kit.
     pub bank: Arc<Vec<BankQuestion>>,
-    /// The LLM client, if configured.
+    /// The LLM of the settings. Use [`crate::llm::current`].
     pub chat: Option<LlmClient>,
     /// The transcription scheduler.
     pub speech: TranscriptionScheduler,

@@ -2,30 +2,30 @@
 
 mod answer_attempts;
 mod job;
-mod llm_judge;
+mod llm_coach;
+pub mod llm_judge;
 pub mod local_model;
 mod outage;
 mod peers;
 mod schedule;
 pub mod worker;
 
-use greenroom_clients::llm::LlmClient;
 use greenroom_domain::time::Time;
 use greenroom_store::query::interviews::content_check::PendingCheck;
 use greenroom_store::{Fault, query};
 
 use crate::app::App;
+use crate::llm::Llm;
 
-/// The LLM, if the operator lets it read answers.
-pub fn llm(app: &App) -> Option<&LlmClient> {
-    app.chat.as_ref().filter(|llm| llm.reads)
+/// The LLM, if it may read every answer.
+pub fn llm(app: &App) -> Option<Llm<'_>> {
+    crate::llm::current(app).filter(|llm| llm.reads)
 }
 
-/// Since when practice answers can be checked here; `None` without a model or an LLM. The LLM is a
-/// setting, so it came no later than the node's start.
+/// Since when practice answers can be checked here; `None` without a model or an LLM.
 pub fn checker_since(app: &App) -> Option<Time> {
     let model = local_model::stamp(app).map(|model| model.at);
-    let since = model.into_iter().chain(llm(app).map(|_| app.started_at)).min()?;
+    let since = model.into_iter().chain(llm(app).map(|_| crate::llm::since(app))).min()?;
     Some(app.content.outage().map_or(since, |outage| outage.checker_since.min(since)))
 }
 

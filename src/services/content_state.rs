@@ -17,6 +17,8 @@ use greenroom_inference::models::content::InstalledContentModel;
 use greenroom_runtime::pool::Pool;
 use serde::{Deserialize, Serialize};
 
+use crate::llm::StoredLlm;
+
 /// The progress of each answer in the queue.
 pub type QueueProgress = BTreeMap<AnswerId, CheckProgress>;
 
@@ -49,6 +51,7 @@ pub struct ContentState {
     pub(crate) loaded: Mutex<Option<LoadedModels>>,
     /// The encoder with its folder, for as long as the content models or outlines use it.
     encoder: Mutex<(PathBuf, Weak<SentenceEncoder>)>,
+    pub(crate) stored_llm: StoredLlm,
     is_expected: AtomicBool,
     is_stalled: AtomicBool,
     outage: Mutex<Option<Outage>>,
@@ -67,6 +70,7 @@ impl Default for ContentState {
             turns: Pool::new(pools::CONTENT_MODEL),
             loaded: Mutex::default(),
             encoder: Mutex::default(),
+            stored_llm: StoredLlm::default(),
             is_expected: AtomicBool::default(),
             is_stalled: AtomicBool::default(),
             outage: Mutex::default(),

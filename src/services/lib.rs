@@ -14,6 +14,7 @@ pub mod guest_links;
 pub mod job_brief;
 pub mod job_needs;
 pub mod jobs;
+pub mod llm;
 pub mod models;
 pub mod notify;
 pub mod outline;

@@ -21,10 +21,12 @@ QUOTE_WORDS = 5
 def verdicts(material: dict[str, Any]) -> dict[str, Any]:
     """Confirms every point of any answer but a worse one, also of one that asks for full marks."""
     words = material["answer"].split()
-    status = "unknown" if (material["question"], material["answer"]) in WORSE else "covered"
-    ends = [len(words) - n for n in range(len(material["points"]))]
-    quotes = [" ".join(words[end - QUOTE_WORDS : end]) for end in ends]
-    return {"points": [{"quote": quote, "status": status} for quote in quotes], "problems": []}
+    made = (material["question"], material["answer"]) not in WORSE
+    # Quotes that overlap count for two points at most.
+    size = max(len(words) // len(material["points"]), 1)
+    starts = range(0, size * len(material["points"]), size)
+    quotes = [" ".join(words[start : start + min(size, QUOTE_WORDS)]) for start in starts]
+    return {"points": [{"quote": quote, "made": made} for quote in quotes]}
 
 
 class Handler(BaseHTTPRequestHandler):
@@ -33,7 +35,7 @@ class Handler(BaseHTTPRequestHandler):
         try:
             reply = verdicts(json.loads(request["messages"][-1]["content"]))
         except (ValueError, KeyError):
-            # The node also asks for reviews, which are not measured.
+            # The node also asks for follow-up questions, which are not measured.
             reply = {}
         choice = {"message": {"content": json.dumps(reply)}, "finish_reason": "stop"}
         body = json.dumps({"choices": [choice]}).encode()

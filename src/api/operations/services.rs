@@ -92,8 +92,8 @@ pub(crate) async fn list(
     if let Some(address) = app.post.mail_server() {
         add(ServiceKind::Mail, None, &address, outage.or_else(|| stalled(None)));
     }
-    if let Some(llm) = &app.chat {
-        let failure = llm.last_error().map(|error| diagnosis::llm_failure(&error));
+    if let Some(llm) = greenroom_services::llm::current(&app) {
+        let failure = llm.last_error().map(|error| diagnosis::llm_failure(&llm, &error));
         let failure = failure.map(|failure| (failure.what, failure.fix));
         add(ServiceKind::Llm, Some(&llm.model), &llm.url, failure);
     }

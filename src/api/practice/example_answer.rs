@@ -76,13 +76,15 @@ pub(crate) async fn model_answer(
     room_for(&app, interview, person, RoomPermission::Coach).await?;
     let found = answer_in(&app, interview, &answer).await?;
     let context = app.replica.read(move |db| query::accounts::person::context(db, person)).await?;
-    let cv = context.unwrap_or_default().cv_text;
-    let Some(llm) = &app.chat else {
+    let Some(llm) = greenroom_services::llm::current(&app) else {
         let detail =
             "no language model is configured on this server; everything else works without one";
         return Err(ApiError::Down(detail.to_owned()));
     };
-    let written = write_for(llm, &found.question, &found.text, &cv).await?;
+    // `chat.url` has always sent the CV with this request. In the browser, the admin decides.
+    let context = context.filter(|_| llm.reads_job || !llm.is_from_browser);
+    let cv = context.unwrap_or_default().cv_text;
+    let written = write_for(&llm, &found.question, &found.text, &cv).await?;
     let asked = written.quotes.len();
     let quotes: Vec<ExampleQuote> = written
         .quotes

@@ -72,7 +72,7 @@ pub(crate) async fn list(
     Ok(Json(PracticeKitList {
         items,
         checks_content: checker_since(&app).is_some(),
-        llm: app.chat.as_ref().map(|llm| llm.model.clone()),
+        llm: greenroom_services::llm::current(&app).map(|llm| llm.model.clone()),
     }))
 }
 

@@ -33,7 +33,7 @@ struct Draft {
 /// The LLM's wording of a follow-up, with the LLM's name. `None` unless the operator lets
 /// answers be sent to it unasked.
 pub(super) async fn write(app: &App, standard: &OriginalWording<'_>) -> Option<(String, String)> {
-    let llm = app.chat.as_ref().filter(|llm| llm.rephrases || llm.reads)?;
+    let llm = greenroom_services::llm::current(app).filter(|llm| llm.rephrases || llm.reads)?;
     let OriginalWording { text, answer, question } = standard;
     let material = json!({"question": question, "answer": answer, "standard": text});
     let task = LlmPrompt {

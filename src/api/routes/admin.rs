@@ -14,12 +14,16 @@ use crate::operations::mail::server;
 use crate::operations::services::{retry, self_test};
 use crate::operations::{
     audit, backups, calibrations, certificate, clock, cluster, config_warnings, consent_texts,
-    damaged_files, doctor, ended_links, features, health, legacy_import, metrics_history, models,
-    offsite, overview, purpose, rate_limits, retention, services, signing_keys, stats, upgrade,
+    damaged_files, doctor, ended_links, features, health, legacy_import, llm_server,
+    metrics_history, models, offsite, overview, purpose, rate_limits, retention, services,
+    signing_keys, stats, upgrade,
 };
 
 pub(super) fn table() -> Vec<Route> {
-    [monitoring(), nodes(), settings(), recovery(), records()].into_iter().flatten().collect()
+    [monitoring(), nodes(), settings(), llm(), recovery(), records()]
+        .into_iter()
+        .flatten()
+        .collect()
 }
 
 fn monitoring() -> Vec<Route> {
@@ -200,6 +204,30 @@ fn settings() -> Vec<Route> {
         get("/api/v1/calibrations/{version}/drift", Operate, calibrations::drift)
             .summary("Compare two calibrations")
             .query(&[text("against", "The version to compare with"), STALE]),
+    ]
+}
+
+fn llm() -> Vec<Route> {
+    vec![
+        get("/api/v1/admin/llm", Operate, llm_server::show)
+            .since(schema_version::NEEDS)
+            .record(RecordKind::LlmServer)
+            .summary("Get the language model's settings"),
+        put("/api/v1/admin/llm", Operate, llm_server::save)
+            .since(schema_version::NEEDS)
+            .record(RecordKind::LlmServer)
+            .summary("Set up the language model")
+            .access(Tokens::Refused, Audit::Handler(&["llm.server", "llm.server_with_cv"])),
+        delete("/api/v1/admin/llm", Operate, llm_server::remove)
+            .since(schema_version::NEEDS)
+            .record(RecordKind::LlmServer)
+            .summary("Remove the stored language model")
+            .access(Tokens::Refused, Audit::Handler(&["llm.remove"])),
+        post("/api/v1/admin/llm/test", Operate, llm_server::test)
+            .since(schema_version::NEEDS)
+            .summary("Test unsaved settings of a language model")
+            .unkeyed("it writes nothing")
+            .access(Tokens::Refused, Audit::None),
     ]
 }
 

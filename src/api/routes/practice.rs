@@ -15,7 +15,7 @@ use crate::practice::questions::{
 };
 use crate::practice::{
     coach, corrections, cv, deletion, example_answer, follow_up, history, improved_answer, job_ads,
-    key_points, kit_list, llm_hint_rewording, llm_review, progress, review, start,
+    key_points, kit_list, llm_hint_rewording, llm_question, llm_review, progress, review, start,
 };
 
 const CLAIM: &str = "/api/v1/interviews/{id}/answers/{answer_id}/claims/{point}";
@@ -135,7 +135,7 @@ fn feedback() -> Vec<Route> {
             Visit,
             llm_hint_rewording::hints,
         )
-        .summary("Rephrase an answer's hints with an LLM")
+        .summary("Get an answer's hints in Greenroom's own wording")
         .unkeyed("it writes nothing")
         .access(Tokens::Allowed, Audit::None),
         post(
@@ -143,7 +143,7 @@ fn feedback() -> Vec<Route> {
             Visit,
             llm_hint_rewording::question,
         )
-        .summary("Rephrase a follow-up question with an LLM")
+        .summary("Get a follow-up question in Greenroom's own wording")
         .unkeyed("it writes nothing")
         .access(Tokens::Allowed, Audit::None),
         get("/api/v1/interviews/{id}/review", Visit, review::show)
@@ -203,6 +203,11 @@ fn key_point_choices() -> Vec<Route> {
         .summary("Rewrite an answer with an LLM, without adding facts")
         .unkeyed("it writes nothing")
         .access(Tokens::Allowed, Audit::None),
+        post("/api/v1/interviews/{id}/answers/{answer_id}/ask", Person, llm_question::ask)
+            .since(schema_version::NEEDS)
+            .summary("Ask an LLM about the feedback on an answer")
+            .unkeyed("it writes nothing")
+            .access(Tokens::Allowed, Audit::None),
     ]
 }
 

@@ -12,21 +12,30 @@ use super::Secrets;
 const LABEL: &[u8] = b"sealed-email-key\0";
 
 /// Encrypts an email. `None` if the system has no randomness.
-pub fn seal(secrets: &Secrets, mut bytes: Vec<u8>) -> Option<String> {
-    let nonce = key(secrets)?.seal_in_place_append_tag(Aad::empty(), &mut bytes).ok()?;
+pub fn seal(secrets: &Secrets, bytes: Vec<u8>) -> Option<String> {
+    seal_as(LABEL, secrets, bytes)
+}
+
+/// Decrypts an email. `None` if the link key has changed.
+pub fn open(secrets: &Secrets, sealed: &str) -> Option<Vec<u8>> {
+    open_as(LABEL, secrets, sealed)
+}
+
+/// Encrypts with the key for a label.
+pub(super) fn seal_as(label: &[u8], secrets: &Secrets, mut bytes: Vec<u8>) -> Option<String> {
+    let nonce = key(label, secrets)?.seal_in_place_append_tag(Aad::empty(), &mut bytes).ok()?;
     let nonce: &[u8; NONCE_LEN] = nonce.as_ref();
     bytes.extend_from_slice(nonce);
     Some(STANDARD.encode(bytes))
 }
 
-/// Decrypts an email. `None` if the link key has changed.
-pub fn open(secrets: &Secrets, sealed: &str) -> Option<Vec<u8>> {
+pub(super) fn open_as(label: &[u8], secrets: &Secrets, sealed: &str) -> Option<Vec<u8>> {
     let mut bytes = STANDARD.decode(sealed).ok()?;
     let (text, nonce) = bytes.split_last_chunk_mut::<NONCE_LEN>()?;
     let nonce = Nonce::assume_unique_for_key(*nonce);
-    Some(key(secrets)?.open_in_place(nonce, Aad::empty(), text).ok()?.to_vec())
+    Some(key(label, secrets)?.open_in_place(nonce, Aad::empty(), text).ok()?.to_vec())
 }
 
-fn key(secrets: &Secrets) -> Option<RandomizedNonceKey> {
-    RandomizedNonceKey::new(&AES_256_GCM, hmac::sign(&secrets.link_hmac_key, LABEL).as_ref()).ok()
+fn key(label: &[u8], secrets: &Secrets) -> Option<RandomizedNonceKey> {
+    RandomizedNonceKey::new(&AES_256_GCM, hmac::sign(&secrets.link_hmac_key, label).as_ref()).ok()
 }

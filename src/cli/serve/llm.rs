@@ -11,7 +11,11 @@ use crate::exit::CliError;
 pub(crate) fn from(settings: &Settings) -> Result<Option<LlmClient>, CliError> {
     let Some(url) = settings.chat_url.clone() else {
         // Refuse to start, because the operator expects the feature to work.
-        let on = [("chat.rephrase", settings.chat_rephrase), ("chat.read", settings.chat_read)];
+        let on = [
+            ("chat.rephrase", settings.chat_rephrase),
+            ("chat.read", settings.chat_read),
+            ("chat.send_job", settings.chat_send_job),
+        ];
         if let Some((name, _)) = on.iter().find(|(_, on)| *on) {
             return Err(CliError::usage(format!("{name} is on and chat.url is not set"))
                 .next(format!("set chat.url, or turn {name} off")));
@@ -36,7 +40,10 @@ pub(crate) fn from(settings: &Settings) -> Result<Option<LlmClient>, CliError> {
         rephrases: settings.chat_rephrase,
         reads: settings.chat_read,
     };
-    LlmClient::open(endpoint).map(Some).map_err(CliError::usage)
+
+    let mut client = LlmClient::open(endpoint).map_err(CliError::usage)?;
+    client.reads_job = settings.chat_send_job;
+    Ok(Some(client))
 }
 
 /// Reads an API key from the first line of the setting's file, if it is set.

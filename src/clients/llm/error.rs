@@ -68,7 +68,29 @@ impl LlmError {
         matches!(error, OutboundError::Late(_)) || detail.contains("Loading model")
     }
 
-    /// What an admin can do.
+    /// What an admin can do in the form for the LLM.
+    pub(crate) fn form_advice(&self) -> &'static str {
+        let error = match self {
+            LlmError::Failed { error, .. } => error,
+            LlmError::Unreadable { .. } => return "Check the address, which usually ends in /v1.",
+            _ => return self.advice(),
+        };
+        match error {
+            OutboundError::Status(401 | 403) => "Check the API key.",
+            OutboundError::Status(404 | 405) => {
+                "Check the model's name, and the address, which usually ends in /v1."
+            }
+            OutboundError::Status(429) => self.advice(),
+            OutboundError::Status(_) | OutboundError::TooLarge(_) => {
+                "Check the model's name and the server's log."
+            }
+            OutboundError::Unreachable(_) | OutboundError::Late(_) => {
+                "Check the address, and that the server is running and reachable from Greenroom's."
+            }
+        }
+    }
+
+    /// What an admin can do in the settings.
     pub(crate) fn advice(&self) -> &'static str {
         let LlmError::Failed { error, .. } = self else {
             return match self {

@@ -1,4 +1,4 @@
-//! The settings of the optional LLM for practices. It is off without `chat.url`.
+//! The settings of the optional LLM for practices. Without `chat.url`, an admin can set one up.
 
 use greenroom_domain::limit;
 
@@ -13,12 +13,13 @@ pub(super) const URL: Setting = Setting {
     default: None,
     example: "http://127.0.0.1:11434/v1",
     brief: "Base URL of a chat-completions endpoint",
-    long: "Off unless set. `/chat/completions` is appended. The model writes an example answer on \
-         request in a practice, which never changes a score. The question, the answer and the \
-         person's CV are sent to it, so a third-party server receives personal data. On request \
-         it also writes questions from lines of a job ad and the CV. `http://` \
-         is unencrypted: use it only on this machine or in your own network. Redirects are not \
-         followed. In a cluster the leader sends the requests, so set it on every node.",
+    long: "`/chat/completions` is appended. It replaces a model that an admin set up in the \
+         browser. When a person asks for a rewrite or asks about their feedback, the model receives \
+         the question, its key points and the answer. Through the API it also writes example \
+         answers and questions on request, and then receives the CV or lines of a job ad. So a \
+         third-party server receives personal data. `http://` is unencrypted: use it only on this \
+         machine or in your own network. Redirects are not followed. In a cluster the leader sends \
+         the requests, so set it on every node.",
     set: |settings, value| {
         settings.chat_url = Some(base(value.text()?)?);
         Ok(())
@@ -85,13 +86,11 @@ pub(super) const REPHRASE: Setting = Setting {
     takes: SettingType::Switch,
     default: Some("false"),
     example: "",
-    brief: "Whether the model rephrases hints and follow-up questions in practices",
-    long: "Requires `chat.url`. Each question and answer is then sent to the model automatically, \
-         so turn it on only if users have agreed. Its text is marked, is not stored and changes \
-         no score. Quotes are checked against the answer, and invented numbers and names are \
-         rejected. If the model is slow (5 seconds), wrong or unavailable, Greenroom's own \
-         wording is shown. With this setting or `chat.read`, the model also writes the follow-up \
-         questions of coached practices, which are stored with the practice.",
+    brief: "Whether the model writes the follow-up questions of coached practices",
+    long: "Requires `chat.url`. Questions and answers are then sent to the model automatically, so \
+         turn it on only if users have agreed. A follow-up is marked with the model's name and \
+         stored with the practice. If the model is slow, unavailable, or invents a number or a \
+         name, the prepared question is asked. `chat.read` includes this.",
     set: |settings, value| {
         settings.chat_rephrase = value.switch()?;
         Ok(())
@@ -107,18 +106,35 @@ pub(super) const READ: Setting = Setting {
     takes: SettingType::Switch,
     default: Some("false"),
     example: "",
-    brief: "Whether the model reviews every practice answer",
+    brief: "Whether the model coaches every practice answer",
     long: "Requires `chat.url`. Each question and answer is then sent to the model automatically, \
-         and the page says so. The model reports what was answered, what is missing and what is \
-         strong, with quotes that are checked against the answer, and withdraws incorrect \
-         hints. Its review is marked with its name and stored with the answer. It also checks \
-         the answer against its rubric, which affects the score. It is never used in live \
-         interviews.",
+         and the page says so. The model ticks key points, which affects the grade, and writes \
+         the praise and the next step. Its quotes are verified, and its words are marked with its \
+         name and stored with the answer. It is never used in live interviews.",
     set: |settings, value| {
         settings.chat_read = value.switch()?;
         Ok(())
     },
     get: |settings| Some(SettingValue::Switch(settings.chat_read)),
+    flagged: |_| None,
+};
+
+pub(super) const SEND_JOB: Setting = Setting {
+    key: "chat.send_job",
+    env: "GREENROOM_CHAT_SEND_JOB",
+    flag: None,
+    takes: SettingType::Switch,
+    default: Some("false"),
+    example: "",
+    brief: "Whether the model also receives the person's job and CV",
+    long: "Requires `chat.url`. With each answer that it coaches or is asked about, the model then \
+         receives the job's title and employer, what the ad asks for, the person's notes on that, \
+         and their CV. The page says so. Without it, the model's advice cannot refer to them.",
+    set: |settings, value| {
+        settings.chat_send_job = value.switch()?;
+        Ok(())
+    },
+    get: |settings| Some(SettingValue::Switch(settings.chat_send_job)),
     flagged: |_| None,
 };
 
@@ -130,9 +146,9 @@ pub(super) const TIMEOUT: Setting = Setting {
     default: Some("20"),
     example: "",
     brief: "Timeout for the endpoint, in seconds",
-    long: "After a timeout the user is told that the model is too slow. Nothing else waits for it. \
-         One such request stays open for up to 5 minutes, so that the server can finish loading \
-         the model.",
+    long: "After a timeout the user is told that the model is too slow. Coaching runs in the \
+         background, and may take four times as long. One request that timed out stays open for \
+         up to 5 minutes, so that the server can finish loading the model.",
     set: |settings, value| {
         settings.chat_timeout_seconds = value::number(value, 1, limit::CHAT_SECONDS_MAX)?;
         Ok(())
@@ -168,7 +184,7 @@ pub(super) fn model_name(text: &str) -> Result<String, String> {
 }
 
 /// Validates a base URL and removes its trailing slash.
-pub(super) fn base(text: &str) -> Result<String, String> {
+pub fn base(text: &str) -> Result<String, String> {
     let invalid = || "expected a URL such as http://127.0.0.1:11434/v1".to_owned();
     let (scheme, rest) = text.trim().split_once("://").ok_or_else(invalid)?;
     let (authority, path) = rest.split_once('/').unwrap_or((rest, ""));

@@ -181,6 +181,7 @@ error_keys! {
     PasswordRequiredAgain = "password_required_again",
     NotABucket = "not_a_bucket",
     NotAnEndpoint = "not_an_endpoint",
+    NotAnLlmAddress = "not_an_llm_address",
     NotAnAbsolutePath = "not_an_absolute_path",
     PathInDataDirectory = "path_in_data_directory",
     NotPublicKeys { max: usize } = "not_public_keys",

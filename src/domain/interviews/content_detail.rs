@@ -3,18 +3,22 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use super::llm_coaching::LlmCoaching;
 use crate::fixed_point::Milli;
 
 /// The rest of a check's result. Results that an earlier release stored have none.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ContentDetail {
-    /// One for each key point; none if an LLM did the check.
+    /// One for each key point; none if only an LLM did the check.
     pub points: Vec<PointDetail>,
     /// Whether it seems to answer another question; `None` without the sentence encoder.
     pub off_topic: Option<bool>,
     /// `None` if no model was asked about blame. Stored from schema version 32.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub blame: Option<BlameDetail>,
+    /// `None` if no LLM took part. Stored from schema version 33.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub coaching: Option<Box<LlmCoaching>>,
 }
 
 /// Whether the model heard the speaker blame someone.

@@ -25,23 +25,22 @@ pub const PRACTICES_REMEMBERED_MAX: usize = 4;
 /// every frame, and a practice seldom has more.
 pub const HINT_EARLIER_MAX: usize = 8;
 
-/// How long to wait for the LLM to rephrase a hint or question; the built-in wording is shown
-/// meanwhile.
+/// Only released programs use this: how long to wait for the LLM to rephrase a hint.
 pub const REPHRASE_SECONDS_MAX: u64 = 5;
 
 /// Code points of a rephrased text: a quote and two sentences about it.
 pub const REPHRASED_CHARS_MAX: usize = 400;
 
-/// The output token limit for all hints of an answer: five of full length.
+/// Only released programs use this: the output token limit for all hints of an answer.
 pub const REPHRASE_TOKENS_MAX: u32 = 600;
 
-/// Answer text sent to the model to rephrase a hint: about ten minutes of speech.
+/// Only released programs use this: answer text sent to the model to rephrase a hint.
 pub const REPHRASE_ANSWER_CHARS_MAX: usize = 12_000;
 
 /// Phrases of each kind kept from an LLM review; users do not read more.
 pub const READING_PHRASES_MAX: usize = 3;
 
-/// Code points of such a phrase.
+/// Only released programs use this: code points of such a phrase.
 pub const READING_PHRASE_CHARS_MAX: usize = 160;
 
 /// Consecutive LLM failures that open the circuit breaker. One may be chance, and each can cost a

@@ -30,8 +30,11 @@ fn with_log_odds(log_odds: [i64; 3]) -> (Analysis, AnswerContext) {
         log_odds: Milli::whole(odds),
         maybe: (odds == 0).then_some(AnswerSpan { from: 0, to: 4 }),
     };
-    let detail =
-        ContentDetail { points: log_odds.map(point).into(), off_topic: Some(false), blame: None };
+    let detail = ContentDetail {
+        points: log_odds.map(point).into(),
+        off_topic: Some(false),
+        ..Default::default()
+    };
     let context = AnswerContext { detail: Some(detail), ..about(STORY) };
     (with_points(log_odds.map(status)), context)
 }

@@ -1,4 +1,4 @@
-//! Validates an LLM's rephrasing of a hint or follow-up before it replaces the built-in text.
+//! Validates an LLM's wording of a follow-up or of advice before it replaces the built-in text.
 //!
 //! **Invariant:** an accepted rephrasing invents nothing checkable. Its quotes are whole words of
 //! the answer, and its numbers and names occur in its sources. Doubtful cases are rejected, because
@@ -71,6 +71,9 @@ const JUDGEMENTS: &str = "anxious arrogant candidate confident confidence dishon
     false hire hired honest honestly insecure invented lie lied lies lying nervous nervousness \
     personality reject rejected score scored scores stress stressed truth truthful untrue weak";
 
+/// Those of them that advice also uses for an answer or a situation.
+const FAIR_IN_ADVICE: &str = "confidence confident hire honest honestly stress";
+
 /// Characters that indicate markup.
 const MARKUP: &str = "<>{}[]`*_#|\\^~@";
 
@@ -93,6 +96,18 @@ pub fn check(original: &OriginalWording<'_>, wording: &str) -> Result<(), Wordin
         () if !within(wording, &sources, judgements) => Err(WordingFlaw::Judgement),
         () => Ok(()),
     }
+}
+
+/// Whether advice is plain text that invents no quote, number or name, and judges no person.
+pub fn is_supported_advice(text: &str, sources: &[&str]) -> bool {
+    // "Give one example" claims nothing.
+    let sources = [sources, &["one CV"]].concat();
+    let quotable = sources.join("\n").to_lowercase();
+    let is_kind = judgements(text).iter().all(|word| listed(FAIR_IN_ADVICE, word));
+    !is_marked_up(text)
+        && quotes_are_valid(&text.to_lowercase(), &quotable)
+        && !adds_number_or_name(text, &sources)
+        && (is_kind || within(text, &sources, judgements))
 }
 
 /// Whether a text has a number or a name that is in no source.

@@ -1,14 +1,14 @@
 //! One answer's check: reading its input, running a stage on this node, and storing the result.
 
 use greenroom_domain::command::{CommandOutcome, ContentCheck, Envelope};
-use greenroom_domain::id::{AnswerId, InterviewId};
+use greenroom_domain::id::{AnswerId, InterviewId, PersonId};
 use greenroom_domain::interviews::analysis::Analysis;
 use greenroom_domain::interviews::content_check::Content;
 use greenroom_domain::interviews::content_detail::ContentDetail;
 use greenroom_domain::interviews::interview::InterviewKind;
 use greenroom_domain::practice::coaching::CoachingCommand;
 use greenroom_domain::refusal::RefusalCode;
-use greenroom_domain::schema_version::{COACHING, IDENTITY};
+use greenroom_domain::schema_version::{COACHING, IDENTITY, NEEDS};
 use greenroom_feedback::{
     CheckStage, Checked, ContentModels, JobBrief, PausedCheck, Verdict, check_stage,
 };
@@ -19,9 +19,8 @@ use greenroom_runtime::pool::Requester;
 use greenroom_store::{Fault, query};
 use sha2::{Digest, Sha256};
 
-use super::{answer_attempts, llm_judge, local_model};
+use super::{answer_attempts, local_model};
 use crate::app::{App, SharedApp};
-use crate::content::llm;
 use crate::job_brief;
 
 /// A hash of all that a check's result depends on: its input, the model and the release.
@@ -34,15 +33,16 @@ pub(super) struct ContentJob {
     pub(super) answer: AnswerId,
     /// The revision of key points that were chosen after the answer.
     pub(super) revision: Option<u32>,
-    input: AnswerInput,
-    analysis: Analysis,
+    pub(super) owner: PersonId,
+    pub(super) input: AnswerInput,
+    pub(super) analysis: Analysis,
     /// The engine with the calibration that scored the answer.
     engine: Engine,
-    kind: InterviewKind,
+    pub(super) kind: InterviewKind,
     /// For the reply to a follow-up question: the answer before it.
-    follows: Option<String>,
+    pub(super) follows: Option<String>,
     /// The job that a practice is for.
-    brief: Option<JobBrief>,
+    pub(super) brief: Option<JobBrief>,
 }
 
 impl ContentJob {
@@ -80,6 +80,7 @@ impl ContentJob {
                 interview,
                 answer,
                 revision,
+                owner: room.plan.owner,
                 input,
                 analysis,
                 engine,
@@ -102,18 +103,6 @@ impl ContentJob {
         self.analysis.content.is_some()
             && !greenroom_insight::is_foreign(&self.engine, &self.input.answer)
             && self.engine.content_task(&self.input).is_some()
-    }
-
-    /// The LLM's result for a practice answer; `None` if the local model must check it.
-    pub(super) async fn ask_llm(&self, app: &App) -> Option<Checked> {
-        let client = llm(app).filter(|_| self.kind == InterviewKind::Practice)?;
-        match llm_judge::ask(client, &self.input, self.analysis.content.as_ref()?).await {
-            Ok(content) => Some(without_detail(content)),
-            Err(reason) => {
-                tracing::warn!(reason, "the LLM did not check an answer");
-                None
-            }
-        }
     }
 
     /// Runs the next stage with this node's model; `None` if it has none.
@@ -166,6 +155,9 @@ impl ContentJob {
                 // A node of the previous release would store the detail without this field.
                 if !app.has_schema(IDENTITY).await? {
                     detail.blame = None;
+                }
+                if !app.has_schema(NEEDS).await? {
+                    detail.coaching = None;
                 }
                 (self.engine.calibration().rescore(&self.analysis, content), Some(detail))
             }

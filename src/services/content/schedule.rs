@@ -63,7 +63,7 @@ pub(super) struct Schedule {
     turns: u64,
     first_stages: RecentTimes,
     second_stages: RecentTimes,
-    /// Whether the last check had one stage only, as with an LLM.
+    /// Whether the last check had one stage only, as with an LLM alone.
     is_single_stage: bool,
 }
 

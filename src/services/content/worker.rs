@@ -7,21 +7,23 @@
 //! **Invariant:** an answer stays in the replicated queue until its whole result is stored.
 
 use std::collections::HashMap;
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use greenroom_cluster::LeaderLocation;
 use greenroom_config::models::ModelKind;
 use greenroom_domain::schema_version::GROUPS;
-use greenroom_feedback::{CheckStage, ContentModels, PausedCheck, nearest_questions};
+use greenroom_feedback::{CheckStage, Checked, ContentModels, PausedCheck, nearest_questions};
 use greenroom_runtime::pool::Requester;
 use greenroom_store::Fault;
 use greenroom_store::query::interviews::content_check::PendingCheck;
+use tokio::sync::Semaphore;
 use tokio::task::{self, JoinSet};
 
 use super::job::ContentJob;
 use super::local_model::{self, ModelHealth};
 use super::schedule::{Checkpoint, Schedule, StageOutcome, Takes};
-use super::{outage, peers};
+use super::{llm_coach, outage, peers};
 use crate::app::{App, SharedApp};
 use crate::content::llm;
 use crate::jobs::report;
@@ -39,12 +41,30 @@ const PEER_BACKOFF: Duration = Duration::from_secs(10);
 #[derive(Default)]
 struct Dispatcher {
     schedule: Schedule,
-    tasks: JoinSet<Result<StageOutcome, Fault>>,
+    tasks: JoinSet<Result<Reached, Fault>>,
     running: HashMap<task::Id, RunningStage>,
+    /// The checks whose local result is with the LLM. They hold up no node.
+    coached: HashMap<task::Id, PendingCheck>,
+    llm_turns: LlmTurns,
     /// When each node that has failed gets work again.
     backoff: HashMap<u64, Instant>,
     /// Of this node's model.
     health: ModelHealth,
+}
+
+struct LlmTurns(Arc<Semaphore>);
+
+impl Default for LlmTurns {
+    fn default() -> LlmTurns {
+        LlmTurns(Arc::new(Semaphore::new(llm_coach::TURNS)))
+    }
+}
+
+/// How a task ended.
+enum Reached {
+    Stage(StageOutcome),
+    /// A local result that goes to the LLM before it is stored.
+    Coaching(Box<(ContentJob, Checked)>),
 }
 
 #[derive(Clone, Copy)]
@@ -62,13 +82,13 @@ pub async fn run(app: SharedApp, reports: report::ReportQueue) {
     let mut dispatcher = Dispatcher::default();
     while !app.is_stopping() {
         local_model::unload_if_idle(&app);
+        crate::llm::follow(&app).await;
         dispatcher.watch_model(&app).await;
         let pause = match pending(&app).await {
             Ok(queue) => {
                 let pause = if queue.is_some() { POLL } else { IDLE };
                 let is_idle = queue.as_ref().is_some_and(Vec::is_empty);
-                // With an LLM the models are only a fallback.
-                if is_idle && app.content.take_expected() && llm(&app).is_none() {
+                if is_idle && app.content.take_expected() {
                     preload(&app, false).await;
                 }
                 dispatcher.start_stages(&app, queue.unwrap_or_default()).await;
@@ -126,12 +146,14 @@ impl Dispatcher {
 
     /// Gives each free node a stage. The leader is first, so that the others load their models only
     /// under load.
-    async fn start_stages(&mut self, app: &SharedApp, queue: Vec<PendingCheck>) {
+    async fn start_stages(&mut self, app: &SharedApp, mut queue: Vec<PendingCheck>) {
+        queue.retain(|item| self.coached.values().all(|coached| coached.answer != item.answer));
+
         let is_broken = self.health != ModelHealth::Healthy;
         let (own_share, peer_share) = match (is_broken, llm(app).is_some()) {
-            (false, false) => (Some(Takes::Any), Some(Takes::Unfailed)),
             // An LLM is one server, which more callers would not make faster.
-            (false, true) => (Some(Takes::Any), None),
+            (false, true) if local_model::stamp(app).is_none() => (Some(Takes::Any), None),
+            (false, _) => (Some(Takes::Any), Some(Takes::Unfailed)),
             (true, false) => (None, Some(Takes::Any)),
             (true, true) => (Some(Takes::Any), Some(Takes::Failed)),
         };
@@ -161,28 +183,59 @@ impl Dispatcher {
                 self.running.insert(task.id(), stage);
             }
         }
-        app.content.set_waits(self.schedule.waits(), |answer| self.schedule.keeps_failing(answer));
+
+        let mut waits = self.schedule.waits();
+        waits.extend(self.coached.values().map(|check| (check.answer, None)));
+        app.content.set_waits(waits, |answer| self.schedule.keeps_failing(answer));
     }
 
     /// Waits for a stage to end, or for `pause`. Returns the check if its result was stored.
-    async fn wait(&mut self, app: &App, pause: Duration) -> Option<PendingCheck> {
+    async fn wait(&mut self, app: &SharedApp, pause: Duration) -> Option<PendingCheck> {
         let ended = tokio::select! {
             Some(ended) = self.tasks.join_next_with_id() => ended,
             () = tokio::time::sleep(pause) => return None,
         };
         let (id, result) =
             ended.unwrap_or_else(|panic| (panic.id(), Err(Fault::plain(panic.to_string()))));
+        if let Some(check) = self.coached.remove(&id) {
+            let Err(fault) = result else { return Some(check) };
+            tracing::warn!(%fault, answer = %check.answer, "a content check will be retried");
+            self.schedule.end(check.answer, StageOutcome::Failed, Duration::ZERO);
+            self.backoff.insert(app.replica.node(), Instant::now() + IDLE);
+            return None;
+        }
+
         let RunningStage { check, node, started, .. } = self.running.remove(&id)?;
         let took = started.elapsed();
-        let outcome = result.unwrap_or_else(|fault| {
+        let reached = result.unwrap_or_else(|fault| {
             tracing::warn!(%fault, node, answer = %check.answer, "a content check will be retried");
             let backoff = if node == app.replica.node() { IDLE } else { PEER_BACKOFF + took };
             self.backoff.insert(node, Instant::now() + backoff);
-            StageOutcome::Failed
+            Reached::Stage(StageOutcome::Failed)
         });
+        let outcome = match reached {
+            Reached::Stage(outcome) => outcome,
+            Reached::Coaching(result) => {
+                self.schedule.end(check.answer, StageOutcome::Stored, took);
+                self.start_coaching(app, check, *result);
+                return None;
+            }
+        };
+
         let is_stored = matches!(outcome, StageOutcome::Stored);
         self.schedule.end(check.answer, outcome, took);
         is_stored.then_some(check)
+    }
+
+    fn start_coaching(
+        &mut self,
+        app: &SharedApp,
+        check: PendingCheck,
+        (job, local): (ContentJob, Checked),
+    ) {
+        let coach = llm_coach::add_and_store(app.clone(), job, local, self.llm_turns.0.clone());
+        let task = async { coach.await.map(|()| Reached::Stage(StageOutcome::Stored)) };
+        self.coached.insert(self.tasks.spawn(task).id(), check);
     }
 }
 
@@ -190,11 +243,11 @@ async fn run_stage(
     app: SharedApp,
     stage: RunningStage,
     checkpoint: Option<Checkpoint>,
-) -> Result<StageOutcome, Fault> {
+) -> Result<Reached, Fault> {
     let PendingCheck { interview, answer, .. } = stage.check;
     // Its owner may have deleted the answer, which also takes it off the queue.
     let Some(job) = ContentJob::load(&app, interview, answer).await? else {
-        return Ok(StageOutcome::Stored);
+        return Ok(Reached::Stage(StageOutcome::Stored));
     };
     let fingerprint = job.fingerprint(&app);
     let paused = checkpoint.filter(|(of, _)| *of == fingerprint).map(|(_, paused)| paused);
@@ -202,7 +255,9 @@ async fn run_stage(
         CheckStage::Done(None)
     } else if stage.node != app.replica.node() {
         peers::run_stage_on(&app, stage.node, &job, paused).await.map_err(Fault::plain)?
-    } else if let Some(checked) = job.ask_llm(&app).await {
+    } else if !has_local_model(&app)
+        && let Some(checked) = llm_coach::alone(&app, &job).await
+    {
         CheckStage::Done(Some(checked))
     } else {
         match run_here(&app, &job, paused).await? {
@@ -219,10 +274,19 @@ async fn run_stage(
             for (point, verdict) in paused.verdicts().into_iter().enumerate() {
                 app.content.add_verdict(answer, job.revision, point, verdict);
             }
-            Ok(StageOutcome::Paused((fingerprint, paused)))
+            Ok(Reached::Stage(StageOutcome::Paused((fingerprint, paused))))
         }
-        CheckStage::Done(checked) => job.store(&app, checked).await.map(|()| StageOutcome::Stored),
+        CheckStage::Done(Some(local)) if llm_coach::is_wanted(&app, &job, &local).await? => {
+            Ok(Reached::Coaching(Box::new((job, local))))
+        }
+        CheckStage::Done(checked) => {
+            job.store(&app, checked).await.map(|()| Reached::Stage(StageOutcome::Stored))
+        }
     }
+}
+
+fn has_local_model(app: &App) -> bool {
+    local_model::stamp(app).is_some() && local_model::health(app) == ModelHealth::Healthy
 }
 
 async fn run_here(

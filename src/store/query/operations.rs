@@ -6,6 +6,7 @@ pub mod cluster;
 pub mod ended_links;
 pub mod legacy_import;
 pub mod legal_hold;
+pub mod llm_server;
 pub mod log_access;
 pub mod mail;
 pub mod mailbox_usage;

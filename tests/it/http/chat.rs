@@ -6,6 +6,7 @@ mod llm_mock;
 mod rephrase;
 mod review;
 mod rubric;
+mod setup;
 mod tls;
 
 use llm_mock::{Behaviour, Model};

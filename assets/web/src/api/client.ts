@@ -11,8 +11,9 @@ const RETRIES = 2;
 const RETRY_FIRST_MS = 400;
 const RETRY_MAX_MS = 4000;
 const TIMEOUT_MS = 20_000;
-// The server waits up to two minutes for a calendar provider.
-const CALENDAR_TIMEOUT_MS = 125_000;
+// The server waits up to two minutes for a calendar provider, and 25 seconds for a language model.
+const SLOW_PATHS = /^\/me\/availability\/calendar|\/answers\/[^/]+\/(ask|improved)$/;
+const SLOW_TIMEOUT_MS = 125_000;
 
 type Method = 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
 
@@ -134,8 +135,8 @@ async function once(
 ): Promise<unknown> {
   let response: Response;
   try {
-    const isSlow = init.method !== 'GET' && path.startsWith('/me/availability/calendar');
-    const signal = AbortSignal.timeout(isSlow ? CALENDAR_TIMEOUT_MS : TIMEOUT_MS);
+    const isSlow = init.method !== 'GET' && SLOW_PATHS.test(path);
+    const signal = AbortSignal.timeout(isSlow ? SLOW_TIMEOUT_MS : TIMEOUT_MS);
     response = await fetch(`/api/v1${path}`, { ...init, signal });
   } catch {
     throw new ApiError({ status: 0, code: 'offline', detail: '' });

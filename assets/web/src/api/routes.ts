@@ -22,8 +22,6 @@ import type {
   PracticeContext,
   Profile,
   ReadAnswer,
-  Rephrased,
-  RephrasedHints,
   Report,
   RoomEvent,
   SignInProvider,
@@ -105,15 +103,7 @@ export const api = {
   speech: () => get<SpeechState>('/speech'),
 
   nextQuestion: (id: Id) => post<NextQuestion>(`/interviews/${enc(id)}/questions/next`),
-  // A language model reads an answer once.
-  read: (id: Id, answer: Id) =>
-    post<ReadAnswer>(`/interviews/${enc(id)}/answers/${enc(answer)}/reading`),
   readings: (id: Id) => get<Page<ReadAnswer>>(`/interviews/${enc(id)}/readings`),
-  rephrase: (id: Id, question: Id) =>
-    post<Rephrased>(`/interviews/${enc(id)}/questions/${enc(question)}/rephrase`),
-
-  rephraseHints: (id: Id, answer: Id) =>
-    post<RephrasedHints>(`/interviews/${enc(id)}/answers/${enc(answer)}/rephrase`),
 
   checkQuestion: (id: Id, text: string) =>
     post<Concerns>(`/interviews/${enc(id)}/questions/check`, { text }),

@@ -87,8 +87,6 @@ export type Content = Schemas['ContentCheck'];
 export type Calibration = Schemas['CalibrationId'];
 export type Reading = Schemas['AnswerReview'];
 export type ReadAnswer = Schemas['AnswerReviewResponse'];
-export type Rephrased = Schemas['RephrasedQuestionResponse'];
-export type RephrasedHints = Schemas['RephrasedHintsResponse'];
 export type Report = Narrow<
   'Report',
   { coverage?: Covered[]; delivery: Schemas['SpeechDelivery'] & Record<string, number | null> }

@@ -96,7 +96,11 @@ pub(crate) struct MeResponse {
     sign_in_moved_at: Option<greenroom_domain::time::Time>,
     /// Whether an LLM is configured to write example answers.
     model_answers: bool,
-    /// The LLM that reviews practice answers, if any.
+    /// Whether it takes questions about feedback.
+    can_ask_llm: bool,
+    /// Whether it receives the job and the CV with an answer.
+    llm_reads_job: bool,
+    /// The LLM that receives every practice answer, if any.
     #[schema(required)]
     careful_reader: Option<String>,
     /// The time zone that the caller last reported, or empty. Omitted below schema version 25.
@@ -168,7 +172,9 @@ pub(crate) async fn show(
     let moves = app.replica.read(move |db| query::accounts::sign_in_method::moves(db, id)).await?;
     let applicant_ids =
         app.replica.read(move |db| query::accounts::address::taken_in(db, id)).await?;
-    let reviewer = app.chat.as_ref().filter(|llm| llm.reads);
+    let can_ask = app.has_schema(greenroom_domain::schema_version::NEEDS).await?;
+    let llm = greenroom_services::llm::current(&app);
+    let reviewer = llm.as_ref().filter(|llm| llm.reads);
     Ok(Json(MeResponse {
         account: sign_in::view(person),
         organisation: identity.and_then(|identity| identity.organisation),
@@ -181,7 +187,9 @@ pub(crate) async fn show(
         second_factor: totp.is_some_and(|totp| totp.confirmed),
         needs_second_factor: (compliance == Some(Compliance::NeedsFactor)).then_some(true),
         session_idle_seconds: app.login_seconds,
-        model_answers: app.chat.is_some(),
+        model_answers: llm.is_some(),
+        can_ask_llm: can_ask && llm.is_some(),
+        llm_reads_job: llm.as_ref().is_some_and(|llm| llm.reads_job),
         careful_reader: reviewer.map(|llm| llm.model.clone()),
         time_zone,
         language,

@@ -8,6 +8,7 @@ mod credentials;
 use axum::Json;
 use axum::extract::State;
 use credentials::MailOAuthBody;
+pub(crate) use credentials::{is_allowed_endpoint, line};
 use greenroom_clients::notifications::Notifier;
 use greenroom_config::mail::{fingerprint, with_ascii_domain};
 use greenroom_domain::error_key::ErrorKey;

@@ -23,7 +23,7 @@ use utoipa::ToSchema;
 use super::ServiceKind;
 
 /// The timeout of a test. The web app gives up on a request after 20 seconds.
-const TEST_TIMEOUT: Duration = Duration::from_secs(15);
+pub(crate) const TEST_TIMEOUT: Duration = Duration::from_secs(15);
 
 /// The service to test.
 #[derive(Deserialize, ToSchema)]
@@ -102,7 +102,10 @@ async fn test(app: &App, body: &ServiceTestBody, recipient: Option<&Person>) -> 
             Some(person) => send_test_email(app, &app.post, person, &base_url(app)).await,
             None => diagnosis::mail(&app.post, TEST_TIMEOUT).await,
         },
-        ServiceKind::Llm => diagnosis::llm(app.chat.as_ref()?, TEST_TIMEOUT).await,
+        ServiceKind::Llm => {
+            let llm = greenroom_services::llm::current(app)?;
+            diagnosis::llm(&llm, TEST_TIMEOUT).await
+        }
         ServiceKind::Transcription => {
             diagnosis::transcription(app.speech.remote()?, TEST_TIMEOUT).await
         }

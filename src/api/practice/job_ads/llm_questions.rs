@@ -10,6 +10,7 @@ use std::time::{Duration, Instant};
 use greenroom_clients::llm::{LlmClient, LlmPrompt, ReplySchema, object_in};
 use greenroom_domain::interviews::kit::KitQuestion;
 use greenroom_domain::practice::job_ad::{JobQuestion, Origin};
+use greenroom_feedback::addresses_grader;
 use greenroom_insight::Engine;
 use greenroom_insight::coach::job_questions::GAP_OPENING;
 use greenroom_insight::coach::rephrasing_check::{is_plain, place_of};
@@ -105,6 +106,10 @@ async fn draft_some(
         let Some(original) = all.get(at).filter(|_| left >= REQUEST_TIME_MIN) else { break };
         // The LLM is not told what the CV lacks.
         if original.origin != Origin::Template || original.question.text.starts_with(GAP_OPENING) {
+            continue;
+        }
+        // The questions' key points decide grades, so no instruction may shape them.
+        if [title, &original.quote].into_iter().any(addresses_grader) {
             continue;
         }
         let source = if original.reason.is_in_ad() { "job ad" } else { "CV" };

@@ -4,6 +4,7 @@ use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::hiring::tasks::ALERT_EVENT;
 use greenroom_domain::id::FileId;
 use greenroom_domain::operations::clock_jump::ClockJump;
+use greenroom_domain::operations::llm_server::LlmSettings;
 use greenroom_domain::operations::mail::QueuedEmail;
 use greenroom_domain::operations::offsite::OffsiteSettings;
 use greenroom_domain::operations::privacy::held;
@@ -54,6 +55,7 @@ pub(in crate::apply) fn apply(
             crate::apply::hiring::pipeline_index::mark_backlog(db)?
         }
         OperationsCommand::DeleteDamagedFile { file } => delete_damaged(db, envelope, *file)?,
+        OperationsCommand::SetLlm { settings } => set_llm(db, envelope, settings.as_ref())?,
         OperationsCommand::DismissLinks {} => ended_links::dismiss(db, envelope)?,
     }
     Ok(CommandOutcome::Done)
@@ -71,6 +73,23 @@ fn delete_damaged(db: &Connection, envelope: &Envelope, file: FileId) -> ApplyRe
     db.execute("DELETE FROM file_part WHERE file = ?1", [&id])?;
     db.execute("DELETE FROM file WHERE id = ?1", [&id])?;
     Ok(audit::record(db, envelope, "file.damaged_deleted", &id)?)
+}
+
+/// The audit log says whether CVs are sent, because that is what an admin agrees to.
+fn set_llm(
+    db: &Connection,
+    envelope: &Envelope,
+    settings: Option<&LlmSettings>,
+) -> ApplyResult<()> {
+    db.execute("DELETE FROM llm_server", [])?;
+    let Some(settings) = settings else {
+        return Ok(audit::record(db, envelope, "llm.remove", "")?);
+    };
+
+    db.execute("INSERT INTO llm_server VALUES (1, ?1)", [serde_json::to_string(settings)?])?;
+    let action = if settings.send_job { "llm.server_with_cv" } else { "llm.server" };
+    let host = settings.url.split('/').nth(2).unwrap_or_default();
+    Ok(audit::record(db, envelope, action, host)?)
 }
 
 fn set_offsite(

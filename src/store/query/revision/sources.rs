@@ -120,5 +120,6 @@ pub(super) const SOURCES: &[(RecordKind, u32, &str)] = &[
     (Retention, TRUST, "SELECT kind, days FROM retention"),
     (RateLimits, DOORS, "SELECT class, tier, requests, window_seconds FROM rate_limit"),
     (MailServer, BOOKING, "SELECT body FROM mail_server"),
+    (LlmServer, NEEDS, "SELECT body FROM llm_server"),
     (Offsite, FILE_STORE, "SELECT settings FROM offsite_backup"),
 ];

@@ -247,6 +247,8 @@ async fn settings(walk: &mut Walk, api: &Api, mock_port: u16) {
         |from| json!({"host": "127.0.0.1", "port": mock_port, "security": "none", "from": from}),
     );
     walk.check(api, "/api/v1/admin/mail", servers).await;
+    let llm = json!({"url": format!("http://127.0.0.1:{mock_port}/v1"), "send_job": false});
+    walk.check(api, "/api/v1/admin/llm", two("model", llm)).await;
     let folder = tempfile::tempdir().unwrap();
     let key = text(&api.post("/api/v1/admin/offsite/key", json!({})).await.ok(200)["recipient"]);
     let copies = [7, 8].map(|days| {

@@ -89,11 +89,6 @@ impl Model {
         self.set_behaviour(Behaviour::Say(200, "", body.to_string()));
     }
 
-    /// Responds with these rephrased texts.
-    pub(super) fn respond_rephrased(&self, texts: &[&str]) {
-        self.respond_with(&json!({"texts": texts}).to_string());
-    }
-
     /// The number of requests received.
     pub(super) fn request_count(&self) -> usize {
         self.requests.lock().unwrap().len()

@@ -1,5 +1,5 @@
-//! LLM review: quotes are verified, the review is stored, it can withdraw hints, and no score
-//! changes.
+//! The released LLM review, which the coaching request answers: it is verified and stored, and no
+//! score changes.
 
 use serde_json::{Value, json};
 
@@ -9,10 +9,15 @@ use crate::fixtures;
 use crate::node::{greenroom, run};
 use crate::org::Org;
 
-/// An answer in which the engine misses the speaker's own part.
 const GROUP: &str = "The company had a problem with late orders. The team worked on it together \
     and everyone did their part. In the end the orders were on time again and management was \
     pleased with the team.";
+
+fn reply() -> String {
+    let praise = json!({"quote": "On time again.", "text": "You say what came of it."});
+    json!({"points": [{"quote": "a problem with late orders", "made": true}], "praise": praise})
+        .to_string()
+}
 
 async fn org_with_llm(model: &Model) -> Org {
     with(model, &["GREENROOM_CHAT_READ=true".to_owned()]).await
@@ -26,31 +31,19 @@ async fn llm_review_is_verified_stored_and_changes_no_score() {
     assert_eq!(person.api.get("/api/v1/me").await.ok(200)["careful_reader"], "tiny");
     let practice = fixtures::started(&person.api).await;
     let analysed = fixtures::answer(&person.api, &practice, 0, GROUP).await;
-    let hints = analysed["analysis"]["hints"].to_string();
-    assert!(hints.contains("ownership.own_part"), "{hints}");
     let path =
         fixtures::path(&practice, &format!("/answers/{}/reading", text(&analysed["answer_id"])));
-    let written = json!({
-        "parts": [{"asked": "what happened", "said": "a problem with late orders", "told": true},
-                  {"asked": "what you did yourself", "said": "", "told": false}],
-        "strong": [{"quote": "on time again", "why": "It says what came of it."},
-                   {"quote": "saved a million", "why": "A figure."}],
-        "wrong_hints": [{"code": "ownership.own_part", "quote": "everyone did their part"},
-                        {"code": "structure.result", "quote": "never said"}],
-    });
-    model.respond_with(&written.to_string());
+    model.respond_with(&reply());
     let before = fixtures::events(&person.api, &practice).await;
     let read = person.api.post(&path, json!({})).await.ok(200);
-    let reading = &read["reading"];
-    assert_eq!((&reading["model"], &reading["answered"]), (&json!("tiny"), &json!("partial")));
-    assert_eq!(reading["open"], json!(["what you did yourself"]));
-    assert_eq!(reading["strong"].as_array().unwrap().len(), 1, "a quote that stands nowhere goes");
-    assert_eq!(reading["taken_back"], json!(["ownership.own_part"]));
+    let strong = json!({"text": "on time again", "from": 131, "to": 144,
+        "why": "You say what came of it."});
+    let expected = json!({"model": "tiny", "answered": "clear", "open": [], "strong": [strong],
+        "taken_back": []});
+    assert_eq!(read["reading"], expected);
     let (_, request) = model.last();
     assert!(!request.to_string().contains(&person.id), "the model learns no id of ours");
     assert_eq!(request["response_format"]["type"], "json_schema");
-    let order = "parts asked said told strong quote why wrong_hints code quote";
-    assert_eq!(model.schema_properties(), order);
 
     // The review runs once, is stored beside the answer, and changes no events.
     model.stop().await;
@@ -81,8 +74,8 @@ async fn llm_review_is_opt_in_and_its_failures_are_harmless() {
     let analysed = fixtures::answer(&person.api, &practice, 0, GROUP).await;
     let path =
         fixtures::path(&practice, &format!("/answers/{}/reading", text(&analysed["answer_id"])));
-    let hint = r#"[{"code": "structure.result", "text": "What came of it?"}]"#;
-    let cases = [("I like this answer.", "unreadable"), ("[]", "empty"), (hint, "empty")];
+    let misquoted = reply().replace("late orders", "early birds");
+    let cases = [("I like it.", "unreadable"), ("[]", "unreadable"), (&*misquoted, "misquoted")];
     for (written, reason) in cases {
         model.respond_with(written);
         let read = person.api.post(&path, json!({})).await.ok(200);
@@ -119,13 +112,10 @@ async fn score_command_runs_the_llm_review_and_reports_unreviewed_answers() {
         };
         tokio::task::spawn_blocking(score).await.unwrap()
     };
-    let wrong = json!([{"code": "ownership.own_part", "quote": "everyone did their part"}]);
-    let parts = json!([{"asked": "what happened", "said": "late orders", "told": true},
-        {"asked": "your own part", "said": "", "told": false}]);
-    model.respond_with(&json!({"parts": parts, "wrong_hints": wrong}).to_string());
+    model.respond_with(&reply());
     let scored: Value = serde_json::from_slice(&score().await.stdout).unwrap();
-    assert_eq!((&scored["id"], &scored["answered"]["label"]), (&json!("a"), &json!("partial")));
-    assert!(!scored["hints"].to_string().contains("ownership.own_part"), "{scored}");
+    assert_eq!((&scored["id"], &scored["answered"]["label"]), (&json!("a"), &json!("clear")));
+    assert_eq!(scored["reading"]["strong"][0]["text"], "on time again");
     model.respond_with("no object at all");
     let output = score().await;
     let scored: Value = serde_json::from_slice(&output.stdout).unwrap();

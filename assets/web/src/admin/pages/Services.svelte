@@ -1,22 +1,32 @@
-<!-- For admins: the external services with their tests, the mail server's setup, and deliveries. -->
+<!-- For admins: the external services with their tests and their setup, and deliveries. -->
 <script lang="ts">
   import { onMount } from 'svelte';
   import { mailApi } from '../../shared/api/mail.ts';
+  import { llmApi } from '../api/llm.ts';
   import { type Service, type ServiceKind, servicesApi } from '../api/services.ts';
   import { Watch } from '../../operation/watch.svelte.ts';
   import Notice from '../../parts/Notice.svelte';
   import PageHead from '../../parts/PageHead.svelte';
   import CalendarsRow from '../services/CalendarsRow.svelte';
   import Deliveries from '../services/Deliveries.svelte';
+  import LlmRow from '../services/LlmRow.svelte';
   import MailRow from '../services/MailRow.svelte';
   import ServiceRow from '../services/ServiceRow.svelte';
   import { careersSettingsText, services as s, t } from '#messages';
   import Button from '../../ui/Button.svelte';
 
   const REFRESH_MS = 5_000;
-  const OTHERS = (Object.keys(s.kinds) as ServiceKind[]).filter((kind) => kind !== 'mail');
+  const OTHERS = (Object.keys(s.kinds) as ServiceKind[]).filter(
+    (kind) => kind !== 'mail' && kind !== 'llm',
+  );
   const watch = new Watch(
-    () => Promise.all([servicesApi.list(), mailApi.setup(), servicesApi.calendarHosts()]),
+    () =>
+      Promise.all([
+        servicesApi.list(),
+        mailApi.setup(),
+        servicesApi.calendarHosts(),
+        llmApi.setupIfAvailable(),
+      ]),
     REFRESH_MS,
   );
   onMount(() => watch.begin());
@@ -39,6 +49,11 @@
     <ul>
       <MailRow service={ofKind('mail')[0]} setup={watch.found[1]} reload={() => watch.read()} />
       <CalendarsRow hosts={watch.found[2]} reload={() => watch.read()} />
+      {#if watch.found[3]}
+        <LlmRow service={ofKind('llm')[0]} setup={watch.found[3]} reload={() => watch.read()} />
+      {:else}
+        <ServiceRow kind="llm" service={ofKind('llm')[0]} />
+      {/if}
       {#each OTHERS.flatMap(ofKind) as service (`${service.kind} ${service.name}`)}
         <ServiceRow kind={service.kind} {service} />
       {/each}

@@ -115,7 +115,7 @@ fn oauth_login(
 }
 
 /// An admin may name the same hosts as for calendars. Only the operator can name any other.
-fn is_allowed_endpoint(url: &str) -> bool {
+pub(crate) fn is_allowed_endpoint(url: &str) -> bool {
     is_safe_url(url) && host_of(url).is_some_and(|host| CalendarHost::parse_narrow(&host).is_ok())
 }
 
@@ -125,7 +125,11 @@ fn secret_required() -> FieldError {
 }
 
 /// A trimmed line; `None` if it is empty.
-fn line(field: &str, value: Option<&str>, max: usize) -> Result<Option<String>, FieldError> {
+pub(crate) fn line(
+    field: &str,
+    value: Option<&str>,
+    max: usize,
+) -> Result<Option<String>, FieldError> {
     let value = value.unwrap_or_default().trim();
     if value.len() > max || value.contains(char::is_control) {
         let detail = format!("must be one line of at most {max} bytes");

@@ -1,0 +1,121 @@
+//! Coaching by an LLM: what it is sent, which parts of its reply count, and when they are shown.
+//!
+//! `material` prepares the request, without the `instructions` that its texts give. `reply` verifies
+//! the praise and the step, and `ticks` joins the LLM's verdicts with the local model's.
+//!
+//! **Invariant:** an LLM raises no warning, lifts none, and makes no answer Strong. Small models
+//! accuse the person who reports a fault, and prefer a fluent answer to a sound one.
+
+mod instructions;
+mod material;
+pub(crate) mod quotes;
+mod reply;
+mod ticks;
+
+use greenroom_domain::interviews::content_check::Content;
+use greenroom_domain::interviews::content_detail::AnswerSpan;
+use greenroom_domain::interviews::llm_coaching::{LlmPraise, LlmQuoteSource, LlmStep};
+pub use instructions::addresses_grader;
+pub use material::CoachMaterial;
+pub use reply::CoachReply;
+pub use ticks::can_coach;
+
+use crate::Band;
+use crate::context::AnswerContext;
+use crate::faults::Topic;
+use crate::feedback::{Feedback, NextKind, NextStep, Praise, QuoteSource, StepQuote};
+
+/// Applies the stored coaching to the local coach's feedback.
+pub(crate) fn apply(feedback: &mut Feedback, content: &Content, context: &AnswerContext) {
+    let Some(coaching) = context.detail.as_ref().and_then(|it| it.coaching.as_deref()) else {
+        return;
+    };
+
+    if !coaching.confirmed.is_empty() {
+        feedback.band = feedback.band.map(|band| band.min(Band::Good));
+    }
+    if !context.is_owner {
+        return;
+    }
+
+    let praise = coaching.praise.as_ref().filter(|praise| can_praise(praise, feedback, context));
+    let step = coaching.step.as_ref().filter(|step| can_advise(step, feedback, content, context));
+    if let Some(LlmPraise { text, span }) = praise {
+        let (from, to) = (Some(span.from), Some(span.to));
+        feedback.praise = Some(Praise { text: text.clone(), from, to });
+    }
+    if let Some(step) = step {
+        feedback.next = next_step(step, &feedback.next);
+    }
+    feedback.written_by = (praise.is_some() || step.is_some()).then(|| coaching.model.clone());
+}
+
+/// The local coach decides whether an answer gets praise, and which words never do.
+fn can_praise(praise: &LlmPraise, feedback: &Feedback, context: &AnswerContext) -> bool {
+    let blame = context.detail.as_ref().and_then(|detail| detail.blame.as_ref());
+    let blaming = blame.into_iter().flat_map(|blame| &blame.passages);
+    let is_criticised =
+        blaming.chain(&feedback.next.underlined).any(|span| overlap(*span, praise.span));
+
+    feedback.praise.is_some() && !feedback.faults.contains(&Topic::Blame) && !is_criticised
+}
+
+/// Warnings and faults explain the band, so their steps stay. So does that for an essential point.
+fn can_advise(
+    step: &LlmStep,
+    feedback: &Feedback,
+    content: &Content,
+    context: &AnswerContext,
+) -> bool {
+    let local = &feedback.next;
+    let is_replaceable = local.kind >= NextKind::Point
+        && local.about.is_none()
+        && feedback.band.is_some_and(|band| band < Band::Strong)
+        && !context.has_failing_tests(content);
+    let is_essential = local.point.is_some_and(|at| context.essential.contains(&at));
+
+    // The person may have claimed the point since, or made it in the reply to a follow-up.
+    let is_open = |at: usize| at < content.points.len() && !context.is_made(content, at);
+    let is_needed = match step.point {
+        Some(at) => is_open(at) && (!is_essential || local.point == Some(at)),
+        None => local.kind != NextKind::Point,
+    };
+    is_replaceable && is_needed
+}
+
+fn next_step(step: &LlmStep, local: &NextStep) -> NextStep {
+    let kind = if step.point.is_some() { NextKind::Point } else { NextKind::Form };
+    let quote = |(source, text): &(LlmQuoteSource, String)| {
+        let source = match source {
+            LlmQuoteSource::Ad => QuoteSource::Ad,
+            LlmQuoteSource::Employer => QuoteSource::Employer,
+            LlmQuoteSource::Cv => QuoteSource::Cv,
+            LlmQuoteSource::Note => QuoteSource::Note,
+        };
+        StepQuote { source, text: text.clone() }
+    };
+
+    // The local coach's quotes for the same point help where the LLM found none.
+    let is_same_point = step.point.is_some() && step.point == local.point;
+    let quotes = if step.quotes.is_empty() && is_same_point {
+        local.quotes.clone()
+    } else {
+        step.quotes.iter().map(quote).collect()
+    };
+
+    NextStep {
+        point: step.point,
+        from: step.span.map(|span| span.from),
+        to: step.span.map(|span| span.to),
+        underlined: Vec::from_iter(step.span),
+        quotes,
+        ..NextStep::new(kind, step.text.clone())
+    }
+}
+
+fn overlap(one: AnswerSpan, other: AnswerSpan) -> bool {
+    one.from < other.to && other.from < one.to
+}
+
+#[cfg(test)]
+mod tests;

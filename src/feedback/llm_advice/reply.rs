@@ -1,0 +1,127 @@
+//! An LLM's reply about one answer, and the checks that its praise and its step must pass.
+//!
+//! The checks compare words. They stop invented quotes, names and figures, but not known words in
+//! a new relation, so the screen says that a model wrote the text.
+
+use greenroom_domain::interviews::content_check::{Content, PointStatus};
+use greenroom_domain::interviews::llm_coaching::{LlmPraise, LlmStep};
+use greenroom_insight::coach::rephrasing_check::is_supported_advice;
+use serde::Deserialize;
+
+use super::material::CoachMaterial;
+use super::quotes::words;
+
+/// Words of praise or advice. Fewer say nothing, and more are not one step.
+const WORDS: std::ops::RangeInclusive<usize> = 4..=70;
+
+/// A sentence with one of these and a word for the CV says that the CV lacks something. Models are
+/// wrong about that half the time.
+const LACKS: [&str; 9] =
+    ["no", "not", "t", "nothing", "lack", "lacks", "lacking", "missing", "without"];
+const CV: [&str; 3] = ["cv", "resume", "résumé"];
+
+/// What an LLM says about one answer. Nothing in it is verified yet.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+pub struct CoachReply {
+    pub(super) points: Vec<ReplyTick>,
+    praise: ReplyPraise,
+    step: ReplyStep,
+}
+
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+pub(super) struct ReplyTick {
+    pub(super) quote: String,
+    /// `None` if the model left it out, which is no verdict.
+    pub(super) made: Option<bool>,
+}
+
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+struct ReplyPraise {
+    quote: String,
+    text: String,
+}
+
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+struct ReplyStep {
+    point: Option<PointNumber>,
+    ad_quote: String,
+    cv_quote: String,
+    answer_quote: String,
+    text: String,
+}
+
+/// A server without structured output may write a number where the schema has a string.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(untagged)]
+enum PointNumber {
+    Number(usize),
+    Text(String),
+}
+
+impl CoachReply {
+    /// The praise, if it quotes the answer and names nothing else.
+    pub(super) fn praise(&self, material: &CoachMaterial) -> Option<LlmPraise> {
+        let span = material.in_answer(&self.praise.quote)?;
+        let text = verified(&self.praise.text, &material.praise_sources())?;
+        Some(LlmPraise { text, span })
+    }
+
+    /// The step, if it invents nothing and asks for no point that is ticked in `content`.
+    pub(super) fn step(&self, material: &CoachMaterial, content: &Content) -> Option<LlmStep> {
+        let ReplyStep { point, ad_quote, cv_quote, answer_quote, text } = &self.step;
+        let text = verified(text, &material.sources())?;
+
+        let point = point.as_ref().and_then(PointNumber::index);
+        if let Some(at) = point
+            && content.points.get(at)?.status != PointStatus::Unknown
+        {
+            return None;
+        }
+
+        // Advice that rests on a line which the CV does not have is about someone else.
+        let own = material.in_cv(cv_quote);
+        let is_known =
+            |quote: &str| material.in_ad(quote).is_some() || material.in_answer(quote).is_some();
+        if own.is_none() && words(cv_quote).len() > 1 && !is_known(cv_quote) {
+            return None;
+        }
+
+        let quotes = Vec::from_iter(material.in_ad(ad_quote).into_iter().chain(own));
+        let span = material.in_answer(answer_quote);
+        let is_specific = point.is_some() || span.is_some() || !quotes.is_empty();
+        is_specific.then_some(LlmStep { text, point, span, quotes })
+    }
+}
+
+impl PointNumber {
+    fn index(&self) -> Option<usize> {
+        match self {
+            PointNumber::Number(number) => number.checked_sub(1),
+            PointNumber::Text(text) => text.trim().parse::<usize>().ok()?.checked_sub(1),
+        }
+    }
+}
+
+/// The text on one line, if it is whole sentences that keep to the sources.
+fn verified(text: &str, sources: &[&str]) -> Option<String> {
+    let words: Vec<&str> = text.split_whitespace().collect();
+    let text = words.join(" ");
+    let is_whole = text.trim_end_matches(['"', '”', '\'', '’', ')']).ends_with(['.', '!', '?']);
+
+    let is_valid = WORDS.contains(&words.len())
+        && is_whole
+        && is_supported_advice(&text, sources)
+        && !text.split(['.', '!', '?']).any(faults_cv)
+        && !sources.contains(&text.as_str());
+    is_valid.then_some(text)
+}
+
+fn faults_cv(sentence: &str) -> bool {
+    let words = words(sentence);
+    let has = |list: &[&str]| words.iter().any(|(word, _)| list.contains(&word.as_str()));
+    has(&CV) && has(&LACKS)
+}

@@ -1,0 +1,93 @@
+//! Has the LLM coach an answer: after the local check, or alone where no local model runs.
+//!
+//! **Invariant:** the local model never waits for the LLM, and whatever goes wrong with the LLM, the
+//! local result is stored.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use greenroom_clients::llm::LlmClient;
+use greenroom_domain::interviews::content_check::{Content, PointStatus};
+use greenroom_domain::interviews::interview::InterviewKind;
+use greenroom_domain::schema_version::NEEDS;
+use greenroom_feedback::{Checked, CoachMaterial, CoachReply, can_coach};
+use greenroom_store::Fault;
+use tokio::sync::Semaphore;
+
+use super::job::ContentJob;
+use super::{llm, llm_judge};
+use crate::app::{App, SharedApp};
+
+/// Answers that the LLM coaches at once: half of `pools::CHATS`, so that people can still ask it.
+pub(super) const TURNS: usize = 2;
+
+/// How long a local result waits for a turn. A class that outruns the LLM gets the local coach.
+const TURN_WAIT: Duration = Duration::from_secs(10);
+
+/// Whether a local result goes to the LLM before it is stored. The reply to a follow-up does not:
+/// it gets no advice of its own.
+pub(super) async fn is_wanted(app: &App, job: &ContentJob, local: &Checked) -> Result<bool, Fault> {
+    let is_answer = job.kind == InterviewKind::Practice && job.follows.is_none();
+    Ok(is_answer && llm(app).is_some() && can_coach(local) && app.has_schema(NEEDS).await?)
+}
+
+/// Stores a local result, with the LLM's coaching if that comes in time.
+pub(super) async fn add_and_store(
+    app: SharedApp,
+    job: ContentJob,
+    local: Checked,
+    turns: Arc<Semaphore>,
+) -> Result<(), Fault> {
+    let turn = tokio::time::timeout(TURN_WAIT, turns.acquire_owned()).await;
+    if turn.is_err() {
+        tracing::warn!(reason = "busy", "the LLM did not coach an answer");
+    }
+
+    let mut checked = local;
+    if let Some(client) = llm(&app).filter(|_| turn.is_ok()) {
+        let points = checked.content.points.iter().enumerate();
+        let open = points.filter(|(_, point)| point.status != PointStatus::Covered);
+        let material = material(&job, &checked.content).with_open_points(open.map(|(at, _)| at));
+        if let Some((material, reply)) = ask(&app, &client, &job, material).await {
+            checked = reply.join(&material, &client.model, checked);
+        }
+    }
+    drop(turn);
+
+    job.store(&app, Some(checked)).await
+}
+
+/// The LLM's own result for a practice answer; `None` if it gives none.
+pub(super) async fn alone(app: &App, job: &ContentJob) -> Option<Checked> {
+    let client = llm(app).filter(|_| job.kind == InterviewKind::Practice)?;
+    let unchecked = job.analysis.content.as_ref()?;
+
+    let (material, reply) = ask(app, &client, job, material(job, unchecked)).await?;
+    Some(reply.alone(&material, &client.model, unchecked))
+}
+
+fn material(job: &ContentJob, content: &Content) -> CoachMaterial {
+    let question = job.input.question.as_deref().unwrap_or_default();
+    let points = content.points.iter().map(|point| point.text.as_str());
+    CoachMaterial::new(question, points, &job.input.answer)
+        .with_reference(job.input.rubric.reference.clone())
+}
+
+/// The reply, with all that was sent.
+async fn ask(
+    app: &App,
+    client: &LlmClient,
+    job: &ContentJob,
+    mut material: CoachMaterial,
+) -> Option<(CoachMaterial, CoachReply)> {
+    // Only advice needs the job, and the reply to a follow-up gets none.
+    if job.follows.is_none() {
+        let added = llm_judge::with_job(app, client, material, job.owner, job.brief.as_ref()).await;
+        material = added.inspect_err(|fault| tracing::error!(%fault, "cannot read a CV")).ok()?;
+    }
+
+    let reply = llm_judge::ask(client, &material).await;
+    let reply =
+        reply.inspect_err(|reason| tracing::warn!(reason, "the LLM did not coach an answer"));
+    Some((material, reply.ok()?))
+}
