@@ -23,7 +23,7 @@ const TELLING_WORDS: usize = 4;
 const VAGUE_LOSS: f32 = 0.03;
 
 /// The score from which the closest line is filled in.
-const SURE_SCORE: f32 = 0.75;
+const SURE_SCORE: f32 = 0.72;
 
 /// The same without the encoder: the share of the need's words that the line has.
 const SURE_OVERLAP: f32 = 0.7;
@@ -66,11 +66,12 @@ impl Ranking {
         scored.sort_by(|a, b| b.1.total_cmp(&a.1));
         scored.truncate(CLOSEST);
 
-        // A degree in another subject looks as close as the right one.
+        // A degree in another subject, or another state's licence, looks as close as the right one.
         let is_sure = scored.first().is_some_and(|&(at, score)| {
             let is_close = score >= if cosines.is_some() { SURE_SCORE } else { SURE_OVERLAP };
-            let shared = self.lines[at].intersection(&need).count();
-            is_close && shared >= SURE_WORDS_MIN && wanted.is_empty()
+            let line = &self.lines[at];
+            let shared = line.intersection(&need).count();
+            is_close && shared >= SURE_WORDS_MIN && line.len() >= TELLING_WORDS && wanted.is_empty()
         });
         (scored.into_iter().map(|(at, _)| at).collect(), is_sure)
     }

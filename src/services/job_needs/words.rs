@@ -19,13 +19,14 @@ const EMPTY: &str = "a ability able about all also an and any appropriate are as
     years you your";
 
 /// Ways to name a qualification, each after the word that stands for them all.
-const QUALIFICATIONS: [(&str, &str); 2] = [
+const QUALIFICATIONS: [(&str, &str); 3] = [
     (
         "degree",
         "bachelor bachelors ba bs bsc bba bsn beng masters mba msc msn meng phd doctorate \
          undergraduate",
     ),
     ("diploma", "ged gcse gcses"),
+    ("licence", "license licensed licensure certificate certification certified"),
 ];
 
 /// The stems of the words that say what a text is about.
