@@ -9,6 +9,7 @@
   import { reviewText as s } from '#messages';
   import AnswerCode from './AnswerCode.svelte';
   import AnswerTabs from './AnswerTabs.svelte';
+  import AskCoach from './AskCoach.svelte';
   import Button from '../../ui/Button.svelte';
   import CheckedBy from './CheckedBy.svelte';
   import ExampleAnswer from './ExampleAnswer.svelte';
@@ -72,6 +73,7 @@
   <!-- Before the answer, so that a phone shows it without scrolling. -->
   <div class="stack verdict">
     <Verdict {answer} {own} {onretry} {canGoOn} {afterStep} />
+    {#if own?.review}<AskCoach interviewId={own.review.interview_id} {answer} />{/if}
     {#if hasPoints}
       <PointList
         {answer}

@@ -1,14 +1,14 @@
 <!-- The open question, the person's words and the dock. Created once for each question. -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import { session } from '../../session.svelte.ts';
-  import { practiceText as s, t } from '#messages';
+  import { practiceText as s } from '#messages';
   import AnswerBox from './AnswerBox.svelte';
   import type { Answering } from './answering.svelte.ts';
   import CoachComments from './CoachComments.svelte';
   import Dock from './Dock.svelte';
   import type { Flow } from './flow.svelte.ts';
   import LiveFeedback from './LiveFeedback.svelte';
+  import LlmNotice from './LlmNotice.svelte';
   import MicrophonePicker from './MicrophonePicker.svelte';
   import Preparation from './Preparation.svelte';
   import RoomReason from './RoomReason.svelte';
@@ -76,11 +76,7 @@
   {#if liveFeedback && !flow.isMock && !flow.coding.questionId}
     <LiveFeedback {room} text={answering.text} ondismiss={() => box?.focus()} />
   {/if}
-  {#if isFirst && session.me?.careful_reader}
-    <p class="small soft" data-announced>
-      {t.model.announced({ model: session.me.careful_reader })}
-    </p>
-  {/if}
+  {#if isFirst}<LlmNotice />{/if}
   {#if (isFirst && !flow.returnTo) || speech.installing}<SpeechNote
       {speech}
       listening={answering.listening}

@@ -7,13 +7,13 @@
   import Timer from '@lucide/svelte/icons/timer';
   import Volume2 from '@lucide/svelte/icons/volume-2';
   import { mainQuestions } from '../../room/fold.ts';
-  import { session } from '../../session.svelte.ts';
   import Checkbox from '../../ui/Checkbox.svelte';
   import { aloud } from './aloud.svelte.ts';
-  import { practiceText as s, t } from '#messages';
+  import { practiceText as s } from '#messages';
   import type { Answering } from './answering.svelte.ts';
   import CoachComments from './CoachComments.svelte';
   import type { Flow } from './flow.svelte.ts';
+  import LlmNotice from './LlmNotice.svelte';
   import MicrophonePicker from './MicrophonePicker.svelte';
   import Prompt from './Prompt.svelte';
   import SpeechNote from './SpeechNote.svelte';
@@ -87,9 +87,7 @@
   {#if isMock && answering.speaks}<MicrophonePicker microphones={answering.microphones} />{/if}
   {#if isMock && !isPaused}
     <SpeechNote {speech} listening={answering.listening} />
-    {#if session.me?.careful_reader}
-      <p class="small soft">{t.model.announced({ model: session.me.careful_reader })}</p>
-    {/if}
+    <LlmNotice />
   {/if}
   {#snippet actions()}
     <button
