@@ -60,7 +60,8 @@ fn can_praise(praise: &LlmPraise, feedback: &Feedback, context: &AnswerContext) 
     feedback.praise.is_some() && !feedback.faults.contains(&Topic::Blame) && !is_criticised
 }
 
-/// Warnings and faults explain the band, so their steps stay. So does that for an essential point.
+/// Warnings and faults explain the band, so their steps stay. A step for a point that the
+/// band depends on is only reworded.
 fn can_advise(
     step: &LlmStep,
     feedback: &Feedback,
@@ -73,11 +74,12 @@ fn can_advise(
         && feedback.band.is_some_and(|band| band < Band::Strong)
         && !context.has_failing_tests(content);
     let is_essential = local.point.is_some_and(|at| context.essential.contains(&at));
+    let is_fixed = is_essential || feedback.summary.is_some();
 
     // The person may have claimed the point since, or made it in the reply to a follow-up.
     let is_open = |at: usize| at < content.points.len() && !context.is_made(content, at);
     let is_needed = match step.point {
-        Some(at) => is_open(at) && (!is_essential || local.point == Some(at)),
+        Some(at) => is_open(at) && (!is_fixed || local.point == Some(at)),
         None => local.kind != NextKind::Point,
     };
     is_replaceable && is_needed

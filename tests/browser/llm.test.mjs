@@ -25,11 +25,11 @@ function replyTo(material) {
   const sent = JSON.parse(material);
   if (sent.the_person_asks) return REPLY;
   if (sent.open_points) return JSON.stringify({ text: REWRITE });
-  const point = (_, at) => ({ quote: at === 0 ? 'I mapped every step' : '', made: at === 0 });
+  const point = (_, at) => ({ answer_quote: 'I mapped every step', shown: at === 0 });
   return JSON.stringify({
-    points: sent.points.map(point),
-    praise: { quote: 'removed the second scan', text: 'You name what you changed.' },
-    step: { point: '2', cv_quote: sent.cv[0], text: STEP },
+    checklist: sent.checklist.map(point),
+    praise: { answer_quote: 'removed the second scan', text: 'You name what you changed.' },
+    step: { item: '2', cv_quote: sent.cv[0], text: STEP },
   });
 }
 

@@ -23,10 +23,10 @@ def verdicts(material: dict[str, Any]) -> dict[str, Any]:
     words = material["answer"].split()
     made = (material["question"], material["answer"]) not in WORSE
     # Quotes that overlap count for two points at most.
-    size = max(len(words) // len(material["points"]), 1)
-    starts = range(0, size * len(material["points"]), size)
+    size = max(len(words) // len(material["checklist"]), 1)
+    starts = range(0, size * len(material["checklist"]), size)
     quotes = [" ".join(words[start : start + min(size, QUOTE_WORDS)]) for start in starts]
-    return {"points": [{"quote": quote, "made": made} for quote in quotes]}
+    return {"checklist": [{"answer_quote": quote, "shown": made} for quote in quotes]}
 
 
 class Handler(BaseHTTPRequestHandler):

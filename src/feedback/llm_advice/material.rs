@@ -39,13 +39,14 @@ pub struct CoachMaterial {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     cv: Vec<String>,
     question: String,
+    #[serde(rename = "checklist")]
     points: Vec<NumberedPoint>,
     #[serde(skip_serializing_if = "Option::is_none")]
     reference: Option<String>,
-    answer: String,
     /// The numbers of the points that the local model did not confirm.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     advise_on: Vec<usize>,
+    answer: String,
     /// The answer with blanks for what is not sent, so that its positions are the answer's.
     #[serde(skip)]
     quotable: String,
@@ -77,6 +78,7 @@ struct NeedMaterial {
 #[derive(Clone, Debug, Serialize)]
 struct NumberedPoint {
     number: usize,
+    #[serde(rename = "item")]
     point: String,
 }
 

@@ -4,11 +4,13 @@
 //! a new relation, so the screen says that a model wrote the text.
 
 use greenroom_domain::interviews::content_check::{Content, PointStatus};
+use greenroom_domain::interviews::content_detail::AnswerSpan;
 use greenroom_domain::interviews::llm_coaching::{LlmPraise, LlmStep};
 use greenroom_insight::coach::rephrasing_check::is_supported_advice;
 use serde::Deserialize;
 
 use super::material::CoachMaterial;
+use super::overlap;
 use super::quotes::words;
 
 /// Words of praise or advice. Fewer say nothing, and more are not one step.
@@ -24,6 +26,7 @@ const CV: [&str; 3] = ["cv", "resume", "résumé"];
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
 pub struct CoachReply {
+    #[serde(rename = "checklist")]
     pub(super) points: Vec<ReplyTick>,
     praise: ReplyPraise,
     step: ReplyStep,
@@ -32,21 +35,24 @@ pub struct CoachReply {
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
 pub(super) struct ReplyTick {
+    #[serde(rename = "answer_quote")]
     pub(super) quote: String,
     /// `None` if the model left it out, which is no verdict.
+    #[serde(rename = "shown")]
     pub(super) made: Option<bool>,
 }
 
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
 struct ReplyPraise {
-    quote: String,
+    answer_quote: String,
     text: String,
 }
 
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
 struct ReplyStep {
+    #[serde(rename = "item")]
     point: Option<PointNumber>,
     ad_quote: String,
     cv_quote: String,
@@ -65,7 +71,7 @@ enum PointNumber {
 impl CoachReply {
     /// The praise, if it quotes the answer and names nothing else.
     pub(super) fn praise(&self, material: &CoachMaterial) -> Option<LlmPraise> {
-        let span = material.in_answer(&self.praise.quote)?;
+        let span = material.in_answer(&self.praise.answer_quote)?;
         let text = verified(&self.praise.text, &material.praise_sources())?;
         Some(LlmPraise { text, span })
     }
@@ -91,7 +97,13 @@ impl CoachReply {
         }
 
         let quotes = Vec::from_iter(material.in_ad(ad_quote).into_iter().chain(own));
+        // Small models fill this field with any words, also with those that earned a tick.
+        let ticked = content.points.iter().filter_map(|point| point.from.zip(point.to));
+        let ticked = ticked.map(|(from, to)| AnswerSpan { from, to });
+        let good = Vec::from_iter(ticked.chain(material.in_answer(&self.praise.answer_quote)));
         let span = material.in_answer(answer_quote);
+        let span = span.filter(|span| !good.iter().any(|other| overlap(*other, *span)));
+
         let is_specific = point.is_some() || span.is_some() || !quotes.is_empty();
         is_specific.then_some(LlmStep { text, point, span, quotes })
     }

@@ -28,9 +28,9 @@ fn material() -> CoachMaterial {
 }
 
 fn reply(made: [bool; 3], step: Value) -> CoachReply {
-    let points = [0, 1, 2].map(|at| json!({"quote": QUOTES[at], "made": made[at]}));
-    let praise = json!({"quote": QUOTES[0], "text": "You say what you did yourself."});
-    serde_json::from_value(json!({"points": points, "praise": praise, "step": step})).unwrap()
+    let points = [0, 1, 2].map(|at| json!({"answer_quote": QUOTES[at], "shown": made[at]}));
+    let praise = json!({"answer_quote": QUOTES[0], "text": "You say what you did yourself."});
+    serde_json::from_value(json!({"checklist": points, "praise": praise, "step": step})).unwrap()
 }
 
 /// A local result with these log-odds: confirmed above zero, unsure at zero and not heard below.
@@ -112,8 +112,8 @@ fn an_llm_settles_and_withholds_only_where_the_local_model_has_doubts() {
 #[test]
 fn a_tick_needs_its_own_words_from_the_answer() {
     let alone = |quotes: [&str; 3]| {
-        let points = quotes.map(|quote| json!({"quote": quote, "made": true}));
-        let reply: CoachReply = serde_json::from_value(json!({"points": points})).unwrap();
+        let points = quotes.map(|quote| json!({"answer_quote": quote, "shown": true}));
+        let reply: CoachReply = serde_json::from_value(json!({"checklist": points})).unwrap();
         let checked = reply.alone(&material(), "tiny", &local([-6; 3]).content);
         (ticks(&checked), reply.flaw(&material()))
     };
@@ -125,7 +125,7 @@ fn a_tick_needs_its_own_words_from_the_answer() {
 #[test]
 fn advice_that_invents_something_or_asks_for_a_ticked_point_is_dropped() {
     let step = |changes: Value| {
-        let mut step = json!({"point": "3", "ad_quote": "stock records accurate",
+        let mut step = json!({"item": "3", "ad_quote": "stock records accurate",
             "cv_quote": "cut picking errors", "answer_quote": "",
             "text": "End on one result, such as the 40% in your CV."});
         step.as_object_mut().unwrap().extend(changes.as_object().unwrap().clone());
@@ -141,9 +141,9 @@ fn advice_that_invents_something_or_asks_for_a_ticked_point_is_dropped() {
     assert_eq!(step(json!({"ad_quote": "Drive a forklift truck"})).unwrap().quotes.len(), 1);
 
     for wrong in [
-        json!({"point": "1"}),
-        json!({"point": 2}),
-        json!({"point": "9"}),
+        json!({"item": "1"}),
+        json!({"item": 2}),
+        json!({"item": "9"}),
         json!({"cv_quote": "Led a team of nurses"}),
         json!({"text": "Say that you saved 30% of the cost."}),
         json!({"text": "Mention your time at Amazon."}),
@@ -159,7 +159,7 @@ fn advice_that_invents_something_or_asks_for_a_ticked_point_is_dropped() {
 #[test]
 fn only_the_owner_reads_the_llms_words_and_local_warnings_and_faults_stay() {
     let step =
-        json!({"point": "3", "cv_quote": "Cut picking errors", "text": "End on your result."});
+        json!({"item": "3", "cv_quote": "Cut picking errors", "text": "End on your result."});
     let checked = reply([true, true, false], step).join(&material(), "tiny", local([4, 4, -6]));
     let point = || NextStep { point: Some(2), ..NextStep::new(NextKind::Point, "Local.") };
     let owner = || AnswerContext { is_owner: true, ..AnswerContext::default() };

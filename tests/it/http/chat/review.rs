@@ -14,8 +14,8 @@ const GROUP: &str = "The company had a problem with late orders. The team worked
     pleased with the team.";
 
 fn reply() -> String {
-    let praise = json!({"quote": "On time again.", "text": "You say what came of it."});
-    json!({"points": [{"quote": "a problem with late orders", "made": true}], "praise": praise})
+    let praise = json!({"answer_quote": "On time again.", "text": "You say what came of it."});
+    json!({"checklist": [{"answer_quote": "a problem with late orders", "shown": true}], "praise": praise})
         .to_string()
 }
 

@@ -42,12 +42,13 @@ async fn checked(api: &Api, words: &str) -> Value {
 
 /// A reply that ticks each point with a quote, and advises on the last.
 fn reply(quotes: &[&str], cv_quote: &str) -> String {
-    let points = quotes.iter().map(|quote| json!({"quote": quote, "made": !quote.is_empty()}));
+    let points =
+        quotes.iter().map(|quote| json!({"answer_quote": quote, "shown": !quote.is_empty()}));
     json!({
-        "points": Vec::from_iter(points),
-        "praise": {"quote": "removed the second scan", "text": "You name what you changed."},
-        "step": {"point": quotes.len().to_string(), "cv_quote": cv_quote, "text": STEP},
-        "problems": [{"quote": "removed the second scan", "problem": "I dropped a check."}],
+        "checklist": Vec::from_iter(points),
+        "praise": {"answer_quote": "removed the second scan", "text": "You name what you changed."},
+        "step": {"item": quotes.len().to_string(), "cv_quote": cv_quote, "text": STEP},
+        "problems": [{"answer_quote": "removed the second scan", "problem": "I dropped a check."}],
     })
     .to_string()
 }
@@ -70,7 +71,7 @@ async fn alone_it_needs_real_quotes_accuses_nobody_and_takes_no_instructions() {
     fixtures::check_analysis(&half["analysis"]);
     assert_eq!(
         model.schema_properties(),
-        "points quote made praise quote text step point answer_quote text"
+        "checklist answer_quote shown praise answer_quote text step item answer_quote text"
     );
     let honest = sent(&model);
     assert_eq!((&honest["answer"], honest.get("cv")), (&json!(ANSWER), None), "nobody agreed");
