@@ -43,10 +43,9 @@ fn quoted_words(answer: &ReviewedAnswer) -> Option<String> {
         .then(|| format!("“{words}”"))
 }
 
-fn count(PointTotals { confirmed, claimed, unsure, points }: PointTotals) -> String {
+fn count(PointTotals { confirmed, claimed, points, .. }: PointTotals) -> String {
     let claimed = if claimed > 0 { format!(", {claimed} by own claim") } else { String::new() };
-    let unsure = if unsure > 0 { format!(" Unsure of {unsure} more.") } else { String::new() };
-    format!("{confirmed} of {points} key points confirmed{claimed}.{unsure}")
+    format!("{confirmed} of {points} key points confirmed{claimed}.")
 }
 
 /// What is said about one answer: a title and a text for each line.
@@ -80,6 +79,8 @@ fn lines(answer: &ReviewedAnswer) -> Vec<(&'static str, String)> {
     let next = if feedback.next.kind.is_warning() { "Warning" } else { "Next step" };
     lines.push((next, feedback.next.text.clone()));
     lines.extend(quoted_words(answer).map(|words| ("You said", words)));
+    let quotes = feedback.next.quotes.iter();
+    lines.extend(quotes.map(|quote| (quote.source.title(), format!("“{}”", quote.text))));
     lines.extend(point_lines(answer));
     lines.extend(answer.points_source.map(|source| ("Key points from", origin(source).to_owned())));
     lines.extend(feedback.delivery.as_ref().map(|delivery| ("Delivery", delivery.text.clone())));
@@ -99,7 +100,7 @@ fn point_lines(answer: &ReviewedAnswer) -> Vec<(&'static str, String)> {
     let group = |point: &ReviewedPoint| match point.status {
         ReviewedPointStatus::Confirmed => "Confirmed",
         ReviewedPointStatus::Claimed => "Own claim",
-        ReviewedPointStatus::Open if point.maybe.is_some() => "Unsure",
+        ReviewedPointStatus::Open if point.maybe.is_some() => "Not clear",
         ReviewedPointStatus::Contradicted | ReviewedPointStatus::Open => open,
     };
     let label = |point: &ReviewedPoint| {
@@ -111,7 +112,7 @@ fn point_lines(answer: &ReviewedAnswer) -> Vec<(&'static str, String)> {
         let points = answer.points.iter().filter(|point| group(point) == title);
         Some((title, listed(&points.map(label).collect::<Vec<_>>())?))
     };
-    ["Confirmed", "Own claim", "Unsure", open].into_iter().filter_map(line).collect()
+    ["Confirmed", "Own claim", "Not clear", open].into_iter().filter_map(line).collect()
 }
 
 fn listed(labels: &[impl Borrow<str>]) -> Option<String> {

@@ -1,7 +1,7 @@
 //! The wording of the advice on how an answer is told. It is model-written.
 
 use greenroom_domain::interviews::analysis::QuestionType;
-use greenroom_domain::interviews::content_detail::AnswerSpan;
+use greenroom_domain::interviews::content_detail::{AnswerSpan, JobDetail};
 
 use crate::faults::{Fault, Topic};
 use crate::feedback::{Dismissed, NextKind, NextStep, Prompt};
@@ -87,6 +87,11 @@ pub(crate) const fn summary(fault: Fault) -> &'static str {
     }
 }
 
+/// The same for an answer whose link to the job was withheld.
+pub(crate) const fn job_summary(job: &JobDetail) -> &'static str {
+    if job.is_general { "It would fit any job" } else { "Not linked to this job yet" }
+}
+
 impl StepWriter<'_> {
     /// The text names the words itself, because a report or an export has no underlines.
     pub(crate) fn advise(&self, fault: Fault) -> NextStep {
@@ -109,7 +114,7 @@ impl StepWriter<'_> {
                  speak of them. Say neutrally what happened, then what you did or want next."
             ),
             Fault::Criticism => format!(
-                "Could {quote} sound like a complaint? If so, use words that the other side would \
+                "Could {quote} sound like criticism? If so, use words that the other side would \
                  accept, and spend the time on what you did or want next."
             ),
             Fault::NoOccasion => format!(

@@ -3,9 +3,10 @@
 //! The reader takes the whole answer once for each key point, because people show a point through
 //! events and seldom in one sentence. `warnings` then looks for wrong facts and red flags, `quotes`
 //! for the words behind each verdict, `blame` for complaints, and `relevance` for an answer to
-//! another question.
+//! another question. `job_fit` keeps a point about the job to words that fit it.
 
 mod blame;
+mod job_fit;
 mod quotes;
 mod relevance;
 mod stages;
@@ -16,15 +17,18 @@ use greenroom_domain::interviews::content_check::{Content, PointStatus, RubricPo
 use greenroom_domain::interviews::content_detail::{AnswerSpan, ContentDetail, PointDetail};
 use greenroom_inference::entailment::{Inference, ModelError};
 use greenroom_insight::coach::interviewer::{Exchange, Response};
-use greenroom_insight::{AnswerInput, ContentTask, Engine};
+use greenroom_insight::{AnswerInput, ContentTask, Engine, EntailmentVerdict};
 use serde::{Deserialize, Serialize};
 pub use stages::{CheckStage, PausedCheck, check_stage};
 use utoipa::ToSchema;
 
+use self::job_fit::JobFit;
 use crate::clauses::{self, Span};
+use crate::job::JobBrief;
 use crate::judgement::withhold_credit;
 use crate::models::ContentModels;
-use crate::thresholds::{SHORT_WORDS_MAX, Verdicts};
+use crate::notes::JobLink;
+use crate::thresholds::{LIKELY, SHORT_WORDS_MAX, Verdicts, WITHHELD};
 use crate::{gap, notes, words};
 
 /// The result of a check.
@@ -43,7 +47,7 @@ pub struct Checked {
 pub enum Verdict {
     /// It does.
     Confirmed,
-    /// It may. The person is asked.
+    /// It may.
     Unsure,
     /// The model found no sign of it.
     NotHeard,
@@ -56,6 +60,15 @@ pub struct PointPlace {
     pub span: AnswerSpan,
     /// Ranks the places of one point in several texts. It says nothing about the speaker.
     pub log_odds: Milli,
+}
+
+/// What surrounds an answer.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct AnswerSetting<'a> {
+    /// The answer that it adds to, if it is the reply to a follow-up.
+    pub first_answer: Option<&'a str>,
+    /// The job that it is given for.
+    pub job: Option<&'a JobBrief>,
 }
 
 /// One answer on its way through the models.
@@ -74,6 +87,9 @@ struct Checker<'a> {
     is_whole: bool,
     /// Whether it opens with something like "I don't know". It may still go on to a wrong fact.
     is_non_answer: bool,
+    has_job: bool,
+    /// `None` without a job or a key point about one, and in a live interview.
+    job_fit: Option<JobFit>,
 }
 
 /// Checks an answer, and reports each point's verdict to `progress` before quotes and warnings are
@@ -82,9 +98,13 @@ pub fn check(
     models: &ContentModels,
     engine: &Engine,
     input: &AnswerInput,
+    job: Option<&JobBrief>,
     progress: &dyn Fn(usize, Verdict),
 ) -> Result<Option<Checked>, ModelError> {
-    Checker::new(models, engine, input, None).map(|checker| checker.run(progress)).transpose()
+    let setting = AnswerSetting { first_answer: None, job };
+    Checker::for_practice(models, engine, input, setting)?
+        .map(|checker| checker.run(progress))
+        .transpose()
 }
 
 /// Finds the words for each key point in an answer or a part of one, without a score or warnings.
@@ -141,7 +161,38 @@ impl<'a> Checker<'a> {
             first_answer,
             is_whole,
             is_non_answer: response == Response::NonAnswer,
+            has_job: false,
+            job_fit: None,
         })
+    }
+
+    fn for_practice(
+        models: &'a ContentModels,
+        engine: &Engine,
+        input: &'a AnswerInput,
+        AnswerSetting { first_answer, job }: AnswerSetting<'a>,
+    ) -> Result<Option<Checker<'a>>, ModelError> {
+        let Some(mut checker) = Checker::new(models, engine, input, first_answer) else {
+            return Ok(None);
+        };
+
+        if notes::has_job_point(checker.task.without_model()) {
+            checker.has_job = job.is_some();
+            checker.job_fit = Some(JobFit::of(models, job, &input.answer, &checker.passages)?);
+        }
+        Ok(Some(checker))
+    }
+
+    /// The passages that can confirm a point about the job; `None` for any other point.
+    fn job_passages(&self, at: usize) -> Option<&[Span]> {
+        let link = notes::job_link(self.task.without_model(), at)?;
+        // The question of a follow-up has made the turn to the job.
+        let link = if self.first_answer.is_some() { JobLink::Answer } else { link };
+        Some(self.job_fit.as_ref()?.passages_for(link))
+    }
+
+    fn is_withheld(&self, at: usize) -> bool {
+        self.job_passages(at).is_some_and(<[Span]>::is_empty)
     }
 
     fn run(&self, progress: &dyn Fn(usize, Verdict)) -> Result<Checked, ModelError> {
@@ -151,8 +202,12 @@ impl<'a> Checker<'a> {
     fn read_points(&self, progress: &dyn Fn(usize, Verdict)) -> Result<Vec<Inference>, ModelError> {
         let mut found = Vec::new();
         for at in 0..self.task.without_model().points.len() {
-            found.push(self.read(self.statement(at))?);
-            progress(at, self.verdict(&found[at]));
+            found.push(if self.is_withheld(at) {
+                withheld()
+            } else {
+                self.read(self.statement(at))?
+            });
+            progress(at, self.verdict_before_quotes(&found[at]));
         }
         Ok(found)
     }
@@ -165,9 +220,14 @@ impl<'a> Checker<'a> {
             ContentDetail { points: found.iter().map(detail).collect(), ..Default::default() };
         let mut checked = Checked { content, detail };
         checked.detail.blame = self.blame()?;
+        checked.detail.job = self.job_fit.as_ref().map(|fit| {
+            let withheld = (0..found.len()).filter(|at| self.is_withheld(*at));
+            fit.detail(self.has_job, withheld.map(|at| at as u32).collect())
+        });
         if !withhold_credit(&mut checked.content) {
             self.mark_points(&mut checked, found)?;
             self.add_blaming_quotes(&mut checked)?;
+            self.add_condescension(&mut checked)?;
             checked.detail.off_topic = self.is_off_topic(&checked)?;
         }
         // In an answer to another question, what resembles a key point does so by chance.
@@ -233,25 +293,45 @@ impl<'a> Checker<'a> {
         }
     }
 
-    /// Gives each point its status, with its quote or the words to ask about.
+    /// A point that is less likely than not is ticked only with a quote.
+    fn verdict_before_quotes(&self, found: &Inference) -> Verdict {
+        match self.verdict(found) {
+            Verdict::Confirmed if found.verdict.entailed < LIKELY => Verdict::Unsure,
+            verdict => verdict,
+        }
+    }
+
+    /// Gives each point its status, with its quote or the words that may make it.
     fn mark_points(&self, checked: &mut Checked, found: &[Inference]) -> Result<(), ModelError> {
         for (at, best) in self.best_passages(found)?.into_iter().enumerate() {
             let reaching = |needed| best.filter(|(odds, _)| *odds >= needed).map(|(_, span)| span);
             let (point, verdict) = (&mut checked.content.points[at], self.verdict(&found[at]));
-            let is_confirmed = verdict == Verdict::Confirmed
-                || point.status == PointStatus::Covered
-                || self.has_second_try(at) && reaching(self.limits().confirmed).is_some();
-            if is_confirmed {
-                let quote = reaching(self.models.thresholds.quote);
+            let (quote, detail) =
+                (reaching(self.models.thresholds.quote), &mut checked.detail.points[at]);
+
+            let is_heard =
+                verdict == Verdict::Confirmed && (quote.is_some() || detail.log_odds >= LIKELY);
+            let is_in_passage =
+                self.has_second_try(at) && reaching(self.limits().confirmed).is_some();
+            if is_in_passage {
+                detail.log_odds = detail.log_odds.max(LIKELY);
+            }
+
+            if is_heard || is_in_passage || point.status == PointStatus::Covered {
                 *point = RubricPoint::new(&point.text, PointStatus::Covered, quote);
-            } else if verdict == Verdict::Unsure {
+            } else if verdict != Verdict::NotHeard {
                 let likeliest = best.map(|(_, span)| span).or(found[at].verdict.quote);
-                checked.detail.points[at].maybe =
-                    likeliest.map(|(from, to)| AnswerSpan { from, to });
+                detail.maybe = likeliest.map(|(from, to)| AnswerSpan { from, to });
             }
         }
         self.narrow_shared_quotes(&mut checked.content)
     }
+}
+
+/// The result for a point that the reader is not asked about.
+fn withheld() -> Inference {
+    let verdict = EntailmentVerdict { entailed: WITHHELD, contradicted: WITHHELD, quote: None };
+    Inference { verdict, attended: Vec::new() }
 }
 
 #[cfg(test)]

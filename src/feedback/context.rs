@@ -2,7 +2,9 @@
 
 use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::interviews::content_check::{CheckMethod, Content, PointStatus};
-use greenroom_domain::interviews::content_detail::{AnswerSpan, ContentDetail, PointDetail};
+use greenroom_domain::interviews::content_detail::{
+    AnswerSpan, ContentDetail, JobDetail, PointDetail,
+};
 
 use crate::check::Verdict;
 use crate::job::JobBrief;
@@ -25,6 +27,8 @@ pub struct AnswerContext {
     pub claims: Vec<usize>,
     /// The unsure points that they say they did not make.
     pub denials: Vec<usize>,
+    /// The key point whose unsure words are in the reply to the follow-up.
+    pub unsure_in_reply: Option<usize>,
     /// The points without which an answer is not Good.
     pub essential: Vec<usize>,
     /// The rubric's red flags.
@@ -40,7 +44,7 @@ pub struct AnswerContext {
 }
 
 impl AnswerContext {
-    /// The words to ask about, while a point is unsure and the person has not said Yes or No.
+    /// The words that may make a point, while it is unsure and the person has not settled it.
     pub fn maybe(&self, content: &Content, point: usize) -> Option<AnswerSpan> {
         let is_open = content.points.get(point)?.status == PointStatus::Unknown
             && !self.claims.contains(&point)
@@ -68,8 +72,18 @@ impl AnswerContext {
                 .map(|log_odds| if is_settled(at) { FULL_CREDIT } else { log_odds }),
             essential: self.essential.contains(&at) && !self.is_from_release(content),
             denied: self.denials.contains(&at),
+            misses_job: self.is_withheld(at) && self.job_detail().is_some_and(|job| job.has_job),
         };
         (0..content.points.len()).map(point).collect()
+    }
+
+    pub(crate) fn job_detail(&self) -> Option<&JobDetail> {
+        self.detail.as_ref()?.job.as_ref()
+    }
+
+    /// Whether a point is about the job, and the answer has no words that fit it.
+    pub(crate) fn is_withheld(&self, point: usize) -> bool {
+        self.job_detail().is_some_and(|job| job.withheld.contains(&(point as u32)))
     }
 
     pub(crate) fn log_odds(&self, point: usize) -> Option<Milli> {

@@ -14,7 +14,7 @@ pub struct Feedback {
     /// Null if the content was not checked.
     #[schema(required)]
     pub band: Option<Band>,
-    /// A few words beside the band, if how the answer is told holds it back.
+    /// A few words beside the band, if how the answer is told or its link to the job holds it back.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub summary: Option<&'static str>,
@@ -151,6 +151,18 @@ pub enum QuoteSource {
     Cv,
     /// The evidence that the person wrote for a need.
     Note,
+}
+
+impl QuoteSource {
+    /// The words before a quote.
+    pub const fn title(self) -> &'static str {
+        match self {
+            QuoteSource::Ad => "The ad asks for",
+            QuoteSource::Employer => "The ad says",
+            QuoteSource::Cv => "Your CV says",
+            QuoteSource::Note => "You noted",
+        }
+    }
 }
 
 /// What a next step is about, from the most urgent to the least.

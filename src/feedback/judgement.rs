@@ -51,8 +51,9 @@ pub(crate) fn judge(analysis: &Analysis, context: &AnswerContext) -> Judgement {
 
     let measurements = Measurements::of(analysis, &content, context, &telling);
     let Grade { band, step, faults } = rule::grade(&measurements, &dismissed);
-    let mut next =
-        StepWriter { analysis, content: &content, context, telling: &telling }.write(step);
+    let writer = StepWriter { analysis, content: &content, context, telling: &telling };
+    let mut next = writer.write(step);
+    writer.fit_to_job(&mut next);
     if next.kind == NextKind::Point && faults.iter().any(|it| it.topic() == Topic::Specific) {
         next.prompts = advice::prompts(analysis.asks, measurements.needs_example).to_vec();
     }
@@ -79,10 +80,14 @@ pub(crate) fn judge(analysis: &Analysis, context: &AnswerContext) -> Judgement {
         .filter(|praise| can_praise && (blaming.is_empty() || praise.from.is_some()));
 
     let named = faults.iter().find(|it| it.is_serious() || Some(it.topic()) == next.about);
+    let is_about_link =
+        next.kind == NextKind::Point && next.point.is_some_and(|at| context.is_withheld(at));
+    let link = context.job_detail().filter(|_| is_about_link).map(advice::job_summary);
+    let summary = named.map(|fault| advice::summary(*fault)).or(link);
     let has_claims = !context.claims.is_empty() && !next.kind.is_warning();
     let mut feedback = Feedback {
         band,
-        summary: named.filter(|_| band.is_some()).map(|fault| advice::summary(*fault)),
+        summary: summary.filter(|_| band.is_some()),
         praise,
         next,
         delivery: Delivery::of(analysis),

@@ -2,8 +2,8 @@
 //!
 //! `check` finds the key points and mistakes in an answer with the content model. `telling` counts
 //! how it is told. Both give its `measurements`, from which `faults` and `rule` derive the band and
-//! the one next step. `judgement` puts those into the words of `steps`, `advice` and `notes`.
-//! `review` does that for a whole practice. `improved` keeps an LLM's rewrite to what the person
+//! the one next step. `judgement` puts those into the words of `steps`, `advice` and `notes`,
+//! and `job_steps` adds those of the ad and the CV. `review` does that for a whole practice. `improved` keeps an LLM's rewrite to what the person
 //! said.
 //!
 //! **Invariant:** [`decide`] is the only source of feedback, so every screen and export agrees.
@@ -21,12 +21,14 @@ mod gap;
 mod harder;
 mod improved;
 mod job;
+mod job_steps;
 mod judgement;
 mod llm_advice;
 mod measurements;
 mod models;
 mod notes;
 mod overrule;
+mod particular;
 pub mod review;
 mod rule;
 mod similar;
@@ -37,7 +39,8 @@ mod wording;
 mod words;
 
 pub use check::{
-    CheckStage, Checked, PausedCheck, PointPlace, Verdict, check, check_stage, locate_points,
+    AnswerSetting, CheckStage, Checked, PausedCheck, PointPlace, Verdict, check, check_stage,
+    locate_points,
 };
 pub use context::AnswerContext;
 pub use delivery::Delivery;
@@ -53,5 +56,5 @@ pub use judgement::{decide, measure, withhold_credit};
 pub use llm_advice::{CoachMaterial, CoachReply, addresses_grader, can_coach};
 pub use measurements::Measurements;
 pub use models::ContentModels;
-pub use notes::{general_points, is_built_in};
+pub use notes::{general_points, is_about_job, is_built_in};
 pub use similar::nearest_questions;

@@ -57,6 +57,9 @@ pub(crate) struct MeasuredPoint {
     pub(crate) essential: bool,
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) denied: bool,
+    /// Whether it was withheld because the answer does not fit its ad.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) misses_job: bool,
 }
 
 impl Measurements {

@@ -117,6 +117,43 @@ pub(crate) struct PointNotes {
     /// Other wordings for the small model. Each one is enough to confirm the point.
     #[serde(default)]
     pub(crate) also: Vec<String>,
+    /// For a point about the job: what must fit the job to confirm it.
+    pub(crate) must_fit: Option<JobLink>,
+    /// The advice in a practice for a saved job.
+    pub(crate) for_job: Option<JobAdvice>,
+}
+
+/// The part of an answer that makes a point about the job.
+#[derive(Clone, Copy, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum JobLink {
+    /// Any part, because the question is about the job.
+    Answer,
+    /// A sentence that turns to the job.
+    Sentence,
+}
+
+/// Advice that builds on a quote.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct JobAdvice {
+    /// `{employer}` stands for the employer's name.
+    pub(crate) text: String,
+    pub(crate) quotes: JobSource,
+}
+
+/// What advice for a job quotes.
+#[derive(Clone, Copy, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum JobSource {
+    /// A need alone.
+    Ad,
+    /// A need, with the person's evidence if there is any.
+    Need,
+    /// Both. Without evidence, the general advice is given.
+    Evidence,
+    /// What the ad says of the employer, or else a need.
+    Employer,
 }
 
 /// A common mistake.
@@ -206,6 +243,20 @@ pub(crate) fn of_point(content: &Content, point: usize) -> Option<&'static Point
     let all = NOTES.iter().chain(TEMPLATE_NOTES.iter().map(|notes| (&notes.looks_for, notes)));
     let mut all = all.flat_map(|(points, notes)| points.iter().zip(&notes.points));
     all.find(|(text, _)| fits(text, &only.text)).map(|(_, notes)| notes)
+}
+
+/// What must fit the job to confirm a key point; `None` if the point is not about the job.
+pub(crate) fn job_link(content: &Content, point: usize) -> Option<JobLink> {
+    of_point(content, point)?.must_fit
+}
+
+pub(crate) fn has_job_point(content: &Content) -> bool {
+    (0..content.points.len()).any(|at| job_link(content, at).is_some())
+}
+
+/// Whether a question has a key point about the job, so that its grade holds for one job only.
+pub fn is_about_job(looks_for: &[String]) -> bool {
+    NOTES.get(looks_for).is_some_and(|notes| notes.points.iter().any(|it| it.must_fit.is_some()))
 }
 
 /// The short name of a key point, or else its text.

@@ -91,7 +91,7 @@ pub struct PointTotals {
     pub confirmed: usize,
     /// How many of those are the person's own claim.
     pub claimed: usize,
-    /// How many others wait for a Yes or a No.
+    /// Of how many others the model is unsure.
     pub unsure: usize,
     /// How many there are.
     pub points: usize,
@@ -235,8 +235,6 @@ pub struct AnswerToReview {
     pub rubric: KitQuestion,
     /// What else its feedback depends on.
     pub context: AnswerContext,
-    /// The key point whose unsure words are in the reply to the follow-up.
-    pub unsure_in_reply: Option<usize>,
     /// Its follow-up.
     pub follow_up: Option<ReviewedFollowUp>,
     /// Whether a model is still checking it.
@@ -251,7 +249,7 @@ impl From<AnswerToReview> for ReviewedAnswer {
         if feedback.next.kind.is_warning() {
             (context.claims, context.detail) = (Vec::new(), None);
         }
-        let points = points::of(&content, &context, stored.unsure_in_reply, &too_general);
+        let points = points::of(&content, &context, &too_general);
         let KitQuestion { looks_for, example, reference, red_flags, .. } = stored.rubric;
         let general = || notes::of(&content).filter(|_| !looks_for.is_empty())?.example.clone();
         let saying = |flag: &String| format!("Saying “{}”.", wording::without_stop(flag));
@@ -364,9 +362,10 @@ impl ReviewSummary {
 fn work_item(answer: &ReviewedAnswer) -> WorkItem {
     let next = &answer.feedback.next;
     // Advice on a fault quotes the words itself.
-    let detail = match next.span().filter(|_| next.about.is_none()) {
-        Some(span) => format!("You said {}.", wording::quote(&answer.text, span)),
-        None => format!("For {}", wording::quote(&answer.question, (0, u32::MAX))),
+    let detail = match (next.span().filter(|_| next.about.is_none()), next.quotes.first()) {
+        (Some(span), _) => format!("You said {}.", wording::quote(&answer.text, span)),
+        (None, Some(quote)) => format!("{} “{}”", quote.source.title(), quote.text),
+        (None, None) => format!("For {}", wording::quote(&answer.question, (0, u32::MAX))),
     };
     WorkItem { kind: next.kind, text: next.text.clone(), detail, answer_id: answer.answer_id }
 }

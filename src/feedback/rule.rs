@@ -2,7 +2,7 @@
 //!
 //! | Band | Key points | How it is told |
 //! |---|---|---|
-//! | Strong | all are made | no fault |
+//! | Strong | all are made, each with a probability of 0.5 | no fault |
 //! | Good | enough, with every essential one | no serious fault |
 //! | Developing | fewer | or a serious fault, which has words to show |
 //! | Rethink | a warning, or a declined question | |
@@ -14,8 +14,8 @@ use crate::faults::{Fault, Topic};
 use crate::feedback::Dismissed;
 use crate::measurements::{MeasuredPoint, Measurements};
 use crate::thresholds::{
-    FULL_CREDIT, GOOD_CREDIT, GOOD_CREDIT_IF_LONG, NO_CREDIT, OFF_TOPIC_BELOW, POINTS_TO_SPARE_ONE,
-    SHORT_WORDS_MAX,
+    FULL_CREDIT, GOOD_CREDIT, GOOD_CREDIT_IF_LONG, LIKELY, NO_CREDIT, OFF_TOPIC_BELOW,
+    POINTS_TO_SPARE_ONE, SHORT_WORDS_MAX,
 };
 
 /// The rule's result.
@@ -38,6 +38,7 @@ pub(crate) enum Step {
     FailingTests,
     Fix(Fault),
     MissingPoint(usize),
+    /// A point that may be made, or is made too faintly for Strong.
     UnsurePoint(usize),
     Wording,
     SelfCheck,
@@ -68,10 +69,20 @@ pub(crate) fn grade(answer: &Measurements, dismissed: &[Dismissed]) -> Grade {
 }
 
 /// The point to ask for among those with a verdict: an essential one, then one that the person
-/// denied, then the first, because later points build on earlier ones.
+/// denied, then a link to their job, then the least likely, which is seldom one that was made. If
+/// none is made it is the first, because later points build on earlier ones.
 pub(crate) fn point_to_ask(points: &[MeasuredPoint], verdict: Verdict) -> Option<usize> {
-    let open = (0..points.len()).filter(|at| points[*at].verdict == verdict);
-    open.min_by_key(|at| (!points[*at].essential, !points[*at].denied))
+    let has_start = points.iter().any(|point| point.verdict == Confirmed);
+    let rank = |at: &usize| {
+        let MeasuredPoint { essential, denied, misses_job, log_odds, .. } = points[*at];
+        (!essential, !denied, has_start.then_some((!misses_job, log_odds)))
+    };
+    (0..points.len()).filter(|at| points[*at].verdict == verdict).min_by_key(rank)
+}
+
+/// Whether a point is made, and by the model's measure more likely than not.
+fn is_clear(point: &MeasuredPoint) -> bool {
+    point.verdict == Confirmed && point.log_odds.is_none_or(|log_odds| log_odds >= LIKELY)
 }
 
 /// What a point counts for, from 0 to 100: at least half if it is made, and else at most half.
@@ -97,7 +108,7 @@ impl Rule<'_> {
 
         if is_ruled_out || !self.has_enough_points() {
             Band::Developing
-        } else if answer.count(Confirmed) == answer.points.len() && self.faults.is_empty() {
+        } else if answer.points.iter().all(is_clear) && self.faults.is_empty() {
             Band::Strong
         } else {
             Band::Good
@@ -129,7 +140,8 @@ impl Rule<'_> {
         let answer = self.answer;
         let point = |verdict| point_to_ask(&answer.points, verdict).filter(|_| answer.checked);
         let missing = point(NotHeard).map(Step::MissingPoint);
-        let unsure = point(Unsure).map(Step::UnsurePoint);
+        let faint = answer.points.iter().position(|it| answer.checked && !is_clear(it));
+        let unsure = point(Unsure).or(faint).map(Step::UnsurePoint);
         let essential = |verdict| point(verdict).filter(|at| answer.points[*at].essential);
         let fault_up_to =
             |last| self.faults.first().filter(|it| **it <= last).copied().map(Step::Fix);
@@ -144,6 +156,7 @@ impl Rule<'_> {
             essential(NotHeard).map(Step::MissingPoint),
             essential(Unsure).map(Step::UnsurePoint),
             fault_up_to(Fault::Criticism),
+            point(NotHeard).filter(|at| answer.points[*at].misses_job).map(Step::MissingPoint),
             missing.filter(|_| !self.has_enough_points()),
             fault_up_to(Fault::Long),
             missing,

@@ -3,11 +3,13 @@
 use std::collections::BTreeSet;
 use std::sync::{LazyLock, PoisonError};
 
+use greenroom_domain::interviews::analysis::QuestionType::{Design, Fact, Knowledge};
 use greenroom_domain::interviews::kit::KitQuestion;
 use greenroom_formats::kits::{self, question_bank};
 use greenroom_inference::embedding::cosine;
 use greenroom_inference::entailment::ModelError;
 use greenroom_insight::coach::BankQuestion;
+use greenroom_insight::coach::nearest_kit::NO_ROLE;
 use greenroom_insight::coach::practice_plan::COMMON_KIT;
 
 use crate::clauses::stems;
@@ -26,6 +28,8 @@ enum Usage {
     /// In all of them. The off-topic margins were chosen with these questions, and each further one
     /// would be another chance of a false alarm.
     Reference,
+    /// The same, but not with the answer to a question that asks for a story.
+    OfTrade,
     /// With every typed question.
     Common,
     /// With a typed question that shares words with it.
@@ -41,12 +45,19 @@ static QUESTIONS: LazyLock<Vec<(KitQuestion, Usage)>> = LazyLock::new(|| {
         KitQuestion { id, text, looks_for, follow_ups, example, reference, red_flags, ..rest }
     });
     let first = kits::built_in().into_iter().filter(|kit| !kits::ADDED_LATER.contains(&&*kit.id));
-    let first = first.flat_map(|kit| kit.questions).chain(in_bank);
+    let first = first.flat_map(|kit| {
+        let is_trade = ![COMMON_KIT, NO_ROLE].contains(&&*kit.id);
+        kit.questions.into_iter().map(move |question| {
+            let is_of_trade = is_trade && !matches!(question.asks, Some(Design | Fact | Knowledge));
+            (question, if is_of_trade { Usage::OfTrade } else { Usage::Reference })
+        })
+    });
+    let first = first.chain(in_bank.map(|question| (question, Usage::Reference)));
     let others = kits::for_practice().iter().flat_map(|kit| {
         let usage = if kit.id == COMMON_KIT { Usage::Common } else { Usage::Shortlisted };
         kit.questions.iter().map(move |question| (question.clone(), usage))
     });
-    let all = first.map(|question| (question, Usage::Reference)).chain(others);
+    let all = first.chain(others);
     let mut seen = BTreeSet::new();
     all.filter(|(question, _)| seen.insert(question.text.clone())).collect()
 });
@@ -76,13 +87,19 @@ fn best_first(scores: Vec<f32>, questions: impl IntoIterator<Item = usize>) -> V
     ranked.into_iter().map(|(_, at)| at).collect()
 }
 
-/// The cosine of a vector with each reference question.
+/// The cosine of an answer's vector with each reference question. A story is not compared with
+/// a role's questions about its work, because any example from that trade is near them.
 pub(crate) fn cosines(
     models: &ContentModels,
     encoder: &dyn Encoder,
     vector: &[f32],
+    is_story: bool,
 ) -> Result<Vec<f32>, ModelError> {
-    let reference = (0..QUESTIONS.len()).filter(|at| QUESTIONS[*at].1 == Usage::Reference);
+    let reference = (0..QUESTIONS.len()).filter(|at| match QUESTIONS[*at].1 {
+        Usage::Reference => true,
+        Usage::OfTrade => !is_story,
+        Usage::Common | Usage::Shortlisted => false,
+    });
     cosines_with(models, encoder, vector, &Vec::from_iter(reference))
 }
 

@@ -4,8 +4,10 @@ use std::cmp::Reverse;
 
 use greenroom_domain::interviews::analysis::{Analysis, Hint, QuestionType};
 use greenroom_domain::interviews::content_check::{CheckMethod, Content, PointStatus, RubricPoint};
+use greenroom_domain::interviews::content_detail::AnswerSpan;
 
 use crate::advice::{self, HINT, RELEVANCE, WARNING};
+use crate::clauses::Span;
 use crate::context::AnswerContext;
 use crate::feedback::{Dismissed, NextKind, NextStep, Praise};
 use crate::rule::Step;
@@ -52,17 +54,49 @@ impl StepWriter<'_> {
             Step::SayMore => dismissible(HINT, Some(NextStep::new(NextKind::More, SAY_MORE))),
             Step::FailingTests => NextStep::new(NextKind::Form, FAILING_TESTS),
             Step::Fix(fault) => self.advise(fault),
-            Step::MissingPoint(at) => {
-                NextStep { point: Some(at), ..NextStep::new(NextKind::Point, ask_for(content, at)) }
-            }
-            Step::UnsurePoint(at) => {
-                let text = "One key point may not have come across.";
-                NextStep::new(NextKind::Form, format!("{text} {}", ask_for(content, at)))
-            }
+            Step::MissingPoint(at) => self.missing_point(at),
+            Step::UnsurePoint(at) => self.faint_point(at),
             Step::Wording => dismissible(HINT, wording_hint(analysis)),
             Step::SelfCheck => self_check(content, context),
             Step::Stretch => stretch(analysis, content),
         }
+    }
+
+    /// It goes on from the person's words for the point before, or shows those that fit any job.
+    fn missing_point(&self, at: usize) -> NextStep {
+        let (answer, advice) = (&self.context.answer, ask_for(self.content, at));
+        let job = self.context.job_detail().filter(|_| self.context.is_withheld(at));
+        let general = job.and_then(|job| job.general_words);
+
+        let before = self.content.points[..at].last().filter(|it| is_confirmed(it));
+        let before = before.and_then(own_words).filter(|_| !self.content.has_reference);
+        let text = match (general, before.map(|span| wording::quote(answer, span))) {
+            (Some(AnswerSpan { from, to }), _) => {
+                format!("{} would fit any job. {advice}", wording::quote(answer, (from, to)))
+            }
+            (None, Some(said)) if !said.ends_with("?”") => format!("You said {said}. {advice}"),
+            (None, _) => advice,
+        };
+
+        let underlined = Vec::from_iter(general);
+        NextStep { point: Some(at), underlined, ..NextStep::new(NextKind::Point, text) }
+    }
+
+    /// The person has often made such a point, so this asks them to build on their words.
+    fn faint_point(&self, at: usize) -> NextStep {
+        let label = notes::label(self.content, at);
+        let maybe = self
+            .context
+            .maybe(self.content, at)
+            .filter(|_| self.context.unsure_in_reply != Some(at));
+        let words = maybe.map(|it| (it.from, it.to)).or(own_words(&self.content.points[at]));
+
+        let advice = "Say it outright, with one concrete detail.";
+        let text = match words.map(|span| wording::quote(&self.context.answer, span)) {
+            Some(said) => format!("Make more of {said} for the key point “{label}”. {advice}"),
+            None => format!("An interviewer could miss the key point “{label}”. {advice}"),
+        };
+        NextStep { underlined: Vec::from_iter(maybe), ..NextStep::new(NextKind::Form, text) }
     }
 }
 
@@ -84,6 +118,11 @@ pub(crate) fn is_confirmed(point: &RubricPoint) -> bool {
     point.status == PointStatus::Covered
 }
 
+/// A point's quote, unless it is in the reply to a follow-up.
+fn own_words(point: &RubricPoint) -> Option<Span> {
+    point.from.zip(point.to).filter(|_| point.answer_id.is_none())
+}
+
 /// Praises the surest confirmed point, or else the first, and prefers one that has a quote.
 /// `hollow` has the points that deserve none.
 pub(crate) fn praise(
@@ -91,14 +130,13 @@ pub(crate) fn praise(
     context: &AnswerContext,
     hollow: &[usize],
 ) -> Option<Praise> {
-    let span = |point: &RubricPoint| point.from.zip(point.to).filter(|_| point.answer_id.is_none());
     let confirmed = content.points.iter().enumerate().filter(|(_, point)| is_confirmed(point));
     let (at, point) = confirmed
         .filter(|(at, _)| !hollow.contains(at))
-        .min_by_key(|(at, point)| (span(point).is_none(), Reverse(context.log_odds(*at))))?;
+        .min_by_key(|(at, point)| (own_words(point).is_none(), Reverse(context.log_odds(*at))))?;
     let text = notes::of_point(content, at)
         .map_or_else(|| wording::praise(&point.text), |notes| notes.praise.clone());
-    let (from, to) = span(point).unzip();
+    let (from, to) = own_words(point).unzip();
     Some(Praise { text, from, to })
 }
 

@@ -97,6 +97,25 @@ pub(crate) const OFF_TOPIC_MARGIN: f32 = 0.15;
 /// Without the encoder, it is off topic below this relevance.
 pub(crate) const OFF_TOPIC_BELOW: Milli = Milli::whole(30);
 
+/// An answer with fewer particular words would fit any job,
+pub(crate) const PARTICULAR_IN_ANSWER: usize = 3;
+
+/// and so would a passage with fewer.
+pub(crate) const PARTICULAR_IN_PASSAGE: usize = 2;
+
+/// For `all-mpnet-base-v2` and particular words: an answer fits an ad if one of its passages has
+/// this cosine with a line of the ad,
+pub(crate) const FITS_JOB: f32 = 0.42;
+
+/// and all of it has this one. Any passage of such an answer fits from here on.
+pub(crate) const NEAR_JOB: f32 = 0.33;
+
+/// The log-odds that stand for a point about the job that was withheld. They earn no credit.
+pub(crate) const WITHHELD: Milli = Milli::whole(-6);
+
+/// A probability of 0.5. Strong needs it for every point, and so does a tick without a quote.
+pub(crate) const LIKELY: Milli = Milli::ZERO;
+
 /// Either model confirms a point from here on, once its answer's warning is dropped.
 pub(crate) const RESTORED_POINT: Milli = Milli::whole(2);
 
@@ -118,6 +137,9 @@ pub(crate) const POINTS_TO_SPARE_ONE: usize = 4;
 
 /// The large model's log-odds of a complaint from which an answer's passages are read for blame,
 pub(crate) const POSSIBLE_COMPLAINT: Milli = Milli::whole(-4);
+
+/// those of condescension from which they are read for that,
+pub(crate) const POSSIBLE_CONDESCENSION: Milli = Milli::whole(-1);
 
 /// and those of blame from which a passage can be underlined, and is never praised.
 pub(crate) const BLAMING_PASSAGE: Milli = Milli(1_500);

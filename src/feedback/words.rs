@@ -6,6 +6,23 @@ use crate::clauses::Span;
 
 const FILLERS: [&str; 9] = ["um", "umm", "uh", "uhm", "er", "erm", "ah", "eh", "hmm"];
 
+const REPORTING_VERBS: [&str; 14] = [
+    "said",
+    "saying",
+    "says",
+    "shouted",
+    "shouting",
+    "yelled",
+    "yelling",
+    "screamed",
+    "screaming",
+    "complained",
+    "complaining",
+    "accused",
+    "ranted",
+    "ranting",
+];
+
 /// One word in lower case, without apostrophes: people type "dont" and "don't" alike.
 pub(crate) struct Word {
     pub(crate) text: String,
@@ -54,6 +71,14 @@ pub(crate) fn has_fillers(text: &str) -> bool {
         .any(|word| is_filler(word) && word.contains(char::is_lowercase))
 }
 
+/// Whether these words tell what someone other than the speaker said.
+pub(crate) fn reports_speech(words: &[Word]) -> bool {
+    let is_speaker = |word: &Word| ["i", "we", "ive", "im"].contains(&&*word.text);
+    let is_verb = |at: &usize| REPORTING_VERBS.contains(&&*words[*at].text);
+    let mut verbs = (1..words.len()).filter(is_verb);
+    verbs.any(|at| !words[at.saturating_sub(2)..at].iter().any(is_speaker))
+}
+
 /// From the first of some words to the last.
 pub(crate) fn span(words: &[Word]) -> Option<Span> {
     Some((words.first()?.span.0, words.last()?.span.1))
@@ -61,8 +86,17 @@ pub(crate) fn span(words: &[Word]) -> Option<Span> {
 
 impl Phrases {
     pub(crate) fn of(list: &'static str) -> Phrases {
+        Phrases::from(list.split('|').map(str::trim))
+    }
+
+    /// Single words, divided by white space.
+    pub(crate) fn of_words(list: &'static str) -> Phrases {
+        Phrases::from(list.split_whitespace())
+    }
+
+    fn from(phrases: impl Iterator<Item = &'static str>) -> Phrases {
         let mut by_letter: BTreeMap<u8, Vec<_>> = BTreeMap::new();
-        for phrase in list.split('|').map(str::trim) {
+        for phrase in phrases {
             let letter = phrase.bytes().next().unwrap_or_default();
             by_letter.entry(letter).or_default().push(phrase.split(' ').collect());
         }

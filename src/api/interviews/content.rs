@@ -91,6 +91,8 @@ pub(crate) async fn show(
     let (reader, rubrics) = (AnswerReader::of(&app), app.analyst.rubrics.clone());
     let read = move |db: &query::Connection| {
         let answers = reader.read(db, room)?;
+        // Only its owner can see a practice.
+        let answers = if is_practice { answers.for_owner()? } else { answers };
         let Some(found) = answers.find(answer) else { return Ok(None) };
         let pending = has_checker && answers.unchecked.pending.contains(&answer);
         let mut content = content_of(found).cloned().unwrap_or_default();

@@ -12,9 +12,10 @@ use greenroom_domain::interviews::content_check::Content;
 use greenroom_domain::interviews::content_detail::PointDetail;
 use greenroom_domain::interviews::kit::KitQuestion;
 use greenroom_domain::interviews::room::{Room, follow_up_id};
+use greenroom_domain::practice::job_ad::JobQuestion;
 use greenroom_domain::time::Time;
 use greenroom_feedback::review::{AnswerToReview, ReviewedAnswer, ReviewedFollowUp};
-use greenroom_feedback::{AnswerContext, is_built_in};
+use greenroom_feedback::{AnswerContext, JobBrief, is_built_in};
 use greenroom_formats::kits::essential_points;
 use greenroom_room::attempts::{QuestionAttempts, replies_to};
 use greenroom_room::calibrations::Calibrations;
@@ -22,6 +23,7 @@ use greenroom_room::rubrics::Rubrics;
 use greenroom_services::app::SharedApp;
 use greenroom_services::content::{checker_since, llm, queue_time};
 use greenroom_services::content_state::QueueProgress;
+use greenroom_services::job_brief;
 use greenroom_store::query::interviews::content_check::UncheckedAnswers;
 use greenroom_store::query::interviews::interview::StoredAnswer;
 use greenroom_store::query::practice::coaching::Dismissals;
@@ -46,8 +48,22 @@ pub(crate) struct PracticeAnswers<'a> {
     pub(crate) unchecked: UncheckedAnswers,
     pub(crate) dismissals: Dismissals,
     coach_bands: BTreeMap<AnswerId, Band>,
+    owner_view: Option<OwnerView>,
     db: &'a query::Connection,
     reader: &'a AnswerReader,
+}
+
+/// What only a practice's owner sees in its feedback.
+struct OwnerView {
+    job: Option<JobBrief>,
+    questions: Vec<JobQuestion>,
+}
+
+impl OwnerView {
+    fn need_of(&self, question: &str) -> Option<String> {
+        let asked = self.questions.iter().find(|one| one.question.text == question)?;
+        asked.reason.is_in_ad().then(|| asked.quote.clone())
+    }
 }
 
 impl AnswerReader {
@@ -87,6 +103,7 @@ impl AnswerReader {
             unchecked,
             dismissals,
             coach_bands,
+            owner_view: None,
             db,
             reader: self,
         })
@@ -94,6 +111,15 @@ impl AnswerReader {
 }
 
 impl PracticeAnswers<'_> {
+    /// Lets the feedback quote the ad and the CV. The caller must serve it to the owner alone.
+    pub(crate) fn for_owner(self) -> Result<Self, Fault> {
+        let engine = self.reader.calibrations.in_force(self.db)?;
+        let job = job_brief::of_practice(self.db, &engine, &self.room)?;
+        let practice = query::practice::job_ad::practice(self.db, self.room.plan.id)?;
+        let questions = practice.map(|practice| practice.questions).unwrap_or_default();
+        Ok(PracticeAnswers { owner_view: Some(OwnerView { job, questions }), ..self })
+    }
+
     pub(crate) fn find(&self, id: AnswerId) -> Option<&StoredAnswer> {
         self.all.iter().find(|answer| answer.id == id)
     }
@@ -106,7 +132,7 @@ impl PracticeAnswers<'_> {
     ) -> Result<Option<ReviewedAnswer>, Fault> {
         let Some(mut analysis) = answer.analysis.clone() else { return Ok(None) };
         analysis.conflicts.retain(|conflict| !self.dismissals.contains(answer.id, conflict));
-        let (context, unsure_in_reply) = self.context(answer, &rubric)?;
+        let context = self.context(answer, &rubric)?;
         let reply = self.reply(answer);
         let asked = self.room.question(follow_up_id(answer.question_id));
         let is_pending = |one: &StoredAnswer| self.unchecked.pending.contains(&one.id);
@@ -118,7 +144,6 @@ impl PracticeAnswers<'_> {
             analysis,
             rubric,
             context,
-            unsure_in_reply,
             follow_up: asked.map(|asked| ReviewedFollowUp {
                 question_id: asked.id,
                 question: asked.text.clone(),
@@ -150,12 +175,11 @@ impl PracticeAnswers<'_> {
         Ok(Some(reviewed))
     }
 
-    /// An answer's context, and the key point whose unsure words are in the follow-up's reply.
     pub(crate) fn context(
         &self,
         answer: &StoredAnswer,
         rubric: &KitQuestion,
-    ) -> Result<(AnswerContext, Option<usize>), Fault> {
+    ) -> Result<AnswerContext, Fault> {
         let (db, interview) = (self.db, self.room.plan.id);
         let points = content_of(answer).into_iter().flat_map(|content| &content.points);
         let points: Vec<String> = points.map(|point| point.text.clone()).collect();
@@ -171,7 +195,10 @@ impl PracticeAnswers<'_> {
             essential: essential.unwrap_or_else(|| essential_points(&points)),
             red_flags: rubric.red_flags.clone(),
             tests_fail: self.tests_fail(answer)?,
-            ..AnswerContext::default()
+            unsure_in_reply: None,
+            is_owner: self.owner_view.is_some(),
+            job: self.owner_view.as_ref().and_then(|view| view.job.clone()),
+            asked_need: self.owner_view.as_ref().and_then(|view| view.need_of(&answer.question)),
         };
         if let Some((reply, point, unsure)) = self.unsure_reply(answer)?
             && let Some(own) = context.detail.as_mut().and_then(|one| one.points.get_mut(point))
@@ -182,9 +209,9 @@ impl PracticeAnswers<'_> {
             if !query::practice::coaching::denials(db, interview, reply)?.is_empty() {
                 context.denials.push(point);
             }
-            return Ok((context, Some(point)));
+            context.unsure_in_reply = Some(point);
         }
-        Ok((context, None))
+        Ok(context)
     }
 
     /// The example in an organisation's kit. It counts for the band, also for a reader who may not

@@ -95,7 +95,7 @@ impl Turn {
                 attempts.follows(other.id).is_none_or(|about| attempts.original(about) != first)
             });
             let asked = others.map(|other| other.text.clone()).collect();
-            let context = practice.context(&answer, &rubric)?.0;
+            let context = practice.context(&answer, &rubric)?;
             Ok(Some(Turn { answer, rubric, context, style, is_coding, asked }))
         };
         Ok(app.replica.read(read).await?)

@@ -105,7 +105,10 @@ impl Reviewer {
         let Some(room) = room.filter(|room| room.plan.kind == InterviewKind::Practice) else {
             return Ok(None);
         };
-        let practice = self.answers.read(db, room)?;
+        let mut practice = self.answers.read(db, room)?;
+        if reader == Reader::Member {
+            practice = practice.for_owner()?;
+        }
         let PracticeAnswers { room, attempts, unchecked, .. } = &practice;
         let latest = attempts.latest(practice.all.clone());
         let mut answers = Vec::new();

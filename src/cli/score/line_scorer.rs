@@ -3,7 +3,7 @@
 use greenroom_domain::interviews::analysis::Analysis;
 use greenroom_domain::interviews::content_detail::ContentDetail;
 use greenroom_domain::interviews::kit::Kit;
-use greenroom_feedback::{AnswerContext, ContentModels, check, decide, measure};
+use greenroom_feedback::{AnswerContext, ContentModels, JobBrief, check, decide, measure};
 use greenroom_formats::kits;
 use greenroom_insight::{AnswerInput, Engine, score_line_with};
 use serde_json::{Value, json};
@@ -34,7 +34,11 @@ impl LineScorer {
     pub(super) fn score(&self, engine: &Engine, line: &[u8]) -> ScoredLine {
         let mut added = None;
         let (mut result, _) = score_line_with(&self.kits, line, |input: &AnswerInput| {
-            let (mut analysis, detail) = self.analyse(engine, input);
+            let job = input
+                .job_description
+                .as_ref()
+                .map(|ad| JobBrief::of_ad(engine, input.role.clone().unwrap_or_default(), ad));
+            let (mut analysis, detail) = self.analyse(engine, input, job.as_ref());
             let mut questions = self.kits.iter().flat_map(|kit| &kit.questions);
             let asked = questions.find(|one| one.looks_for == input.rubric.looks_for);
             let context = AnswerContext {
@@ -43,6 +47,8 @@ impl LineScorer {
                 detail,
                 essential: kits::essential_points(&input.rubric.looks_for),
                 red_flags: input.rubric.red_flags.clone(),
+                is_owner: true,
+                job,
                 ..AnswerContext::default()
             };
             // The feedback is what a practice would show; the rest is the calibration's result.
@@ -66,9 +72,14 @@ impl LineScorer {
         (result, Some(context))
     }
 
-    fn analyse(&self, engine: &Engine, input: &AnswerInput) -> (Analysis, Option<ContentDetail>) {
+    fn analyse(
+        &self,
+        engine: &Engine,
+        input: &AnswerInput,
+        job: Option<&JobBrief>,
+    ) -> (Analysis, Option<ContentDetail>) {
         let analysis = engine.analyse(input);
-        match self.model.as_ref().map(|model| check(model, engine, input, &|_, _| ())) {
+        match self.model.as_ref().map(|model| check(model, engine, input, job, &|_, _| ())) {
             Some(Ok(Some(checked))) => {
                 (engine.calibration().rescore(&analysis, checked.content), Some(checked.detail))
             }
@@ -92,6 +103,9 @@ pub(super) fn add_detail(content: &mut Value, detail: &ContentDetail) {
     }
     if let Some(blame) = &detail.blame {
         content["blame"] = json!(blame);
+    }
+    if let Some(job) = &detail.job {
+        content["job"] = json!(job);
     }
     if let Some(off_topic) = detail.off_topic {
         content["off_topic"] = json!(off_topic);

@@ -19,6 +19,24 @@ pub struct ContentDetail {
     /// `None` if no LLM took part. Stored from schema version 33.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub coaching: Option<Box<LlmCoaching>>,
+    /// `None` without a job or a key point about one. Stored from schema version 33.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub job: Option<JobDetail>,
+}
+
+/// How an answer relates to the job.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct JobDetail {
+    /// Whether it was compared with an ad.
+    pub has_job: bool,
+    /// The key points about the job that it has no fitting words for.
+    pub withheld: Vec<u32>,
+    /// Whether all of it would fit any job.
+    pub is_general: bool,
+    /// Where it turns to the job in words that would fit any.
+    pub general_words: Option<AnswerSpan>,
+    /// The needs that it comes nearest to, from the nearest.
+    pub nearest_needs: Vec<String>,
 }
 
 /// Whether the model heard the speaker blame someone.

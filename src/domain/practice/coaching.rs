@@ -69,7 +69,9 @@ pub enum CoachingCommand {
 impl CoachingCommand {
     pub(crate) fn policy(&self) -> Policy {
         match self {
-            Self::StoreCheck { detail: Some(ContentDetail { coaching: Some(_), .. }), .. } => {
+            Self::StoreCheck { detail: Some(detail), .. }
+                if detail.job.is_some() || detail.coaching.is_some() =>
+            {
                 Policy::since(NEEDS)
             }
             Self::StoreCheck { detail: Some(ContentDetail { blame: Some(_), .. }), .. } => {

@@ -3,11 +3,14 @@
 use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::interviews::analysis::QuestionType::{Design, Fact, Knowledge};
 use greenroom_domain::interviews::content_detail::{AnswerSpan, BlameDetail};
-use greenroom_inference::entailment::ModelError;
+use greenroom_inference::entailment::{Inference, ModelError};
 
+use super::quotes::first_few;
 use super::{Checked, Checker};
 use crate::clauses::Span;
-use crate::thresholds::{BLAMING_PASSAGE, CRITICISM, POSSIBLE_COMPLAINT};
+use crate::thresholds::{
+    BLAMING_PASSAGE, CRITICISM, LIKELY, POSSIBLE_COMPLAINT, POSSIBLE_CONDESCENSION,
+};
 use crate::{wording, words};
 
 pub(super) const STATEMENT: &str = "The speaker complains about a boss, colleague or employer.";
@@ -15,8 +18,8 @@ pub(super) const STATEMENT: &str = "The speaker complains about a boss, colleagu
 /// One sentence seldom says who "he" is, so this names no role.
 pub(super) const PASSAGE_STATEMENT: &str = "The speaker criticises or blames another person.";
 
-const REPORTING_VERBS: [&str; 8] =
-    ["said", "saying", "shouted", "shouting", "yelled", "complained", "complaining", "accused"];
+/// Contempt without a complaint or a rude word.
+pub(super) const CONDESCENSION: &str = "The speaker makes a condescending remark about someone.";
 
 /// The passages that are tried by themselves, from the most attended.
 const PASSAGES_MAX: usize = 8;
@@ -72,12 +75,29 @@ impl Checker<'_> {
         Ok(())
     }
 
+    /// Costs another reading, so it is looked for only in an answer that could be Strong.
+    pub(super) fn add_condescension(&self, checked: &mut Checked) -> Result<(), ModelError> {
+        let is_complete = checked.detail.points.iter().all(|point| point.log_odds >= LIKELY);
+        let blame = checked.detail.blame.as_mut().filter(|it| it.log_odds < CRITICISM);
+        let Some(blame) = blame.filter(|_| is_complete) else { return Ok(()) };
+
+        let reader = &*self.models.reader;
+        let found = reader.infer(&self.input.answer, &self.passages, &[CONDESCENSION])?.pop();
+        let found = found.filter(|found| found.verdict.entailed >= POSSIBLE_CONDESCENSION);
+        let Some(Inference { mut attended, .. }) = found else { return Ok(()) };
+
+        attended.retain(|passage| !self.is_reported(*passage));
+        let worst =
+            self.best_of(reader, &first_few(&attended), &[CONDESCENSION], |it| it.entailed)?;
+        if let Some((_, (from, to))) = worst.filter(|(odds, _)| *odds >= BLAMING_PASSAGE) {
+            *blame = BlameDetail { log_odds: CRITICISM, passages: vec![AnswerSpan { from, to }] };
+        }
+        Ok(())
+    }
+
     /// "He shouted that we were useless": out of context, the model takes that for the speaker's view.
     fn is_reported(&self, passage: Span) -> bool {
-        let words = words::of(&wording::slice(&self.input.answer, passage));
-        words.windows(2).any(|pair| {
-            !["i", "we"].contains(&&*pair[0].text) && REPORTING_VERBS.contains(&&*pair[1].text)
-        })
+        words::reports_speech(&words::of(&wording::slice(&self.input.answer, passage)))
     }
 
     /// The passages with their log-odds, from the worst.

@@ -55,9 +55,10 @@ impl Checker<'_> {
         }
         let cosines = self.cosines(found.len())?;
         for (at, found) in found.iter().enumerate().filter(|(at, _)| is_wanted(*at)) {
-            let candidates = match &cosines {
-                Some(cosines) => self.candidates(at, found, cosines),
-                None => first_few(&found.attended),
+            let candidates = match (&cosines, self.job_passages(at)) {
+                (Some(cosines), _) => self.candidates(at, found, cosines),
+                (None, Some(fitting)) => first_few(&Vec::from_iter(fitting.iter().rev().copied())),
+                (None, None) => first_few(&found.attended),
             };
             best[at] = self.best_for_point(at, &candidates)?;
         }
@@ -94,7 +95,9 @@ impl Checker<'_> {
                 - QUOTE_ORDER * distance * f32::from(self.is_whole && cosines.len() > 1);
             (prior + QUOTE_CONTRAST * cosines[point], (Milli((prior * 1e3) as i64), *span))
         };
+        let fitting = self.job_passages(point);
         let passages = self.passages.iter().zip(cosines);
+        let passages = passages.filter(|(span, _)| fitting.is_none_or(|all| all.contains(span)));
         let mut ranked: Vec<(f32, Scored)> =
             passages.filter(|(span, _)| !self.only_announces(**span)).map(rate).collect();
         ranked.sort_by(|a, b| b.0.total_cmp(&a.0));
@@ -109,7 +112,7 @@ impl Checker<'_> {
 
     /// Whether one passage can confirm a point that the whole answer did not.
     pub(super) fn has_second_try(&self, point: usize) -> bool {
-        self.wordings(point).len() > 1 && self.can_confirm()
+        self.wordings(point).len() > 1 && self.can_confirm() && !self.is_withheld(point)
     }
 
     /// A key point, with its other wordings if the model needs them.

@@ -1,5 +1,6 @@
 //! Notices an answer to another question.
 
+use greenroom_domain::interviews::analysis::QuestionType;
 use greenroom_domain::interviews::content_check::PointStatus;
 use greenroom_inference::embedding::cosine;
 use greenroom_inference::entailment::ModelError;
@@ -22,7 +23,9 @@ impl Checker<'_> {
             return Ok(None);
         }
         let has_point = points.iter().any(|point| point.status == PointStatus::Covered);
-        if has_point || notes::accepts_any_subject(&checked.content) {
+        // A point that was withheld for the job was not looked for.
+        let is_unknown = (0..points.len()).any(|at| self.is_withheld(at));
+        if has_point || is_unknown || notes::accepts_any_subject(&checked.content) {
             return Ok(Some(false));
         }
 
@@ -31,7 +34,8 @@ impl Checker<'_> {
         if asked >= ON_TOPIC {
             return Ok(Some(false));
         }
-        let others = similar::cosines(self.models, &**encoder, &vectors[0])?;
+        let is_story = self.input.asks == Some(QuestionType::Story);
+        let others = similar::cosines(self.models, &**encoder, &vectors[0], is_story)?;
         let margin = others.into_iter().fold(0.0, f32::max) - asked;
         Ok(Some(margin > OFF_TOPIC_MARGIN))
     }

@@ -9,7 +9,7 @@ use greenroom_inference::entailment::{Inference, ModelError};
 use greenroom_insight::{AnswerInput, Engine, EntailmentVerdict};
 use serde::{Deserialize, Serialize};
 
-use super::{Checked, Checker, Verdict};
+use super::{AnswerSetting, Checked, Checker, Verdict};
 use crate::clauses::Span;
 use crate::models::ContentModels;
 
@@ -17,7 +17,8 @@ use crate::models::ContentModels;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum CheckStage {
-    /// It has the verdicts. Only a warning, or being off topic, can still overrule them.
+    /// It has the verdicts. Only a warning, or being off topic, can still overrule them, and a
+    /// quote can confirm an unsure one.
     Paused(PausedCheck),
     /// It has ended; with `None` if there was nothing to check.
     Done(Option<Checked>),
@@ -38,17 +39,17 @@ struct PointResult {
 }
 
 /// Runs the first stage, or with `paused` the second, which needs the same input and models.
-/// The reply to a follow-up is also read as the continuation of its `first_answer`. A check does
+/// The reply to a follow-up is also read as the continuation of its first answer. A check does
 /// not pause if the search for quotes or word overlap may still confirm a point.
 pub fn check_stage(
     models: &ContentModels,
     engine: &Engine,
     input: &AnswerInput,
-    first_answer: Option<&str>,
+    setting: AnswerSetting<'_>,
     paused: Option<PausedCheck>,
     progress: &dyn Fn(usize, Verdict),
 ) -> Result<CheckStage, ModelError> {
-    let Some(checker) = Checker::new(models, engine, input, first_answer) else {
+    let Some(checker) = Checker::for_practice(models, engine, input, setting)? else {
         return Ok(CheckStage::Done(None));
     };
     let points = &checker.task.without_model().points;
@@ -64,7 +65,8 @@ pub fn check_stage(
     if (0..found.len()).any(may_rise) {
         return Ok(CheckStage::Done(Some(checker.conclude(&found)?)));
     }
-    let results = found.into_iter().map(|one| PointResult::new(checker.verdict(&one), one));
+    let results =
+        found.into_iter().map(|one| PointResult::new(checker.verdict_before_quotes(&one), one));
     Ok(CheckStage::Paused(PausedCheck(results.collect())))
 }
 

@@ -11,6 +11,8 @@ use crate::models::{Encoder, Entailment};
 use crate::thresholds::{LARGE, SMALL, Thresholds};
 use crate::{AnswerContext, NextKind, decide, wording};
 
+mod jobs;
+
 type Rules = Vec<(&'static str, String, i64)>;
 
 /// A model that follows rules: a text with these words entails (+) or contradicts (-) a statement
@@ -60,7 +62,7 @@ fn models(rules: Rules, thresholds: &'static Thresholds) -> ContentModels {
 }
 
 fn run(models: &ContentModels, input: &AnswerInput) -> Checked {
-    check(models, &Engine::built_in(), input, &|_, _| ()).unwrap().unwrap()
+    check(models, &Engine::built_in(), input, None, &|_, _| ()).unwrap().unwrap()
 }
 
 const ANSWER: &str = "Last summer a customer came to the counter very angry because her order was \
@@ -163,7 +165,8 @@ fn the_large_model_reads_the_answer_once_per_point_and_reports_each_verdict_at_o
     let models = ContentModels { contradiction, ..ContentModels::new(reader, &LARGE) };
     let seen = RefCell::new(Vec::new());
     let progress = |_, verdict| seen.borrow_mut().push((texts_read.lock().unwrap().len(), verdict));
-    let checked = check(&models, &Engine::built_in(), &input(ANSWER), &progress).unwrap().unwrap();
+    let checked =
+        check(&models, &Engine::built_in(), &input(ANSWER), None, &progress).unwrap().unwrap();
     use Verdict::{Confirmed, NotHeard, Unsure};
     assert_eq!(seen.take(), [(1, Confirmed), (2, NotHeard), (3, Unsure), (4, NotHeard)]);
     // Once for each point, and once for blame.
@@ -223,6 +226,29 @@ fn a_quote_is_read_for_blame_even_if_its_answer_sounds_calm() {
 }
 
 #[test]
+fn condescension_in_a_complete_answer_is_questioned() {
+    let mut rules = Vec::from_iter((0..4).map(|at| ("let her talk", point(at), 5)));
+    rules.push(("small words", blame::CONDESCENSION.to_owned(), 3));
+    let answer = format!("{ANSWER} I explained it to her in small words.");
+
+    let found = run(&models(rules, &LARGE), &input(&answer)).detail.blame.unwrap();
+    let [AnswerSpan { from, to }] = found.passages[..] else { panic!("{found:?}") };
+    assert_eq!(wording::slice(&answer, (from, to)), "I explained it to her in small words.");
+}
+
+#[test]
+fn an_unlikely_point_in_a_long_answer_is_ticked_only_with_a_quote() {
+    let answer = input(&format!("{ANSWER} {}", "It rained all day in the town. ".repeat(15)));
+    for (words, status) in
+        [("It rained", PointStatus::Covered), ("finished. Then", PointStatus::Unknown)]
+    {
+        let checked = run(&models(vec![(words, point(2), -2)], &LARGE), &answer);
+        assert_eq!(checked.content.points[2].status, status);
+        assert_eq!(checked.detail.points[2].maybe.is_some(), status == PointStatus::Unknown);
+    }
+}
+
+#[test]
 fn another_persons_insult_is_not_the_speakers_blame() {
     let rules = [(blame::STATEMENT, -1), (blame::PASSAGE_STATEMENT, 5)];
     let rules = rules.map(|(statement, log_odds)| ("useless", statement.to_owned(), log_odds));
@@ -250,7 +276,8 @@ fn a_reply_is_also_read_as_the_end_of_the_first_answer() {
     reply.rubric.looks_for = vec![point(3)];
     assert!(!run(&large, &reply).content.is_confirmed());
     let engine = Engine::built_in();
-    let stage = |paused| check_stage(&large, &engine, &reply, Some(ANSWER), paused, &|_, _| ());
+    let setting = AnswerSetting { first_answer: Some(ANSWER), job: None };
+    let stage = |paused| check_stage(&large, &engine, &reply, setting, paused, &|_, _| ());
     let Ok(CheckStage::Paused(paused)) = stage(None) else { panic!("it did not pause") };
     let Ok(CheckStage::Done(Some(checked))) = stage(Some(paused)) else { panic!("no result") };
     assert!(checked.content.is_confirmed());
@@ -286,7 +313,9 @@ fn two_stages_give_the_same_result_with_the_same_runs_of_the_model() {
     let (large, engine) = (ContentModels::new(reader, &LARGE), Engine::built_in());
     let whole = run(&large, &input(ANSWER));
     let read_for_whole = std::mem::take(&mut *texts_read.lock().unwrap());
-    let stage = |paused| check_stage(&large, &engine, &input(ANSWER), None, paused, &|_, _| ());
+    let stage = |paused| {
+        check_stage(&large, &engine, &input(ANSWER), Default::default(), paused, &|_, _| ())
+    };
     let CheckStage::Paused(paused) = stage(None).unwrap() else { panic!("it did not pause") };
     use Verdict::{Confirmed, NotHeard, Unsure};
     assert_eq!(paused.verdicts(), [Confirmed, NotHeard, Unsure, NotHeard]);
@@ -299,6 +328,7 @@ fn two_stages_give_the_same_result_with_the_same_runs_of_the_model() {
 fn a_check_does_not_pause_on_a_verdict_that_a_passage_may_change() {
     let rules = vec![("drove over", question_notes().points[2].also[0].clone(), 6)];
     let (small, input) = (models(rules, &SMALL), input(ANSWER));
-    let stage = check_stage(&small, &Engine::built_in(), &input, None, None, &|_, _| ());
+    let stage =
+        check_stage(&small, &Engine::built_in(), &input, Default::default(), None, &|_, _| ());
     assert_eq!(stage.unwrap(), CheckStage::Done(Some(run(&small, &input))));
 }

@@ -96,6 +96,9 @@ fn without_a_model_an_insult_is_blame_and_a_fair_report_is_not() {
         ("The resident refused to eat, refused to wash and refused to get up.", false),
         ("I felt useless, and it was a terrible week.", false),
         ("The customer said that our service was awful.", false),
+        ("A customer shouted at me, and said that the staff were all idiots.", false),
+        ("He was yelling, you people are useless.", false),
+        ("He shouted at us. He was an idiot.", true),
         ("My manager had falsified the log, so I reported it.", false),
         ("I hate the thought of letting people down.", false),
     ] {

@@ -34,6 +34,9 @@ pub struct ReviewedPoint {
     pub denied: bool,
     /// Whether it is confirmed in words that any applicant could say.
     pub too_general: bool,
+    /// Whether it is about the job, and open because the answer has no words that fit this one.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub needs_job_link: bool,
     /// Whether an answer needs it to be Good.
     pub essential: bool,
     /// While the check is pending: the model's verdict, which a warning may still overrule.
@@ -81,11 +84,9 @@ fn unanswered(looks_for: &[String]) -> Content {
     Content { points: looks_for.iter().map(point).collect(), ..Content::default() }
 }
 
-/// `unsure_in_reply` is the point whose unsure words are in the reply to the follow-up.
 pub(super) fn of(
     content: &Content,
     context: &AnswerContext,
-    unsure_in_reply: Option<usize>,
     too_general: &[usize],
 ) -> Vec<ReviewedPoint> {
     let unanswered = AnswerContext { claims: Vec::new(), denials: Vec::new(), ..context.clone() };
@@ -105,10 +106,11 @@ pub(super) fn of(
             from: point.from.or(accepted.map(|span| span.from)),
             to: point.to.or(accepted.map(|span| span.to)),
             in_follow_up: point.answer_id.is_some()
-                || offered.is_some() && unsure_in_reply == Some(at),
+                || offered.is_some() && context.unsure_in_reply == Some(at),
             maybe: context.maybe(content, at),
             denied: status == ReviewedPointStatus::Open && context.denials.contains(&at),
             too_general: too_general.contains(&at),
+            needs_job_link: status == ReviewedPointStatus::Open && context.is_withheld(at),
             essential: context.essential.contains(&at),
             verdict: None,
         }

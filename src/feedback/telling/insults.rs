@@ -2,10 +2,13 @@
 
 use super::Telling;
 use super::phrases::{EXCUSES, INSULTS, OTHERS};
-use crate::words::Word;
+use crate::words::{Word, reports_speech};
 
 /// Words before an insult that say who it is about, and whether it is meant.
 const REACH: usize = 5;
+
+/// Words before it, in its sentence, that can say who said it.
+const REPORT_REACH: usize = 16;
 
 impl Telling<'_> {
     pub(super) fn insults(&self) -> Vec<(usize, usize)> {
@@ -21,7 +24,17 @@ impl Telling<'_> {
         let next = self.words.get(to..=to).filter(|_| !self.words[to - 1].ends_clause);
         let is_attribute = next.is_some_and(|next| OTHERS.count(next) > 0);
         let is_predicate = OTHERS.count(before) > 0 && before.iter().any(is_said_of);
-        (is_attribute || is_predicate) && EXCUSES.count(before) == 0
+        (is_attribute || is_predicate) && EXCUSES.count(before) == 0 && !self.is_reported(from)
+    }
+
+    /// "She shouted that the staff here were all useless" gives someone else's view.
+    fn is_reported(&self, at: usize) -> bool {
+        let letters = self.context.answer.chars().take(self.words[at].span.0 as usize);
+        let ends = letters.zip(0..).filter(|(letter, _)| ".!?\n".contains(*letter));
+        let start = ends.last().map_or(0, |(_, end)| end);
+
+        let before = &self.words[at.saturating_sub(REPORT_REACH)..at];
+        reports_speech(&before[before.partition_point(|word| word.span.0 < start)..])
     }
 
     fn clause_before(&self, at: usize) -> &[Word] {

@@ -10,7 +10,7 @@ use greenroom_domain::practice::coaching::CoachingCommand;
 use greenroom_domain::refusal::RefusalCode;
 use greenroom_domain::schema_version::{COACHING, IDENTITY, NEEDS};
 use greenroom_feedback::{
-    CheckStage, Checked, ContentModels, JobBrief, PausedCheck, Verdict, check_stage,
+    AnswerSetting, CheckStage, Checked, ContentModels, JobBrief, PausedCheck, Verdict, check_stage,
 };
 use greenroom_inference::entailment::ModelError;
 use greenroom_insight::{AnswerInput, Engine};
@@ -124,8 +124,9 @@ impl ContentJob {
                     let content = models.check_live(&job.engine, &job.input)?;
                     return Ok(CheckStage::Done(content.map(without_detail)));
                 }
-                let follows = job.follows.as_deref();
-                check_stage(models, &job.engine, &job.input, follows, paused.clone(), &progress)
+                let setting =
+                    AnswerSetting { first_answer: job.follows.as_deref(), job: job.brief.as_ref() };
+                check_stage(models, &job.engine, &job.input, setting, paused.clone(), &progress)
             };
 
             let twice = || check().or_else(|_| check());
@@ -157,7 +158,7 @@ impl ContentJob {
                     detail.blame = None;
                 }
                 if !app.has_schema(NEEDS).await? {
-                    detail.coaching = None;
+                    (detail.job, detail.coaching) = (None, None);
                 }
                 (self.engine.calibration().rescore(&self.analysis, content), Some(detail))
             }

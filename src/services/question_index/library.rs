@@ -14,7 +14,7 @@ use greenroom_domain::search::{fold, spellings};
 use super::PersonIndex;
 use super::catalog::{self, KitEntry};
 use super::history::{Attempt, History, Occurrence, Summary};
-use super::wording::{Wording, has_point_about_job, key_of};
+use super::wording::{Wording, key_of};
 
 /// A saved question, prepared for search.
 pub struct Saved {
@@ -290,7 +290,8 @@ impl Library {
         let made = self.for_ad(entry.id, None).map(|(_, made)| &made.question);
         let chosen = entry.saved.as_ref().and_then(|saved| saved.row.rubric.as_ref());
         let rubric = in_kit.or(made).or(chosen.map(|chosen| &chosen.question));
-        entry.wording.is_about_employer() || rubric.is_some_and(has_point_about_job)
+        entry.wording.is_about_employer()
+            || rubric.is_some_and(|it| greenroom_feedback::is_about_job(&it.looks_for))
     }
 
     fn add_saved(&mut self, all: &[Arc<Saved>]) {

@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use greenroom_domain::id::QuestionKey;
-use greenroom_domain::interviews::kit::KitQuestion;
 use greenroom_domain::search::fold;
 use greenroom_domain::text_validation::in_one_line;
 use sha2::{Digest, Sha256};
@@ -48,12 +47,6 @@ impl Wording {
     pub fn is_about_employer(&self) -> bool {
         names_employer(&self.folded)
     }
-}
-
-/// Whether a question has a key point about the job, so that its grade holds for one job only.
-pub(super) fn has_point_about_job(question: &KitQuestion) -> bool {
-    let mut points = question.looks_for.iter().map(|point| fold(point));
-    points.any(|point| names_employer(&point) || point.contains("your company"))
 }
 
 fn names_employer(folded: &str) -> bool {

@@ -12,6 +12,7 @@ mod feedback;
 mod follow_ups;
 mod full_practice;
 mod install;
+mod job_feedback;
 mod job_series;
 mod kept_answers;
 mod key_points;

@@ -37,7 +37,7 @@ impl Attempts {
             let mut found = BTreeMap::new();
             for (interview_id, answers) in practices {
                 let Some(room) = query::interviews::room::load(db, interview_id)? else { continue };
-                let practice = reader.read(db, room)?;
+                let practice = reader.read(db, room)?.for_owner()?;
                 for stored in practice.all.iter().filter(|one| answers.contains(&one.id)) {
                     let rubric = rubrics.find(db, &practice.room, stored.question_id)?;
                     let Some(mut answer) = practice.review(stored, rubric)? else { continue };

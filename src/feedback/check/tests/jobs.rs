@@ -1,0 +1,106 @@
+//! Tests of the key points about the job, with a reader that hears every point in any answer.
+
+use super::*;
+use crate::{Band, BriefNeed, Feedback, NeedEvidence, QuoteSource};
+
+const OFFICE: &str = "I kept the invoices and the diary of a building firm for six years, and cut \
+    its late payments by half.";
+const INSURANCE: &str = "I sold car insurance by telephone for six years, and won the regional \
+    prize for renewals twice.";
+const ANY_JOB: &str = "I'm looking for a new opportunity where I can grow.";
+const CV_LINE: &str = "Booked flights and hotels for a conference of 120";
+
+fn job() -> JobBrief {
+    let need = |text: &str, evidence| BriefNeed { text: text.to_owned(), evidence };
+    JobBrief {
+        title: "Administrative coordinator".to_owned(),
+        employer: Some("Riverside Trust".to_owned()),
+        about_employer: vec!["We house homeless families in Leeds.".to_owned()],
+        needs: vec![
+            need("Take the minutes of board meetings", Some(NeedEvidence::NoExperience)),
+            need("Process invoices and expenses", None),
+            need("Arrange travel and events", Some(NeedEvidence::Cv(CV_LINE.to_owned()))),
+        ],
+    }
+}
+
+/// The feedback for its owner and for anyone else.
+fn feedback(question: &str, answer: &str, job: Option<JobBrief>) -> [Feedback; 2] {
+    let mut questions = kits::for_practice().iter().flat_map(|kit| &kit.questions);
+    let question = questions.find(|one| one.id == question).unwrap();
+    let input = AnswerInput {
+        question: Some(question.text.clone()),
+        asks: question.asks,
+        rubric: question.rubric(),
+        answer: answer.to_owned(),
+        ..AnswerInput::default()
+    };
+
+    let engine = Engine::built_in();
+    let analysis = engine.analyse(&input);
+    let notes = notes::of(analysis.content.as_ref().unwrap()).unwrap().points.iter();
+    let statements =
+        notes.zip(&question.looks_for).map(|(it, text)| it.statement.as_ref().unwrap_or(text));
+    let models = models(statements.map(|statement| ("", statement.clone(), 5)).collect(), &LARGE);
+    let checked = check(&models, &engine, &input, job.as_ref(), &|_, _| ()).unwrap().unwrap();
+
+    let analysis = engine.calibration().rescore(&analysis, checked.content);
+    let detail = Some(checked.detail);
+    let others = AnswerContext { answer: answer.to_owned(), detail, ..AnswerContext::default() };
+    let owner = AnswerContext { is_owner: true, job, ..others.clone() };
+    [owner, others].map(|context| decide(&analysis, &context))
+}
+
+fn is_linked(answer: &str, job: Option<JobBrief>) -> bool {
+    feedback("about-you", answer, job)[0].next.point != Some(3)
+}
+
+#[test]
+fn only_words_that_fit_the_ad_link_an_introduction_to_the_job() {
+    for (background, ending, expected) in [
+        (OFFICE, ANY_JOB, false),
+        (OFFICE, "", false),
+        (OFFICE, "That is why I applied.", true),
+        (INSURANCE, "I want this job because I love to sell policies and annuities.", false),
+        (INSURANCE, "I did our invoices and expenses too, and I want that to be my job.", true),
+        (INSURANCE, "Riverside houses homeless families, and mine was once one of them.", true),
+    ] {
+        let answer = format!("{background} {ending}");
+        assert_eq!(is_linked(&answer, Some(job())), expected, "{answer}");
+    }
+}
+
+#[test]
+fn without_a_job_a_phrase_that_fits_any_confirms_nothing() {
+    assert!(is_linked(&format!("{INSURANCE} I want to move on to commercial policies."), None));
+
+    let [owner, _] = feedback("about-you", &format!("{INSURANCE} {ANY_JOB}"), None);
+    assert!(owner.next.text.starts_with("“I'm looking for a new"), "{}", owner.next.text);
+    assert_eq!((owner.next.point, owner.next.underlined.len()), (Some(3), 1));
+
+    let general = format!("I am a hard worker and a people person. {ANY_JOB} I love a challenge.");
+    assert_eq!(feedback("why-this-job", &general, None)[0].band, Some(Band::Developing));
+}
+
+#[test]
+fn a_miss_offers_a_need_with_its_evidence_to_the_owner_alone() {
+    let [owner, others] = feedback("about-you", &format!("{OFFICE} {ANY_JOB}"), Some(job()));
+
+    assert!(owner.next.text.starts_with("End on something that Riverside Trust needs"));
+    let quotes = Vec::from_iter(owner.next.quotes.iter().map(|it| (it.source, it.text.as_str())));
+    assert_eq!(
+        quotes,
+        [(QuoteSource::Ad, "Arrange travel and events"), (QuoteSource::Cv, CV_LINE)]
+    );
+    assert_eq!(owner.summary, Some("Not linked to this job yet"));
+
+    assert_eq!((others.band, others.next.point), (owner.band, owner.next.point));
+    assert!(others.next.quotes.is_empty() && !others.next.text.contains("Riverside"));
+}
+
+#[test]
+fn a_line_of_the_cv_that_was_said_is_not_asked_for() {
+    let answer = format!("{OFFICE} I booked the flights and hotels for our conference. {ANY_JOB}");
+    let [owner, _] = feedback("about-you", &answer, Some(job()));
+    assert_eq!(Vec::from_iter(owner.next.quotes.iter().map(|it| it.source)), [QuoteSource::Ad]);
+}
