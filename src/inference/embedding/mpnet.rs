@@ -5,7 +5,8 @@ use std::path::Path;
 
 use super::config::{BUCKETS, MpnetConfig};
 use crate::entailment::ModelError;
-use crate::tensor::linear::{Linear, LinearInput};
+use crate::tensor::int8_linear::Int8Input;
+use crate::tensor::linear::Linear;
 use crate::tensor::safetensors::Safetensors;
 use crate::tensor::transformer::{AttentionHead, FeedForward, LayerNorm, spans, weighted_values};
 use crate::tensor::weight_loader::WeightLoader;
@@ -57,7 +58,7 @@ impl Mpnet {
             hidden.extend(self.embedding_norm.apply(&row));
         }
         for (heads, feed_forward) in &self.layers {
-            let input = LinearInput::new(&hidden, width);
+            let input = Int8Input::new(&hidden, width);
             let attend = |n: usize| self.attend(&heads[n], &self.distance_bias[n], &input, batch);
             hidden = feed_forward.apply(&hidden, &parallel::map(heads.len(), attend));
         }
@@ -96,7 +97,7 @@ impl Mpnet {
         &self,
         head: &AttentionHead,
         bias: &[f32],
-        input: &LinearInput<'_>,
+        input: &Int8Input<'_>,
         batch: &[&[u32]],
     ) -> Vec<f32> {
         let size = self.width() / self.config.num_attention_heads;

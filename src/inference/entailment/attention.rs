@@ -4,6 +4,7 @@
 use std::ops::Range;
 
 use super::config::DebertaConfig;
+use crate::tensor::int8_linear::Int8Input;
 use crate::tensor::linear::{Linear, LinearInput, PANEL};
 use crate::tensor::transformer::AttentionHead;
 use crate::tensor::vector;
@@ -25,11 +26,7 @@ pub(super) struct PositionBuckets(Vec<usize>);
 const BAND_TOKENS: usize = 16;
 
 impl DisentangledHead {
-    pub(super) fn new(
-        projections: AttentionHead,
-        positions: &LinearInput<'_>,
-        size: usize,
-    ) -> Self {
+    pub(super) fn new(projections: AttentionHead, positions: &Int8Input<'_>, size: usize) -> Self {
         let [position_queries, position_keys] = [&projections.query, &projections.key]
             .map(|projection| Linear::without_bias(&projection.apply_prepared(positions), size));
         DisentangledHead { projections, position_queries, position_keys, size }

@@ -8,7 +8,7 @@ use super::attention::{DisentangledHead, PositionBuckets};
 use super::config::DebertaConfig;
 use super::error::ModelError;
 use super::weights::{self, DebertaWeights, EMBEDDINGS};
-use crate::tensor::linear::LinearInput;
+use crate::tensor::int8_linear::Int8Input;
 use crate::tensor::safetensors::Safetensors;
 use crate::tensor::{parallel, transformer, vector};
 
@@ -39,7 +39,7 @@ pub(super) struct ClassifierOutput {
 struct LayerInput<'a> {
     batch: &'a [Sequence],
     buckets: &'a PositionBuckets,
-    tokens: LinearInput<'a>,
+    tokens: Int8Input<'a>,
     /// The first token of each sequence, if the others need no output.
     first_tokens: Option<&'a [f32]>,
 }
@@ -68,8 +68,7 @@ impl DebertaEncoder {
             let first_tokens: Option<Vec<f32>> = (n + 1 == depth).then(|| {
                 spans(batch, width).flat_map(|span| &hidden[span][..width]).copied().collect()
             });
-            let (tokens, first_tokens) =
-                (LinearInput::new(&hidden, width), first_tokens.as_deref());
+            let (tokens, first_tokens) = (Int8Input::new(&hidden, width), first_tokens.as_deref());
             let input = LayerInput { batch, buckets, tokens, first_tokens };
             let heads = parallel::map(layer.heads.len(), |n| self.attend(&layer.heads[n], &input));
             let (contexts, observed): (Vec<_>, Vec<_>) = heads.into_iter().unzip();

@@ -5,7 +5,8 @@
 
 use super::attention::DisentangledHead;
 use super::config::DebertaConfig;
-use crate::tensor::linear::{Linear, LinearInput};
+use crate::tensor::int8_linear::Int8Input;
+use crate::tensor::linear::Linear;
 use crate::tensor::parallel;
 use crate::tensor::safetensors::Safetensors;
 use crate::tensor::transformer::{FeedForward, LayerNorm};
@@ -44,7 +45,7 @@ impl DebertaWeights {
         let shape = [2 * config.position_buckets, width];
         let positions = loader.tensor("deberta.encoder.rel_embeddings.weight", &shape)?;
         let positions = loader.norm("deberta.encoder.LayerNorm")?.apply(&positions);
-        let positions = LinearInput::new(&positions, width);
+        let positions = Int8Input::new(&positions, width);
         let layers = parallel::map(config.num_hidden_layers, |n| layer(&loader, n, &positions));
         Ok(DebertaWeights {
             embedding_norm: loader.norm("deberta.embeddings.LayerNorm")?,
@@ -55,11 +56,7 @@ impl DebertaWeights {
     }
 }
 
-fn layer(
-    loader: &WeightLoader<'_>,
-    n: usize,
-    positions: &LinearInput<'_>,
-) -> Result<Layer, String> {
+fn layer(loader: &WeightLoader<'_>, n: usize, positions: &Int8Input<'_>) -> Result<Layer, String> {
     let layer = format!("deberta.encoder.layer.{n}");
     let names = ["query", "key", "value"].map(|part| format!("{layer}.attention.self.{part}_proj"));
     let head = |head| DisentangledHead::new(head, positions, loader.width / loader.heads);

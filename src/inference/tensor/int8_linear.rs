@@ -7,6 +7,7 @@ use std::ops::Range;
 
 use super::int8_packed::Int8Weights;
 use super::linear::{PANEL, add_float_product};
+use super::vector::quantise_int8;
 #[cfg(target_arch = "x86_64")]
 use super::{int8_kernel::Int8Product, int8_packed::Int8Row, integer_kernels::IntegerKernel};
 
@@ -17,6 +18,26 @@ pub(crate) struct Int8Linear {
     bias: Vec<f32>,
 }
 
+/// Input rows, prepared once for any number of layers.
+pub(crate) struct Int8Input<'a> {
+    pub(super) floats: &'a [f32],
+    #[cfg(target_arch = "x86_64")]
+    quantised: Option<(IntegerKernel, Vec<Int8Row>)>,
+}
+
+impl Int8Input<'_> {
+    #[cfg_attr(not(target_arch = "x86_64"), allow(unused_variables, reason = "inputs stay floats"))]
+    pub(crate) fn new(floats: &[f32], columns: usize) -> Int8Input<'_> {
+        Int8Input {
+            floats,
+            #[cfg(target_arch = "x86_64")]
+            quantised: IntegerKernel::available()
+                .next()
+                .map(|kernel| (kernel, floats.chunks_exact(columns).map(Int8Row::new).collect())),
+        }
+    }
+}
+
 impl Int8Linear {
     /// Reads a row of quantised weights per scale, a few at a time.
     pub(super) fn read(
@@ -25,11 +46,29 @@ impl Int8Linear {
         bias: Vec<f32>,
         rows: impl Fn(Range<usize>) -> Result<Vec<i8>, String>,
     ) -> Result<Int8Linear, String> {
-        let mut weights = Int8Weights::new(columns, scales);
+        let mut weights = Int8Weights::new(columns, scales.len());
         for first in (0..scales.len()).step_by(PANEL) {
             let panel = rows(first..scales.len().min(first + PANEL))?;
             for (output, row) in (first..).zip(panel.chunks_exact(columns)) {
-                weights.set_row(output, row);
+                weights.set_row(output, row, scales[output]);
+            }
+        }
+        Ok(Int8Linear { columns, weights, bias })
+    }
+
+    /// The same for floats. Each output's weights get their own scale.
+    pub(super) fn quantise(
+        columns: usize,
+        bias: Vec<f32>,
+        rows: impl Fn(Range<usize>) -> Result<Vec<f32>, String>,
+    ) -> Result<Int8Linear, String> {
+        let mut weights = Int8Weights::new(columns, bias.len());
+        let mut bytes = vec![0; columns];
+        for first in (0..bias.len()).step_by(PANEL) {
+            let panel = rows(first..bias.len().min(first + PANEL))?;
+            for (output, row) in (first..).zip(panel.chunks_exact(columns)) {
+                let scale = quantise_int8(row, &mut bytes);
+                weights.set_row(output, &bytes, scale);
             }
         }
         Ok(Int8Linear { columns, weights, bias })
@@ -37,20 +76,19 @@ impl Int8Linear {
 
     /// The output rows for these input rows.
     pub(crate) fn apply(&self, input: &[f32]) -> Vec<f32> {
-        #[cfg(target_arch = "x86_64")]
-        if let Some(kernel) = IntegerKernel::available().next() {
-            return self.apply_quantised(input, kernel);
-        }
-        self.apply_floats(input)
+        self.apply_prepared(&Int8Input::new(input, self.columns))
     }
 
-    #[cfg(target_arch = "x86_64")]
-    fn apply_quantised(&self, input: &[f32], kernel: IntegerKernel) -> Vec<f32> {
-        let rows = &Vec::from_iter(input.chunks_exact(self.columns).map(Int8Row::new));
-        let mut out = self.bias.repeat(rows.len());
-        let width = self.bias.len();
-        Int8Product { rows, weights: &self.weights, width, out: &mut out }.add(kernel);
-        out
+    /// The same for an input that several layers read.
+    pub(super) fn apply_prepared(&self, input: &Int8Input<'_>) -> Vec<f32> {
+        #[cfg(target_arch = "x86_64")]
+        if let Some((kernel, rows)) = &input.quantised {
+            let mut out = self.bias.repeat(rows.len());
+            let width = self.bias.len();
+            Int8Product { rows, weights: &self.weights, width, out: &mut out }.add(*kernel);
+            return out;
+        }
+        self.apply_floats(input.floats)
     }
 
     fn apply_floats(&self, input: &[f32]) -> Vec<f32> {
@@ -83,7 +121,9 @@ mod tests {
 
         #[cfg(target_arch = "x86_64")]
         for kernel in IntegerKernel::available() {
-            assert_eq!(layer.apply_quantised(input, kernel), layer.apply(input), "{kernel:?}");
+            let rows = input.chunks(columns).map(Int8Row::new).collect();
+            let prepared = Int8Input { floats: input, quantised: Some((kernel, rows)) };
+            assert_eq!(layer.apply_prepared(&prepared), layer.apply(input), "{kernel:?}");
         }
         for (found, limit) in [(layer.apply(input), error_max), (layer.apply_floats(input), 1e-4)] {
             let squares: f32 = found.iter().zip(&expected).map(|(a, b)| (a - b) * (a - b)).sum();

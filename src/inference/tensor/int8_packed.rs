@@ -58,15 +58,17 @@ const GROUP_SUM_MAX: f32 = 126.0;
 const ROW_SUM: f32 = 4e6;
 
 impl Int8Weights {
-    pub(super) fn new(columns: usize, scales: &[f32]) -> Int8Weights {
+    pub(super) fn new(columns: usize, outputs: usize) -> Int8Weights {
         let blocks = columns.div_ceil(BLOCK);
-        let scales = Vec::from_iter(scales.chunks(PANEL).map(padded));
+        let scales = vec![[0.0; PANEL]; outputs.div_ceil(PANEL)];
         let memory = WeightMemory::mapped(scales.len() * blocks * size_of::<WeightBlock>());
         Int8Weights { blocks, memory, scales }
     }
 
     /// Stores the weights of one output.
-    pub(super) fn set_row(&mut self, output: usize, row: &[i8]) {
+    pub(super) fn set_row(&mut self, output: usize, row: &[i8], scale: f32) {
+        self.scales[output / PANEL][output % PANEL] = scale;
+
         let blocks: &mut [WeightBlock] = cast_slice_mut(self.memory.bytes_mut());
         let panel = &mut blocks[output / PANEL * self.blocks..];
 

@@ -11,6 +11,7 @@ pub(crate) mod linear;
 pub(crate) mod matrix;
 mod packed;
 pub(crate) mod parallel;
+mod projection;
 pub(crate) mod safetensors;
 pub(crate) mod transformer;
 pub(crate) mod vector;

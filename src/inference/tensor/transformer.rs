@@ -5,8 +5,8 @@
 
 use std::ops::Range;
 
-use super::linear::Linear;
 use super::matrix::{multiply, rows, rows_mut};
+use super::projection::Projection;
 use super::{parallel, vector};
 
 /// A layer normalisation.
@@ -18,17 +18,17 @@ pub(crate) struct LayerNorm {
 
 /// The projections of one attention head.
 pub(crate) struct AttentionHead {
-    pub(crate) query: Linear,
-    pub(crate) key: Linear,
-    pub(crate) value: Linear,
+    pub(crate) query: Projection,
+    pub(crate) key: Projection,
+    pub(crate) value: Projection,
 }
 
 /// The rest of a layer after attention, with both residual connections.
 pub(crate) struct FeedForward {
-    pub(super) attention_output: Linear,
+    pub(super) attention_output: Projection,
     pub(super) attention_norm: LayerNorm,
-    pub(super) intermediate: Linear,
-    pub(super) output: Linear,
+    pub(super) intermediate: Projection,
+    pub(super) output: Projection,
     pub(super) output_norm: LayerNorm,
 }
 

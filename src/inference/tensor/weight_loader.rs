@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use super::int8_linear::Int8Linear;
 use super::linear::Linear;
+use super::projection::Projection;
 use super::safetensors::Safetensors;
 use super::transformer::{AttentionHead, FeedForward, LayerNorm};
 use super::vector;
@@ -22,7 +23,7 @@ impl WeightLoader<'_> {
     pub(crate) fn heads(&self, names: &[String; 3]) -> Result<Vec<AttentionHead>, String> {
         let (size, [query, key, value]) = (self.width / self.heads, names);
         let head = |n: usize| {
-            let part = |name| self.linear_part(name, [self.width; 2], n * size..(n + 1) * size);
+            let part = |name| self.projection(name, [self.width; 2], n * size..(n + 1) * size);
             Ok(AttentionHead { query: part(query)?, key: part(key)?, value: part(value)? })
         };
         (0..self.heads).map(head).collect()
@@ -38,16 +39,18 @@ impl WeightLoader<'_> {
         let (width, wide) = (self.width, self.intermediate_width);
         let name = |part: &str| format!("{layer}.{part}");
         Ok(FeedForward {
-            attention_output: self.linear(&name(output), width, width)?,
+            attention_output: self.projection(&name(output), [width, width], 0..width)?,
             attention_norm: self.norm(&name(norm))?,
-            intermediate: self.linear(&name("intermediate.dense"), width, wide)?,
-            output: self.linear(&name("output.dense"), wide, width)?,
+            intermediate: self.projection(&name("intermediate.dense"), [wide, width], 0..wide)?,
+            output: self.projection(&name("output.dense"), [width, wide], 0..width)?,
             output_norm: self.norm(&name("output.LayerNorm"))?,
         })
     }
 
+    /// A layer with 16-bit weights.
     pub(crate) fn linear(&self, name: &str, from: usize, to: usize) -> Result<Linear, String> {
-        self.linear_part(name, [to, from], 0..to)
+        let shape = [to, from];
+        Linear::read(from, self.bias(name, shape)?, |rows| self.weights(name, shape, rows))
     }
 
     pub(crate) fn norm(&self, name: &str) -> Result<LayerNorm, String> {
@@ -73,18 +76,35 @@ impl WeightLoader<'_> {
         Int8Linear::read(shape[1], &scales, bias, |rows| self.file.int8_rows(name, shape, rows))
     }
 
-    fn linear_part(
+    /// Some outputs of a layer with 8-bit weights, which the file has as floats.
+    fn projection(
         &self,
         name: &str,
         shape: [usize; 2],
         outputs: Range<usize>,
-    ) -> Result<Linear, String> {
-        let (weight, first) = (format!("{name}.weight"), outputs.start);
-        self.file.header().require(&weight, &shape)?;
-        let bias = self.tensor(&format!("{name}.bias"), &shape[..1])?[outputs].to_vec();
-        Linear::read(shape[1], bias, |rows| {
-            finite(&weight, self.file.rows(&weight, &shape, first + rows.start..first + rows.end)?)
+    ) -> Result<Projection, String> {
+        let first = outputs.start;
+        let bias = self.bias(name, shape)?[outputs].to_vec();
+        Projection::read(shape[1], bias, |rows| {
+            self.weights(name, shape, first + rows.start..first + rows.end)
         })
+    }
+
+    /// A layer's bias. Also checks the shape of its weights, before anything is allocated for them.
+    fn bias(&self, layer: &str, shape: [usize; 2]) -> Result<Vec<f32>, String> {
+        self.file.header().require(&format!("{layer}.weight"), &shape)?;
+        self.tensor(&format!("{layer}.bias"), &shape[..1])
+    }
+
+    /// Some rows of a layer's weights.
+    fn weights(
+        &self,
+        layer: &str,
+        shape: [usize; 2],
+        rows: Range<usize>,
+    ) -> Result<Vec<f32>, String> {
+        let name = format!("{layer}.weight");
+        finite(&name, self.file.rows(&name, &shape, rows)?)
     }
 }
 
