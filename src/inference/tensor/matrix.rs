@@ -103,7 +103,12 @@ impl Factor<'_> {
         match self {
             Factor::Plain(matrix) => {
                 for (n, row) in panel.chunks_exact_mut(width).enumerate() {
-                    row[..columns].copy_from_slice(&matrix.row(top + n)[left..][..columns]);
+                    let source = &matrix.row(top + n)[left..];
+                    // With a constant length, the usual case is a few vector instructions.
+                    match source.get(..width) {
+                        Some(source) => row[..width].copy_from_slice(source),
+                        None => row[..columns].copy_from_slice(source),
+                    }
                 }
             }
             // Eight columns at a time, so that each store fills half a cache line.

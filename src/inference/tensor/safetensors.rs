@@ -12,7 +12,7 @@ use std::path::Path;
 
 use serde::{Deserialize, Serialize};
 
-use super::vector::half;
+use super::vector::{half, vectorised};
 
 /// The index of a safetensors file.
 #[derive(Debug, Default)]
@@ -72,7 +72,18 @@ impl NumberType {
     /// Decodes numbers of one of the [`FLOATS`].
     pub(crate) fn floats(self, bytes: &[u8]) -> Vec<f32> {
         match self {
-            NumberType::F16 => bytes.as_chunks().0.iter().map(|bytes| half(*bytes)).collect(),
+            NumberType::F16 => {
+                let mut floats = vec![0.0; bytes.len() / 2];
+                vectorised(
+                    #[inline(always)]
+                    || {
+                        for (float, bytes) in floats.iter_mut().zip(bytes.as_chunks().0) {
+                            *float = half(*bytes);
+                        }
+                    },
+                );
+                floats
+            }
             _ => bytes.as_chunks().0.iter().map(|bytes| f32::from_le_bytes(*bytes)).collect(),
         }
     }

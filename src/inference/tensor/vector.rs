@@ -182,7 +182,8 @@ pub(super) fn sum(numbers: &[f32], of: impl Fn(f32) -> f32) -> f32 {
             lanes[lane] += of(numbers[lane]);
         }
     }
-    total(lanes) + rest.iter().map(|number| of(*number)).sum::<f32>()
+    // Without `black_box`, the compiler fits the loop to the end of `total`, and uses two lanes.
+    total(std::hint::black_box(lanes)) + rest.iter().map(|number| of(*number)).sum::<f32>()
 }
 
 /// The largest absolute value, or NaN if there is one.
