@@ -5,29 +5,28 @@
 
 use std::ops::Range;
 
-use super::int8_packed::Int8Weights;
+use super::int8_packed::{Int8Weights, LONG_GROUP, SHORT_GROUP, quantise_for_long_groups};
 use super::linear::{PANEL, add_float_product};
-use super::vector::quantise_int8;
 #[cfg(target_arch = "x86_64")]
 use super::{int8_kernel::Int8Product, int8_packed::Int8Row, integer_kernels::IntegerKernel};
 
-/// Weights and a bias.
-pub(crate) struct Int8Linear {
+/// Weights and a bias. Each `GROUP` inputs share a multiplier.
+pub(crate) struct Int8Linear<const GROUP: usize = SHORT_GROUP> {
     columns: usize,
-    weights: Int8Weights,
+    weights: Int8Weights<GROUP>,
     bias: Vec<f32>,
 }
 
 /// Input rows, prepared once for any number of layers.
-pub(crate) struct Int8Input<'a> {
+pub(crate) struct Int8Input<'a, const GROUP: usize = LONG_GROUP> {
     pub(super) floats: &'a [f32],
     #[cfg(target_arch = "x86_64")]
-    quantised: Option<(IntegerKernel, Vec<Int8Row>)>,
+    quantised: Option<(IntegerKernel, Vec<Int8Row<GROUP>>)>,
 }
 
-impl Int8Input<'_> {
+impl<'a, const GROUP: usize> Int8Input<'a, GROUP> {
     #[cfg_attr(not(target_arch = "x86_64"), allow(unused_variables, reason = "inputs stay floats"))]
-    pub(crate) fn new(floats: &[f32], columns: usize) -> Int8Input<'_> {
+    pub(crate) fn new(floats: &'a [f32], columns: usize) -> Self {
         Int8Input {
             floats,
             #[cfg(target_arch = "x86_64")]
@@ -38,14 +37,14 @@ impl Int8Input<'_> {
     }
 }
 
-impl Int8Linear {
+impl Int8Linear<SHORT_GROUP> {
     /// Reads a row of quantised weights per scale, a few at a time.
     pub(super) fn read(
         columns: usize,
         scales: &[f32],
         bias: Vec<f32>,
         rows: impl Fn(Range<usize>) -> Result<Vec<i8>, String>,
-    ) -> Result<Int8Linear, String> {
+    ) -> Result<Self, String> {
         let mut weights = Int8Weights::new(columns, scales.len());
         for first in (0..scales.len()).step_by(PANEL) {
             let panel = rows(first..scales.len().min(first + PANEL))?;
@@ -55,32 +54,36 @@ impl Int8Linear {
         }
         Ok(Int8Linear { columns, weights, bias })
     }
+}
 
-    /// The same for floats. Each output's weights get their own scale.
+impl Int8Linear<LONG_GROUP> {
+    /// Reads a row of floats per bias value, a few at a time. Each row gets its own scale.
     pub(super) fn quantise(
         columns: usize,
         bias: Vec<f32>,
         rows: impl Fn(Range<usize>) -> Result<Vec<f32>, String>,
-    ) -> Result<Int8Linear, String> {
+    ) -> Result<Self, String> {
         let mut weights = Int8Weights::new(columns, bias.len());
         let mut bytes = vec![0; columns];
         for first in (0..bias.len()).step_by(PANEL) {
             let panel = rows(first..bias.len().min(first + PANEL))?;
             for (output, row) in (first..).zip(panel.chunks_exact(columns)) {
-                let scale = quantise_int8(row, &mut bytes);
+                let scale = quantise_for_long_groups(row, &mut bytes);
                 weights.set_row(output, &bytes, scale);
             }
         }
         Ok(Int8Linear { columns, weights, bias })
     }
+}
 
+impl<const GROUP: usize> Int8Linear<GROUP> {
     /// The output rows for these input rows.
     pub(crate) fn apply(&self, input: &[f32]) -> Vec<f32> {
         self.apply_prepared(&Int8Input::new(input, self.columns))
     }
 
     /// The same for an input that several layers read.
-    pub(super) fn apply_prepared(&self, input: &Int8Input<'_>) -> Vec<f32> {
+    pub(super) fn apply_prepared(&self, input: &Int8Input<'_, GROUP>) -> Vec<f32> {
         #[cfg(target_arch = "x86_64")]
         if let Some((kernel, rows)) = &input.quantised {
             let mut out = self.bias.repeat(rows.len());
@@ -104,31 +107,49 @@ impl Int8Linear {
 mod tests {
     use super::*;
 
-    /// Checks that the integer kernels agree, and that each kernel's results are within
-    /// `error_max` of the exact ones, as a share of their Euclidean length.
+    /// Checks a layer with short groups and one with long groups, which has twice the tolerance.
     fn check(weights: &[i8], input: &[f32], columns: usize, error_max: f32) {
         let scales = Vec::from_iter((1..=weights.len() / columns).map(|n| 0.01 * n as f32));
-        let rows = |n: Range<usize>| Ok(weights[n.start * columns..n.end * columns].to_vec());
-        let layer = Int8Linear::read(columns, &scales, vec![9.0; scales.len()], rows).unwrap();
+        let scaled = |(n, weight): (usize, &i8)| f32::from(*weight) * scales[n / columns];
+        let floats = Vec::from_iter(weights.iter().enumerate().map(scaled));
+        let bias = vec![9.0; scales.len()];
 
         let mut expected = Vec::new();
         for row in input.chunks(columns) {
-            for (weights, scale) in weights.chunks(columns).zip(&scales) {
-                let sum: f32 = row.iter().zip(weights).map(|(a, b)| a * f32::from(*b)).sum();
-                expected.push(9.0 + scale * sum);
+            for weights in floats.chunks(columns) {
+                expected.push(9.0 + row.iter().zip(weights).map(|(a, b)| a * b).sum::<f32>());
             }
         }
 
+        let rows = |n: Range<usize>| Ok(weights[n.start * columns..n.end * columns].to_vec());
+        let layer = Int8Linear::read(columns, &scales, bias.clone(), rows).unwrap();
+        check_kernels(&layer, input, &expected, [error_max, 1e-4]);
+
+        let rows = |n: Range<usize>| Ok(floats[n.start * columns..n.end * columns].to_vec());
+        let layer = Int8Linear::quantise(columns, bias, rows).unwrap();
+        check_kernels(&layer, input, &expected, [2.0 * error_max, error_max]);
+    }
+
+    /// Checks that the integer kernels agree, and that their results and the portable kernel's are
+    /// within these limits of the exact ones, as a share of their Euclidean length.
+    fn check_kernels<const GROUP: usize>(
+        layer: &Int8Linear<GROUP>,
+        input: &[f32],
+        expected: &[f32],
+        limits: [f32; 2],
+    ) {
+        let columns = layer.columns;
         #[cfg(target_arch = "x86_64")]
         for kernel in IntegerKernel::available() {
             let rows = input.chunks(columns).map(Int8Row::new).collect();
             let prepared = Int8Input { floats: input, quantised: Some((kernel, rows)) };
             assert_eq!(layer.apply_prepared(&prepared), layer.apply(input), "{kernel:?}");
         }
-        for (found, limit) in [(layer.apply(input), error_max), (layer.apply_floats(input), 1e-4)] {
-            let squares: f32 = found.iter().zip(&expected).map(|(a, b)| (a - b) * (a - b)).sum();
+        for (found, limit) in [layer.apply(input), layer.apply_floats(input)].iter().zip(limits) {
+            let squares: f32 = found.iter().zip(expected).map(|(a, b)| (a - b) * (a - b)).sum();
             let error = (squares / expected.iter().map(|b| b * b).sum::<f32>()).sqrt();
-            assert!(found.len() == expected.len() && error < limit, "{columns} columns: {error}");
+            assert_eq!(found.len(), expected.len());
+            assert!(error < limit, "{columns} columns in groups of {GROUP}: {error}");
         }
     }
 
@@ -158,6 +179,23 @@ mod tests {
                 let mut input = Vec::from_iter(noise(used).iter().map(|n| size * (2.0 + n)));
                 input.resize(4_096, 0.0);
                 check(&weights, &input, 4_096, 0.01);
+            }
+        }
+    }
+
+    /// Such an input has the largest product that its length allows. Few columns test the limit for a
+    /// pair, and many that for a group.
+    #[test]
+    fn an_input_that_is_parallel_to_the_weights_does_not_overflow() {
+        const COLUMNS: usize = 128;
+        for used in 1..=LONG_GROUP {
+            for signs in [[1, 1], [-1, -1], [1, -1]] {
+                let mut weights = [0; COLUMNS];
+                for member in 0..used {
+                    let column = member / 2 * (COLUMNS / LONG_GROUP) + member % 2 * (COLUMNS / 2);
+                    weights[column] = i8::MAX * signs[member / 2 % 2];
+                }
+                check(&weights, &weights.map(f32::from), COLUMNS, 0.03);
             }
         }
     }

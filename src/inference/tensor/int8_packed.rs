@@ -1,17 +1,24 @@
 //! Weights and inputs of linear layers in 8 bits.
 //!
-//! Inputs are in block floating point: each group of four has a 16-bit multiplier, so an outlier
-//! costs only three other inputs their precision. A group's products fit in 16 bits with any
-//! weights, so no instruction saturates.
+//! Inputs are in block floating point: each group has a 16-bit multiplier, so an outlier costs only
+//! the other inputs of its group their precision. The multiplier is large enough for the group's
+//! products to fit in 16 bits, so no instruction saturates.
+//!
+//! A [`SHORT_GROUP`] fits with any weights. A [`LONG_GROUP`] takes fewer instructions, but needs
+//! weights from [`quantise_for_long_groups`].
+//!
+//! `black_box` keeps an array whole here, which the compiler would otherwise split into scalars.
+
+use std::hint::black_box;
 
 use pulp::bytemuck::{cast_slice, cast_slice_mut};
 
-use super::packed::PANEL;
+use super::packed::{Line, PANEL};
 use super::vector::{self, ROUNDING_BIAS};
 use super::weight_memory::WeightMemory;
 
 /// Weights in the order in which the kernel reads them, padded to whole panels and blocks.
-pub(super) struct Int8Weights {
+pub(super) struct Int8Weights<const GROUP: usize> {
     /// The blocks of one panel.
     pub(super) blocks: usize,
     memory: WeightMemory,
@@ -20,45 +27,64 @@ pub(super) struct Int8Weights {
 }
 
 /// A row of inputs. Each is its byte times its group's multiplier times the scale.
-pub(super) struct Int8Row {
+pub(super) struct Int8Row<const GROUP: usize> {
     pub(super) blocks: Vec<InputBlock>,
     pub(super) scale: f32,
-    /// What [`WEIGHT_OFFSET`] adds to each dot product.
+    /// What [`WEIGHT_OFFSET`] adds to each dot product, with short groups.
     pub(super) excess: i32,
 }
 
 /// The inputs of [`BLOCK`] columns.
 #[derive(Clone, Default)]
 pub(super) struct InputBlock {
-    /// The first two bytes of each group, then the last two.
-    pub(super) halves: [[i16; GROUPS]; 2],
-    pub(super) multipliers: [i16; GROUPS],
+    /// By step and pair, two bytes for each of the step's groups.
+    pub(super) pairs: [[i16; 2]; BLOCK / 4],
+    /// One for each group. Long groups leave the end unused.
+    pub(super) multipliers: [[i16; 2]; BLOCK / SHORT_GROUP / 2],
+    /// For each long group, the start of its sum, which cancels what [`WEIGHT_OFFSET`] adds. The sum
+    /// may wrap until it is complete.
+    pub(super) corrections: [[i16; 2]; LONG_GROUPS / 2],
 }
 
-/// A panel's weights for [`BLOCK`] columns: by step, half of the group and output, two bytes for
-/// each of the step's groups.
-pub(super) type WeightBlock = [[[[i16; 2]; PANEL]; 2]; STEPS];
+/// A panel's weights for [`BLOCK`] columns: by step, pair and output, two bytes for each of the
+/// step's groups. The kernel reads two groups in one step.
+pub(super) type WeightBlock = [Line; BLOCK / 4];
 
-/// Columns that are stored together. Column `n` is in group `n % GROUPS`, so that quantising has a
-/// group in each lane.
-pub(super) const BLOCK: usize = 4 * GROUPS;
-const GROUPS: usize = 32;
+/// Columns that are stored together. Adjacent columns are in different groups, so that quantising
+/// has a group in each lane. A pair of bytes has a column from each half of the block.
+pub(super) const BLOCK: usize = 128;
 
-/// The kernel reads two groups in one step.
-pub(super) const STEPS: usize = GROUPS / 2;
+const HALF: usize = BLOCK / 2;
+
+/// The inputs of a group, for a model file that has 8-bit weights,
+pub(super) const SHORT_GROUP: usize = 4;
+
+/// and for one that has floats.
+pub(super) const LONG_GROUP: usize = 16;
+
+/// The long groups of a block.
+const LONG_GROUPS: usize = BLOCK / LONG_GROUP;
 
 /// Added to each weight, because one factor of `vpmaddubsw` is unsigned.
 const WEIGHT_OFFSET: u8 = 128;
 
-/// The limit for the sum of a group's inputs of either sign. Rounding adds at most 2, and 128 times
+/// The limit for the sum of a pair's or a short group's inputs of either sign. Rounding adds at most 2, and 128 times
 /// the largest weight, 255, fits in 16 bits.
 const GROUP_SUM_MAX: f32 = 126.0;
+
+/// The limit for the Euclidean length of a long group's weights. A larger one would give the
+/// weights more precision, and the inputs less.
+const WEIGHTS_LENGTH_MAX: f32 = 215.0;
+
+/// The limit for the length of its inputs. Rounding adds at most 2. By the Cauchy-Schwarz
+/// inequality, the sum of the group's products then fits in 16 bits.
+const INPUTS_LENGTH_MAX: f32 = i16::MAX as f32 / WEIGHTS_LENGTH_MAX - 2.1;
 
 /// The sum of a row's magnitudes. A multiplier then fits in 16 bits, and a dot product in 32.
 const ROW_SUM: f32 = 4e6;
 
-impl Int8Weights {
-    pub(super) fn new(columns: usize, outputs: usize) -> Int8Weights {
+impl<const GROUP: usize> Int8Weights<GROUP> {
+    pub(super) fn new(columns: usize, outputs: usize) -> Self {
         let blocks = columns.div_ceil(BLOCK);
         let scales = vec![[0.0; PANEL]; outputs.div_ceil(PANEL)];
         let memory = WeightMemory::mapped(scales.len() * blocks * size_of::<WeightBlock>());
@@ -75,14 +101,12 @@ impl Int8Weights {
         for (block, weights) in panel.iter_mut().zip(row.chunks(BLOCK)) {
             let weights: [i8; BLOCK] = padded(weights);
             let byte = |n: usize| i16::from(weights[n]) + i16::from(WEIGHT_OFFSET);
-            for half in 0..2 {
-                let mut pairs = [0; GROUPS];
-                for (n, pair) in pairs.iter_mut().enumerate() {
-                    *pair = byte(2 * half * GROUPS + n) | byte((2 * half + 1) * GROUPS + n) << 8;
-                }
-                for (step, pairs) in block.iter_mut().zip(pairs.as_chunks().0) {
-                    step[half][output % PANEL] = *pairs;
-                }
+            let mut pairs = [0; HALF];
+            for (n, pair) in pairs.iter_mut().enumerate() {
+                *pair = byte(n) | byte(HALF + n) << 8;
+            }
+            for (line, pairs) in block.iter_mut().zip(by_step::<GROUP>(pairs)) {
+                line[output % PANEL] = pairs;
             }
         }
     }
@@ -100,10 +124,11 @@ impl Int8Weights {
         let scales = self.scales[n];
 
         for (column, out) in out.iter_mut().enumerate() {
-            let group = column % GROUPS;
-            let member = column % BLOCK / GROUPS;
-            let line: [u32; PANEL] = pulp::cast(panel[column / BLOCK][group / 2][member / 2]);
-            let shift = 16 * (group % 2) + 8 * (member % 2);
+            let group = column % (BLOCK / GROUP);
+            let pair = column % HALF / (BLOCK / GROUP);
+            let line = panel[column / BLOCK][group / 2 * GROUP / 2 + pair];
+            let line: [u32; PANEL] = pulp::cast(line);
+            let shift = 16 * (group % 2) + 8 * (column % BLOCK / HALF);
             for output in 0..PANEL {
                 let byte = (line[output] >> shift) as u8;
                 out[output] = (f32::from(byte) - f32::from(WEIGHT_OFFSET)) * scales[output];
@@ -112,8 +137,8 @@ impl Int8Weights {
     }
 }
 
-impl Int8Row {
-    pub(super) fn new(row: &[f32]) -> Int8Row {
+impl<const GROUP: usize> Int8Row<GROUP> {
+    pub(super) fn new(row: &[f32]) -> Self {
         let mut blocks = vec![InputBlock::default(); row.len().div_ceil(BLOCK)];
         vector::vectorised(
             #[inline(always)]
@@ -125,7 +150,12 @@ impl Int8Row {
                 let (whole, rest) = row.as_chunks();
                 let last = padded(rest);
                 for (n, block) in blocks.iter_mut().enumerate() {
-                    sum = sum.wrapping_add(block.quantise(whole.get(n).unwrap_or(&last), steps));
+                    let inputs = whole.get(n).unwrap_or(&last);
+                    if GROUP == SHORT_GROUP {
+                        sum = sum.wrapping_add(block.quantise_short_groups(inputs, steps));
+                    } else {
+                        block.quantise_long_groups(inputs, steps);
+                    }
                 }
                 Int8Row { blocks, scale, excess: sum.wrapping_mul(WEIGHT_OFFSET.into()) }
             },
@@ -136,7 +166,11 @@ impl Int8Row {
 impl InputBlock {
     /// Stores the inputs times `steps`, and returns their sum after rounding.
     #[inline(always)]
-    fn quantise(&mut self, inputs: &[f32; BLOCK], steps: f32) -> i32 {
+    fn quantise_short_groups(&mut self, inputs: &[f32; BLOCK], steps: f32) -> i32 {
+        const GROUPS: usize = BLOCK / SHORT_GROUP;
+        let mut pairs = [0; HALF];
+        let multipliers = self.multipliers.as_flattened_mut();
+
         let mut sum = 0_i32;
         for group in 0..GROUPS {
             let input = |member: usize| inputs[member * GROUPS + group] * steps;
@@ -147,13 +181,112 @@ impl InputBlock {
             let share = 1.0 / multiplier;
             let [a, b, c, d] =
                 [round(a * share), round(b * share), round(c * share), round(d * share)];
-            self.halves[0][group] = (a & 0xff | b << 8) as i16;
-            self.halves[1][group] = (c & 0xff | d << 8) as i16;
-            self.multipliers[group] = round(multiplier) as i16;
+            pairs[group] = (a & 0xff | c << 8) as i16;
+            pairs[GROUPS + group] = (b & 0xff | d << 8) as i16;
+            multipliers[group] = round(multiplier) as i16;
             sum = sum.wrapping_add((a + b + c + d).wrapping_mul(round(multiplier)));
         }
+        self.pairs = by_step::<SHORT_GROUP>(pairs);
         sum
     }
+
+    /// Stores the inputs times `steps`.
+    #[inline(always)]
+    fn quantise_long_groups(&mut self, inputs: &[f32; BLOCK], steps: f32) {
+        let mut squares = [0.0; HALF];
+        let mut larger_sums = [0.0; HALF];
+        for n in 0..HALF {
+            let [a, b] = [inputs[n] * steps, inputs[HALF + n] * steps];
+            squares[n] = a * a + b * b;
+            larger_sums[n] = 0.5 * (a.abs() + b.abs() + (a + b).abs());
+        }
+        let squares = by_long_group(squares, |a, b| a + b);
+        let larger_sums = by_long_group(larger_sums, larger);
+
+        let mut shares = [0.0; LONG_GROUPS];
+        for group in 0..LONG_GROUPS {
+            let by_length = squares[group].sqrt() * (1.0 / INPUTS_LENGTH_MAX);
+            let by_pair = larger_sums[group] * (1.0 / GROUP_SUM_MAX);
+            let multiplier = larger(by_length, by_pair).floor() + 1.0;
+            shares[group] = steps / multiplier;
+            self.multipliers.as_flattened_mut()[group] = round(multiplier) as i16;
+        }
+
+        let shares: [f32; HALF] = black_box(pulp::cast([shares; LONG_GROUP / 2]));
+        let mut pairs = [0; HALF];
+        let mut corrections = [0; HALF];
+        for n in 0..HALF {
+            let [a, b] = [round(inputs[n] * shares[n]), round(inputs[HALF + n] * shares[n])];
+            pairs[n] = (a & 0xff | b << 8) as i16;
+            corrections[n] = (-(a + b) * i32::from(WEIGHT_OFFSET)) as i16;
+        }
+        self.pairs = by_step::<LONG_GROUP>(pairs);
+        self.corrections = pulp::cast(by_long_group(corrections, i16::wrapping_add));
+    }
+}
+
+/// Quantises one output's weights, so that no long group is longer than [`WEIGHTS_LENGTH_MAX`].
+/// Returns their scale.
+pub(super) fn quantise_for_long_groups(row: &[f32], out: &mut [i8]) -> f32 {
+    vector::vectorised(
+        #[inline(always)]
+        || {
+            let mut longest = [0.0; LONG_GROUPS];
+            for block in row.chunks(BLOCK) {
+                let block: [f32; BLOCK] = padded(block);
+                let mut squares = [0.0; HALF];
+                for n in 0..HALF {
+                    squares[n] = block[n] * block[n] + block[HALF + n] * block[HALF + n];
+                }
+                let squares = by_long_group(squares, |a, b| a + b);
+                for group in 0..LONG_GROUPS {
+                    longest[group] = larger(longest[group], squares[group]);
+                }
+            }
+
+            // Rounding adds at most 2 to a length.
+            let by_length = vector::largest_magnitude(&longest).sqrt() / (WEIGHTS_LENGTH_MAX - 2.0);
+            let scale = larger(by_length, vector::largest_magnitude(row) / f32::from(i8::MAX));
+            let steps = if scale.is_normal() { 1.0 / scale } else { 0.0 };
+            for (out, weight) in out.iter_mut().zip(row) {
+                *out = round(weight * steps) as i8;
+            }
+            scale
+        },
+    )
+}
+
+/// Combines the numbers of each long group's pairs.
+#[inline(always)]
+fn by_long_group<T: Copy>(pairs: [T; HALF], combine: impl Fn(T, T) -> T) -> [T; LONG_GROUPS] {
+    let pairs = pairs.as_chunks::<LONG_GROUPS>().0;
+    let mut groups = pairs[0];
+    for pair in &pairs[1..] {
+        for group in 0..LONG_GROUPS {
+            groups[group] = combine(groups[group], pair[group]);
+        }
+    }
+    black_box(groups)
+}
+
+/// Puts a block's pairs from the order of their columns into the order of the kernel.
+#[inline(always)]
+fn by_step<const GROUP: usize>(pairs: [i16; HALF]) -> [[i16; 2]; BLOCK / 4] {
+    let pairs: [u32; BLOCK / 4] = pulp::cast(pairs);
+    let steps = BLOCK / GROUP / 2;
+    let mut ordered = [0; BLOCK / 4];
+    for step in 0..steps {
+        for pair in 0..GROUP / 2 {
+            ordered[step * GROUP / 2 + pair] = pairs[pair * steps + step];
+        }
+    }
+    pulp::cast::<[u32; BLOCK / 4], _>(ordered)
+}
+
+/// Unlike `f32::max`, this is one instruction.
+#[inline(always)]
+fn larger(a: f32, b: f32) -> f32 {
+    if a > b { a } else { b }
 }
 
 /// The nearest integer, which must fit in 16 bits.

@@ -6,7 +6,7 @@
 //! The kernels use plain loops. A release build has no LTO, so iterator adapters may stay in
 //! another codegen unit; the loops are then not unrolled and take five times as long.
 
-use std::arch::x86_64::{__m256i, __m512i, _MM_HINT_T1};
+use std::arch::x86_64::{__m256, __m256i, __m512i, _MM_HINT_T1};
 use std::ops::Range;
 
 use pulp::bytemuck::Pod;
@@ -45,6 +45,9 @@ pulp::simd_type! {
     }
 }
 
+/// A number for each output of a panel.
+type Floats = [f32; PANEL];
+
 /// Operations on 16 lanes, each a 32-bit sum or a pair of 16-bit factors.
 pub(super) trait Lanes: Copy {
     type Vector: Pod;
@@ -54,6 +57,8 @@ pub(super) trait Lanes: Copy {
     fn add_pairs(self, a: Self::Vector, b: Self::Vector) -> Self::Vector;
     /// Multiplies the unsigned bytes of `a` by the signed ones of `b`, and adds adjacent products.
     fn multiply_bytes(self, a: Self::Vector, b: Self::Vector) -> Self::Vector;
+    /// `out + sums * (scale * units)`, rounded after each operation.
+    fn add_scaled(self, out: Floats, sums: [i32; PANEL], scale: f32, units: Floats) -> Floats;
     /// Only a hint, so any address will do.
     fn prefetch<const CACHE: i32>(self, line: *const Line);
 
@@ -162,7 +167,7 @@ impl IntegerProduct<'_> {
                         *sum = sum.wrapping_sub(own).wrapping_sub(*other);
                     }
                 }
-                add_scaled(out, sums, scale, weights.scales[n]);
+                add_scaled(simd, out, sums, scale, weights.scales[n]);
             }
         }
         ROWS
@@ -258,18 +263,19 @@ pub(super) fn to_integers<Vector: Pod, const ROWS: usize, const PANELS: usize>(
 
 /// Adds a panel's sums to the start of `out`, which may be shorter.
 #[inline(always)]
-pub(super) fn add_scaled(out: &mut [f32], integers: [i32; PANEL], scale: f32, units: [f32; PANEL]) {
-    let mut sums = [0.0; PANEL];
-    for lane in 0..PANEL {
-        sums[lane] = integers[lane] as f32 * (scale * units[lane]);
-    }
-    // With a constant length, the usual case is a few vector instructions.
-    if let Some(out) = out.first_chunk_mut::<PANEL>() {
-        for lane in 0..PANEL {
-            out[lane] += sums[lane];
-        }
+pub(super) fn add_scaled(
+    simd: impl Lanes,
+    out: &mut [f32],
+    sums: [i32; PANEL],
+    scale: f32,
+    units: Floats,
+) {
+    if let Some(out) = out.first_chunk_mut() {
+        *out = simd.add_scaled(*out, sums, scale, units);
     } else {
-        out.iter_mut().zip(&sums).for_each(|(out, sum)| *out += sum);
+        let mut whole = [0.0; PANEL];
+        whole[..out.len()].copy_from_slice(out);
+        out.copy_from_slice(&simd.add_scaled(whole, sums, scale, units)[..out.len()]);
     }
 }
 
@@ -297,6 +303,19 @@ impl Lanes for V3 {
     #[inline(always)]
     fn multiply_bytes(self, a: Self::Vector, b: Self::Vector) -> Self::Vector {
         [self.avx2._mm256_maddubs_epi16(a[0], b[0]), self.avx2._mm256_maddubs_epi16(a[1], b[1])]
+    }
+
+    #[inline(always)]
+    fn add_scaled(self, out: Floats, sums: [i32; PANEL], scale: f32, units: Floats) -> Floats {
+        let mut out: [__m256; 2] = cast(out);
+        let sums: [__m256i; 2] = cast(sums);
+        let units: [__m256; 2] = cast(units);
+        for half in 0..2 {
+            let factors = self.avx._mm256_mul_ps(self.avx._mm256_set1_ps(scale), units[half]);
+            let products = self.avx._mm256_mul_ps(self.avx._mm256_cvtepi32_ps(sums[half]), factors);
+            out[half] = self.avx._mm256_add_ps(out[half], products);
+        }
+        cast(out)
     }
 
     #[inline(always)]
@@ -328,6 +347,13 @@ impl Lanes for V4 {
     #[inline(always)]
     fn multiply_bytes(self, a: __m512i, b: __m512i) -> __m512i {
         self.avx512bw._mm512_maddubs_epi16(a, b)
+    }
+
+    #[inline(always)]
+    fn add_scaled(self, out: Floats, sums: [i32; PANEL], scale: f32, units: Floats) -> Floats {
+        let factors = self.avx512f._mm512_mul_ps(self.avx512f._mm512_set1_ps(scale), cast(units));
+        let sums = self.avx512f._mm512_cvtepi32_ps(cast(sums));
+        cast(self.avx512f._mm512_add_ps(cast(out), self.avx512f._mm512_mul_ps(sums, factors)))
     }
 
     #[inline(always)]

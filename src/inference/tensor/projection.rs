@@ -3,12 +3,12 @@
 use std::ops::Range;
 
 use super::int8_linear::{Int8Input, Int8Linear};
-use super::int8_packed::BLOCK;
+use super::int8_packed::{BLOCK, LONG_GROUP};
 use super::linear::Linear;
 
 /// Weights and a bias.
 pub(crate) enum Projection {
-    Int8(Int8Linear),
+    Int8(Int8Linear<LONG_GROUP>),
     /// A layer with fewer columns than a [`BLOCK`], in which the 8-bit kernel would mostly multiply
     /// padding.
     Narrow(Linear),
