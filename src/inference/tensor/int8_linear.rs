@@ -7,6 +7,7 @@ use std::ops::Range;
 
 use super::int8_packed::{Int8Weights, LONG_GROUP, SHORT_GROUP, quantise_for_long_groups};
 use super::linear::{PANEL, add_float_product};
+use super::vector;
 #[cfg(target_arch = "x86_64")]
 use super::{int8_kernel::Int8Product, int8_packed::Int8Row, integer_kernels::IntegerKernel};
 
@@ -14,8 +15,21 @@ use super::{int8_kernel::Int8Product, int8_packed::Int8Row, integer_kernels::Int
 pub(crate) struct Int8Linear<const GROUP: usize = SHORT_GROUP> {
     columns: usize,
     weights: Int8Weights<GROUP>,
+    outliers: Vec<Outlier>,
     bias: Vec<f32>,
 }
+
+/// A weight that stays a float, because its scale would round the rest of its row to zero. Some
+/// rows of DeBERTa-v3-base have one that is hundreds of times larger than the others.
+struct Outlier {
+    output: usize,
+    column: usize,
+    weight: f32,
+}
+
+/// An outlier is this many times its row's mean magnitude: over six standard deviations of
+/// normally distributed weights, so that few need the slow path.
+const OUTLIER_RATIO: f32 = 8.0;
 
 /// Input rows, prepared once for any number of layers.
 pub(crate) struct Int8Input<'a, const GROUP: usize = LONG_GROUP> {
@@ -52,7 +66,7 @@ impl Int8Linear<SHORT_GROUP> {
                 weights.set_row(output, row, scales[output]);
             }
         }
-        Ok(Int8Linear { columns, weights, bias })
+        Ok(Int8Linear { columns, weights, outliers: Vec::new(), bias })
     }
 }
 
@@ -64,15 +78,17 @@ impl Int8Linear<LONG_GROUP> {
         rows: impl Fn(Range<usize>) -> Result<Vec<f32>, String>,
     ) -> Result<Self, String> {
         let mut weights = Int8Weights::new(columns, bias.len());
+        let mut outliers = Vec::new();
         let mut bytes = vec![0; columns];
         for first in (0..bias.len()).step_by(PANEL) {
-            let panel = rows(first..bias.len().min(first + PANEL))?;
-            for (output, row) in (first..).zip(panel.chunks_exact(columns)) {
+            let mut panel = rows(first..bias.len().min(first + PANEL))?;
+            for (output, row) in (first..).zip(panel.chunks_exact_mut(columns)) {
+                take_outliers(output, row, &mut outliers);
                 let scale = quantise_for_long_groups(row, &mut bytes);
                 weights.set_row(output, &bytes, scale);
             }
         }
-        Ok(Int8Linear { columns, weights, bias })
+        Ok(Int8Linear { columns, weights, outliers, bias })
     }
 }
 
@@ -86,7 +102,7 @@ impl<const GROUP: usize> Int8Linear<GROUP> {
     pub(super) fn apply_prepared(&self, input: &Int8Input<'_, GROUP>) -> Vec<f32> {
         #[cfg(target_arch = "x86_64")]
         if let Some((kernel, rows)) = &input.quantised {
-            let mut out = self.bias.repeat(rows.len());
+            let mut out = self.bias_and_outliers(input.floats);
             let width = self.bias.len();
             Int8Product { rows, weights: &self.weights, width, out: &mut out }.add(*kernel);
             return out;
@@ -95,11 +111,41 @@ impl<const GROUP: usize> Int8Linear<GROUP> {
     }
 
     fn apply_floats(&self, input: &[f32]) -> Vec<f32> {
-        let mut out = self.bias.repeat(input.len() / self.columns);
+        let mut out = self.bias_and_outliers(input);
         add_float_product(&mut out, input, self.columns, 0..self.bias.len(), |n, panel| {
             self.weights.unpack(n, panel);
         });
         out
+    }
+
+    /// The part of the output rows that needs no kernel.
+    fn bias_and_outliers(&self, input: &[f32]) -> Vec<f32> {
+        let mut out = self.bias.repeat(input.len() / self.columns);
+        let rows = out.chunks_exact_mut(self.bias.len()).zip(input.chunks_exact(self.columns));
+        for (out, row) in rows {
+            for outlier in &self.outliers {
+                out[outlier.output] += row[outlier.column] * outlier.weight;
+            }
+        }
+        out
+    }
+}
+
+/// Moves the outliers of one output's weights to the list, and leaves zeros.
+fn take_outliers(output: usize, row: &mut [f32], outliers: &mut Vec<Outlier>) {
+    let (sum, largest) = vector::vectorised(
+        #[inline(always)]
+        || (vector::sum(row, f32::abs), vector::largest_magnitude(row)),
+    );
+    let limit = OUTLIER_RATIO * sum / row.len() as f32;
+    if largest <= limit {
+        return;
+    }
+
+    for (column, weight) in row.iter_mut().enumerate() {
+        if weight.abs() > limit {
+            outliers.push(Outlier { output, column, weight: std::mem::take(weight) });
+        }
     }
 }
 
@@ -193,7 +239,7 @@ mod tests {
                 let mut weights = [0; COLUMNS];
                 for member in 0..used {
                     let column = member / 2 * (COLUMNS / LONG_GROUP) + member % 2 * (COLUMNS / 2);
-                    weights[column] = i8::MAX * signs[member / 2 % 2];
+                    weights[column..][..COLUMNS / LONG_GROUP].fill(i8::MAX * signs[member / 2 % 2]);
                 }
                 check(&weights, &weights.map(f32::from), COLUMNS, 0.03);
             }

@@ -88,6 +88,21 @@ mod tests {
     }
 
     #[test]
+    fn a_huge_weight_leaves_the_rest_of_its_row_their_precision() {
+        let columns = 8 * BLOCK;
+        let mut weights = noise(columns, 1);
+        weights[5] = 700.0;
+        let mut input = weights.clone();
+        input[5] = 0.5;
+        let exact: f32 = input.iter().zip(&weights).map(|(a, b)| a * b).sum();
+
+        let found = read(&weights, columns).apply(&input);
+
+        // With one scale for the whole row, more than half of the sum would be missing.
+        assert!((found[0] / exact - 1.0).abs() < 0.005, "{found:?} {exact}");
+    }
+
+    #[test]
     fn a_row_has_the_same_bits_alone_and_in_a_shared_input() {
         let columns = 2 * BLOCK;
         let layer = read(&noise(OUTPUTS * columns, 1), columns);
