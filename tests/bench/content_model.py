@@ -33,9 +33,9 @@ Forward = Callable[[list[int]], list[float]]
 
 ROOT = Path(__file__).resolve().parents[2]
 WORDS = 200
-# Greenroom keeps its weights in 16 bits.
-LOG_ODDS_DIFFERENCE_MAX = 0.05
-COSINE_DIFFERENCE_MAX = 0.01
+# Greenroom keeps its weights in 8 bits. Log-odds typically differ by 0.04, and rarely by over 0.5.
+LOG_ODDS_DIFFERENCE_MAX = 1.0
+COSINE_DIFFERENCE_MAX = 0.02
 
 
 @dataclass
