@@ -39,9 +39,6 @@ const NEEDS_WITH_ROLE: usize = 4;
 /// Places left for general questions without a role, if the needs could fill them all.
 const GENERAL_PLACES: usize = 1;
 
-/// Wordings of the question on a need: one for the kit, and one to swap it for.
-const WORDINGS: usize = 2;
-
 /// One for the phone screen, and as many as an interviewer can rate after one interview.
 const COMPETENCIES_MAX: usize = 6;
 
@@ -89,9 +86,9 @@ pub fn draft<'a>(engine: &Engine, sources: &Sources<'a>, job: Job<'_>) -> KitDra
 
     let mut suggestions = Vec::new();
     for need in AdLines::read(engine, sources.ad).needs() {
-        let questions = needs::wordings(engine, &need).take(WORDINGS);
-        let entries = questions.filter_map(|one| LibraryEntry::for_need(one.question));
-        suggestions.extend(entries.map(|entry| Suggestion { entry, need: Some(need.clone()) }));
+        let question = needs::question(engine, &need.text, need.reason, false).question;
+        let entry = LibraryEntry::for_need(question);
+        suggestions.extend(entry.map(|entry| Suggestion { entry, need: Some(need) }));
     }
 
     let of_role =
@@ -141,17 +138,16 @@ fn choose(all: &[Suggestion<'_>], own: &[KitQuestion], title: &str) -> Selection
 #[derive(Default)]
 struct Selection {
     groups: Vec<(Competency, Vec<KitQuestion>)>,
-    /// One for each question: its need, or else its text.
-    topics: Vec<String>,
+    texts: Vec<String>,
 }
 
 impl Selection {
-    /// Adds questions on new topics until there are `count` in all.
+    /// Adds new questions until there are `count` in all.
     fn fill<'s, 'a: 's>(&mut self, from: impl Iterator<Item = &'s Suggestion<'a>>, count: usize) {
         for one in from {
-            let topic = one.need.as_ref().map_or(&one.entry.question.text, |need| &need.text);
-            if self.topics.len() < count && !self.topics.contains(topic) && self.add(&one.entry) {
-                self.topics.push(topic.clone());
+            let text = &one.entry.question.text;
+            if self.texts.len() < count && !self.texts.contains(text) && self.add(&one.entry) {
+                self.texts.push(text.clone());
             }
         }
     }

@@ -80,7 +80,7 @@ pub(crate) struct KitSuggestionResponse {
     /// Null if the kit is not in English.
     #[schema(required)]
     role: Option<RoleChoice>,
-    /// The questions that suit the job, including the kit's: two for each need in the ad, then those
+    /// The questions that suit the job, including the kit's: one for each need in the ad, then those
     /// of the trade, then those for any job.
     questions: Vec<KitLibraryQuestion>,
     /// Whether the ad is not in English. The questions do not follow such an ad.

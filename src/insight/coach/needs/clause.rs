@@ -19,6 +19,9 @@ const KEPT_BYTES_MIN: usize = 45;
 const LABEL_WORDS_MAX: usize = 5;
 const LABELLED_WORDS_MIN: usize = 4;
 
+/// Words of a statement that are read: far more than a need and its subject have.
+const STATEMENT_WORDS_MAX: usize = 120;
+
 /// Words of a sentence before its duty or requirement.
 const SUBJECT_WORDS_MAX: usize = 24;
 
@@ -42,12 +45,12 @@ const SETTINGS: &str = "under|as|in|when|if|reporting|with|through|on|at";
 
 /// Where a long clause can end, from the best place.
 const ENDS: [&str; 3] = [
-    "including|such as|in order to|to ensure|so that|in accordance with|according to|which|while|\
+    "including|to include|such as|in order to|to ensure|so that|in accordance with|according to|which|while|\
      as well as|preferably|ideally|e.g|i.e|ensuring|in compliance with|as directed|as needed|\
      with a focus|with an emphasis|with the ability|and other",
     "by|through|using|utilizing|that|to support|to meet|to help|to achieve|to provide|to drive|\
      to maintain|to improve|and ensure|based on|related to|when|who",
-    "to|for|within|across|with|in|on|from",
+    "for|within|across|with",
 ];
 
 /// What only says how much a requirement matters, or when a duty is due.
@@ -61,21 +64,42 @@ pub(super) struct Clause {
     pub(super) text: String,
     /// Whether the sentence had the applicant as its subject, which was removed.
     pub(super) had_subject: bool,
+    /// Whether it is the first of its line.
+    pub(super) is_first: bool,
 }
 
-/// `None` if the line cannot be made short enough.
-pub(super) fn of(line: &str) -> Option<Clause> {
-    let all: Vec<&str> = line.split(' ').collect();
-    let labelled = without_label(&all);
+/// The statements of a line, which semicolons separate. One that stays too long is left out.
+pub(super) fn of(line: &str) -> impl Iterator<Item = Clause> {
+    let mut parts: Vec<Vec<&str>> = Vec::new();
+    let (mut part, mut is_in_brackets) = (Vec::new(), false);
+    for word in line.split(' ') {
+        if part.len() < STATEMENT_WORDS_MAX {
+            part.push(word);
+        }
+        is_in_brackets = (is_in_brackets || word.contains('(')) && !word.contains(')');
+        if word.ends_with(';') && part.len() > 2 && !is_in_brackets {
+            parts.push(std::mem::take(&mut part));
+        }
+    }
+
+    let parts = parts.into_iter().chain([part]).enumerate();
+    parts.filter_map(|(at, part)| clause(skip(&part, "and|or"), at == 0))
+}
+
+fn clause(part: &[&str], is_first: bool) -> Option<Clause> {
+    let labelled = without_label(part);
     let own = without_subject(labelled);
 
     let words = own.unwrap_or_else(|| without_setting(labelled));
-    let words = without_tail(shortened(without_tail(first_part(words))));
+    let words = without_tail(shortened(without_tail(words)));
     let text = words.join(" ");
     let text = text.trim_end_matches([',', ';', ':', '.', ' ', '-', '–', '—']);
     let is_whole = text.matches('(').count() == text.matches(')').count();
-    (is_whole && (1..=NEED_BYTES_MAX).contains(&text.len()))
-        .then(|| Clause { text: text.to_owned(), had_subject: own.is_some() })
+    (is_whole && (1..=NEED_BYTES_MAX).contains(&text.len())).then(|| Clause {
+        text: text.to_owned(),
+        had_subject: own.is_some(),
+        is_first,
+    })
 }
 
 /// The number of words of the first phrase with which `words` begin.
@@ -101,6 +125,13 @@ fn is_dash(word: &str) -> bool {
 
 /// "Stock: count the shelves weekly", but not "Knowledge of: SAP".
 fn without_label<'a, 'w>(words: &'a [&'w str]) -> &'a [&'w str] {
+    if let [heading, rest @ ..] = words
+        && matches!(*heading, "Qualifications" | "Requirements" | "Responsibilities")
+        && rest.first().is_some_and(|word| word.starts_with(char::is_uppercase))
+    {
+        return rest;
+    }
+
     let mut label = words.iter().take(LABEL_WORDS_MAX + 1);
     let Some(at) = label.position(|word| word.ends_with(':') || is_dash(word)) else {
         return words;
@@ -171,12 +202,6 @@ fn predicate<'a, 'w>(words: &'a [&'w str]) -> Option<&'a [&'w str]> {
     let asks = Words::of(&object.join(" "))
         .has("experience|knowledge|skills|ability|degree|background|understanding|licen*|certifi*");
     asks.then_some(object)
-}
-
-/// The words before a semicolon, which ads put between two statements.
-fn first_part<'a, 'w>(words: &'a [&'w str]) -> &'a [&'w str] {
-    let ends = |at: &usize| words[*at].ends_with(';') && is_closed(&words[..=*at]);
-    (2..words.len()).find(ends).map_or(words, |at| &words[..=at])
 }
 
 fn is_closed(words: &[&str]) -> bool {

@@ -102,11 +102,11 @@ impl Employer {
             *weight >= CERTAIN && rivals.all(|(own, _)| own < weight)
         };
         let name = weighed.first().filter(is_certain).filter(|_| !is_agency);
-        // The header has the employer, where the text may have one of its divisions.
-        let shortest = |name: &String| {
-            header.iter().find(|line| name.starts_with(&**line)).unwrap_or(name).clone()
+        // The header has the whole name, where the text may have a short one or that of a division.
+        let in_header = |name: &String| {
+            header.iter().find(|line| name.starts_with(&**line) || line.starts_with(&**name))
         };
-        let name = name.map(|(_, name)| shortest(name));
+        let name = name.map(|(_, name)| in_header(name).unwrap_or(name).clone());
         Employer { name, names: weighed.into_iter().map(|(_, name)| name).collect(), is_agency }
     }
 
@@ -192,12 +192,14 @@ fn whole_name(text: &str) -> Option<String> {
         let word = bare(word);
         COMMON.has(&word) || HEADING_ENDS.has(&word) || LINKS.has(&word)
     };
+    let is_label = |word: &str| matches!(&*bare(word), "description" | "overview" | "summary");
     let last = bare(words.last()?);
     let is_name = words.len() <= NAME_WORDS_MAX
         && words[0].starts_with(char::is_uppercase)
         && words.iter().all(|word| is_in_name(word) || LINKS.has(word))
         && !words.iter().all(is_common)
-        && !matches!(&*bare(words[0]), "our" | "this" | "a" | "an" | "your")
+        && !matches!(&*bare(words[0]), "our" | "this" | "a" | "an" | "your" | "join" | "about")
+        && !words[..words.len() - 1].iter().any(|word| word.ends_with(':') || is_label(word))
         && !matches!(&*last, "team" | "department" | "role" | "position")
         && !words.iter().any(|word| is_occupation(&bare(word)) && !bare(word).ends_with('s'));
     is_name.then(|| words.join(" ").trim_end_matches([',', ':', '?', '!']).to_owned())

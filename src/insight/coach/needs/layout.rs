@@ -11,6 +11,9 @@ const ITEM_BYTES_MAX: usize = 240;
 /// Words of the shortest item that is split off at a space.
 const ITEM_WORDS_MIN: usize = 3;
 
+/// Words of a heading that is split off a sentence.
+const HEADING_WORDS_MAX: usize = 4;
+
 /// A shorter verb after a name may be a part of it: "QuickBooks".
 const VERB_BYTES_MIN: usize = 6;
 
@@ -28,7 +31,11 @@ const STARTS: WordList = WordList::of(
 
 pub(super) fn restore(ad: &str) -> String {
     let unglued: String = ad.split_inclusive(char::is_whitespace).map(unglue).collect();
-    unglued.lines().map(split_at_spaces).collect::<Vec<_>>().join("\n")
+    unglued
+        .lines()
+        .map(|line| split_at_spaces(&split_at_heading(line)))
+        .collect::<Vec<_>>()
+        .join("\n")
 }
 
 /// Breaks a run of characters without a space wherever a new line began.
@@ -40,7 +47,8 @@ fn unglue(run: &str) -> String {
     let (mut text, mut start, mut previous) = (String::new(), 0, ' ');
     for (at, c) in run.char_indices() {
         let may_begin = c.is_uppercase() || c == '-' || c.is_numeric() && !previous.is_numeric();
-        if at > 0 && (c == '§' || may_begin && is_seam(&run[start..at], &run[at..])) {
+        let (left, right) = (&run[start..at], &run[at..]);
+        if at > 0 && (begins_with_bullet(previous, right) || may_begin && is_seam(left, right)) {
             text.push('\n');
             start = at;
         }
@@ -48,6 +56,11 @@ fn unglue(run: &str) -> String {
         previous = c;
     }
     text
+}
+
+fn begins_with_bullet(previous: char, text: &str) -> bool {
+    let is_star = text.strip_prefix('*').is_some_and(|rest| rest.starts_with(char::is_uppercase));
+    text.starts_with('§') || previous == '.' && text == "o " || is_star && previous != '*'
 }
 
 /// Whether one line ended with `left`, and the next began with `right`.
@@ -79,9 +92,24 @@ fn is_seam(left: &str, right: &str) -> bool {
         Some('.') => ends_word || is_start || left.ends_with(")."),
         Some(_) => false,
         // "InDesign" is a name, and "GEDAbility" is none.
+        None if is_heading && next.len() > 2 => true,
         None if !ends_word => is_start && next.len() > 2 && !last.contains(char::is_lowercase),
         None if last.starts_with(char::is_lowercase) => is_start || last.len() > WORD_BYTES_MIN,
         None => is_heading || is_start || last.len() + next.len() > NAME_BYTES_MAX,
+    }
+}
+
+/// Breaks a line before a heading at its end: "We bake bread. Role Description".
+fn split_at_heading(line: &str) -> String {
+    let is_heading = |text: &str| {
+        let words: Vec<&str> = text.split_whitespace().collect();
+        words.len() <= HEADING_WORDS_MAX
+            && words.iter().all(|word| word.starts_with(char::is_uppercase) || LINKS.has(word))
+            && words.last().is_some_and(|word| HEADING_ENDS.has(&bare(word)))
+    };
+    match line.rsplit_once(". ") {
+        Some((text, heading)) if is_heading(heading) => format!("{text}.\n{heading}"),
+        _ => line.to_owned(),
     }
 }
 

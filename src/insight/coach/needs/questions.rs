@@ -58,6 +58,13 @@ const DUTY: Template = Template {
         "Tell me about a time when work like this did not go to plan. What did you do?",
         "Which piece of your own work shows best that you can do this?",
         "Give me an example of how you have handled this, and how it turned out.",
+        "Think of a busy day with work of this kind. How did you get it done?",
+        "What is the closest that you have come to this? Walk me through it.",
+        "When did doing this well make a difference to someone? Tell me what you did.",
+        "Tell me about a problem that you met in such work, and how you solved it.",
+        "Pick one occasion when this was your task, or something close to it. What happened?",
+        "Which work of this kind are you proudest of? Take me through your steps.",
+        "Share an example that shows how you approach this, from start to finish.",
     ],
     points: STORY,
 };

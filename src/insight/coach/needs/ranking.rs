@@ -34,7 +34,10 @@ const NO_NEED: &str = "monday*|tuesday*|wednesday*|thursday*|friday*|saturday*|s
     crucial role|pivotal role|critical role|integral part|join|career|compensation package|\
     paid|bonus|401k|401|pto|insurance coverage|proof of|must pass|able to pass|ability to pass|\
     ability to obtain|able to obtain|supervisory responsibilities|please|feel free|applying|\
-    frequently|occasionally|n a|upon employment|take pride|every day|all other|learn more";
+    frequently|occasionally|n a|upon employment|take pride|every day|all other|learn more|\
+    commission|opportunity|a great way|your schedule|your business|your own business|\
+    excellent pay|great pay|good pay|with benefits|great benefits|excellent benefits|you are not|\
+    on linkedin|physical fitness|work hours|other ad hoc|limited to";
 
 /// A line that begins like this names the colleagues or the place, unless it says what for.
 const SETTING: &str = "work with|works with|working with|work in|works in|working in|work within|\
@@ -108,7 +111,11 @@ struct Candidate {
 pub(super) fn best(ad: &AdLines) -> Vec<(String, Reason)> {
     let mut lines: Vec<&AdLine> = ad.all.iter().collect();
     lines.sort_by_key(|line| line.from);
-    let mut open: Vec<Candidate> = lines.into_iter().filter_map(|it| candidate(ad, it)).collect();
+    let mut open = Vec::new();
+    for line in lines {
+        let clauses = clause::of(&line.text).take(READ_MAX);
+        open.extend(clauses.filter_map(|clause| candidate(ad, line, clause)));
+    }
     add_relevance(ad, &mut open);
 
     let mut chosen = Vec::new();
@@ -129,15 +136,18 @@ pub(super) fn best(ad: &AdLines) -> Vec<(String, Reason)> {
     chosen
 }
 
-fn candidate(ad: &AdLines, line: &AdLine) -> Option<Candidate> {
-    let Clause { text, had_subject } = clause::of(&line.text)?;
+fn candidate(ad: &AdLines, line: &AdLine, clause: Clause) -> Option<Candidate> {
+    let Clause { text, had_subject, is_first } = clause;
     let words = Words::of(&text);
     let is_task = opens_with_verb(&text);
-    let asks = !is_task && (words.has(ASKS) || words.each().next().is_some_and(is_opener));
+    let opens_requirement = words.each().next().is_some_and(is_opener);
+    let asks = !is_task && (words.has(ASKS) || opens_requirement);
 
     let is_real = ad.pasted.contains(&text)
         && (!line.is_prose || is_task || asks || had_subject)
         && (!is_task || !words.starts_with(SETTING) || words.has("to|on"))
+        && (is_first || is_task || opens_requirement)
+        && !text.contains('@')
         && is_askable(&text)
         && !words.has(NO_NEED)
         && !is_waived(&line.text)
@@ -150,13 +160,13 @@ fn candidate(ad: &AdLines, line: &AdLine) -> Option<Candidate> {
 
     let reason = match line.reason {
         Some(Reason::Requirement) | None if line.is_prose && !asks => Reason::Duty,
-        Some(Reason::Duty) if asks && had_subject => Reason::Requirement,
+        Some(Reason::Duty) if asks && (had_subject || opens_requirement) => Reason::Requirement,
         reason => reason.unwrap_or(Reason::Requirement),
     };
     let stems = stems(&words);
     let (count, is_qualification) = (words.each().count(), is_qualification(&words, reason));
     let is_general = stems.len() < 2 && (is_task || count > 4) || stems.len() * 4 < count;
-    let is_unsure = !is_task && !asks || line.reason.is_none() && !is_task;
+    let is_unsure = !is_task && (!asks || line.reason.is_none());
     if line.is_prose && (is_general || stems.is_empty()) {
         return None;
     }
@@ -169,6 +179,7 @@ fn candidate(ad: &AdLines, line: &AdLine) -> Option<Candidate> {
     };
     rank += stems.len().min(4) as i32;
     rank -= 4 * i32::from(line.is_prose && had_subject);
+    rank -= 5 * i32::from(!is_first);
     rank -= 7 * i32::from(words.starts_with(MINOR));
     rank -= 2 * (text.len() / 60) as i32;
     rank -= 15 * i32::from(is_general || stems.is_empty()) + 8 * i32::from(is_unsure);

@@ -12,7 +12,7 @@ use crate::text::Document;
 /// Lines in a row that begin with a verb, and so are a list of duties under any heading.
 const RUN_MIN: usize = 3;
 
-/// Words of a heading. A duty has more.
+/// Words of a heading.
 const HEADING_WORDS_MAX: usize = 4;
 
 /// The headings of what the job demands of the body.
@@ -21,7 +21,11 @@ const CONDITIONS: &str = "physical|working conditions|work conditions|work envir
 
 /// A sentence with one of these is about the job, whatever its heading.
 const ABOUT_JOB: &str = "responsible for|duties include|responsibilities include|in this role|\
-    year of experience as|years of experience as";
+    year of experience as|years of experience as|candidate will be expected";
+
+/// So is one that begins like this.
+const REQUIREMENT: &str = "proficiency|proficient|knowledge of|experience in|experience with|\
+    extensive experience|proven experience|working knowledge|previous experience";
 
 /// Every sentence, heading and list item of an ad.
 pub(super) struct Sentences {
@@ -68,20 +72,19 @@ impl Sentences {
     /// The sentences that may state a duty or a requirement. `prose` has the starts of those that
     /// are in no list, and not under a heading such as "Benefits".
     pub(super) fn about_job(&self, prose: &BTreeSet<u32>) -> impl Iterator<Item = AdLine> {
-        let is_task = |text: &String| !is_short(text) && opens_with_verb(text);
-        let tasks: Vec<bool> = self.all.iter().map(|(_, text)| is_task(text)).collect();
+        let tasks: Vec<bool> = self.all.iter().map(|(_, text)| opens_with_verb(text)).collect();
 
         self.all.iter().enumerate().filter_map(move |(at, (from, text))| {
             let near = &tasks[at.saturating_sub(RUN_MIN - 1)..tasks.len().min(at + RUN_MIN)];
             let is_in_run = near.windows(RUN_MIN).any(|run| run.iter().all(|is_task| *is_task));
             // A lone order is more often "Visit our website", unless it opens a section.
-            let opens_section = at > 0 && is_short(&self.all[at - 1].1);
+            let opens_section = at > 0 && !tasks[at - 1] && is_short(&self.all[at - 1].1);
             let words = Words::of(text);
 
             let is_about_job = if tasks[at] {
                 (is_in_run || opens_section && prose.contains(from)) && !words.has("you|your")
             } else {
-                prose.contains(from) || words.has(ABOUT_JOB)
+                prose.contains(from) || words.has(ABOUT_JOB) || words.starts_with(REQUIREMENT)
             };
             (is_about_job && !is_about_terms(&words) && !self.is_about_conditions(*from))
                 .then(|| AdLine { text: text.clone(), reason: None, is_prose: true, from: *from })

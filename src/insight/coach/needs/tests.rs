@@ -62,6 +62,16 @@ fn prose_gives_the_words_that_say_what_is_asked() {
 }
 
 #[test]
+fn a_line_of_several_duties_gives_each() {
+    let ad =
+        "Duties include: sort incoming post; check suppliers' invoices; and book meeting rooms.";
+    assert_eq!(
+        needs(ad),
+        set(&["sort incoming post", "check suppliers' invoices", "book meeting rooms"])
+    );
+}
+
+#[test]
 fn terms_conditions_headings_and_repeats_are_no_needs() {
     for other in [
         "- Perform other duties as assigned",
@@ -150,7 +160,7 @@ fn the_text_of_a_question_does_not_change() {
     let text = question(&ENGINE, DUTIES[2], Reason::Duty, false).question.text;
     assert_eq!(
         text,
-        "The job includes this: “Arrange travel and events”. Give me an example of how you have \
-         handled this, and how it turned out."
+        "The job includes this: “Arrange travel and events”. When did doing this well make a \
+         difference to someone? Tell me what you did."
     );
 }

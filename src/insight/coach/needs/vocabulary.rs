@@ -6,28 +6,31 @@ use crate::text::lexicon::WordList;
 /// Verbs of a duty beside those by which the ad's parser recognises a list.
 const MORE_VERBS: WordList = WordList::of(
     "accept accompany acquire address adjust advocate aid alert align allocate appraise approve \
-     assign assure author bake balance bathe brief capture champion change chase classify coach \
-     code collate compose confirm connect consult contact control convert correspond counsel count \
-     craft cut decorate devise diagram discuss dispatch dispense display dispose distribute draw \
-     dress empty enable encourage enroll enrol escort estimate exceed expand expedite explore \
-     feed file fill finalise finalize fit fly forecast formulate fulfil fulfill govern groom guard \
-     hold host influence inform input instruct interact interface interview issue label launch \
-     lay leverage locate log map market maximise maximize mentor migrate mix model modify mop \
-     motivate move notify nurture obtain onboard open orchestrate order pack package paint patrol \
-     pick pitch place post pour prevent prescribe procure program propose prospect protect \
-     prototype publish pull purchase pursue qualify rebuild recognise recognize reduce refer \
-     register rehearse reinforce release remove replenish request restore retrieve revise rotate \
-     route sanitise sanitize scan screen secure select send service shape ship solicit sort source \
-     spearhead stack stock store streamline strengthen submit summarise summarize supply sweep \
-     transfer transform transport triage tutor type unload unpack upgrade uphold upsell utilise \
-     utilize vacuum visit weigh welcome wipe wrap",
+     assign assure author bake balance bathe brief capture champion change chase chop classify \
+     clear coach code collate compose conceptualize confirm connect consult contact control \
+     convert correspond counsel count craft cut decorate delegate devise diagram differentiate \
+     discuss dispatch dispense display dispose distribute draw dress dust employ empty enable \
+     encourage enrol enroll escort estimate exceed exercise expand expedite explore feed file \
+     fill finalise finalize fit fly forecast formulate fulfil fulfill garnish govern groom guard \
+     hold host incorporate influence inform input instruct interact interface interview issue \
+     label launch lay leverage locate log map market maximise maximize mentor migrate mix model \
+     modify mop motivate mount move notify nurture obtain onboard open orchestrate order pack \
+     package paint patrol pick pitch place polish post pour prep prescribe prevent procure \
+     program propose prospect protect prototype publish pull purchase pursue qualify rebuild \
+     recognise recognize redirect reduce refer register rehearse reinforce release remove \
+     replenish request restore restrain retrieve revise ring rinse rotate route sanitise sanitize \
+     scan screen scrub seat secure select send service shape ship shoot slice solicit sort source \
+     spearhead splice stack sterilise sterilize stock store streamline strengthen submit \
+     summarise summarize supply sweep tackle terminate transfer transform transport triage tutor \
+     type unload unpack upgrade uphold upsell utilise utilize vacuum visit weigh welcome wipe \
+     wire wrap",
 );
 
 /// After one of these, a first word such as "design" is a noun.
 const AFTER_NOUN: WordList = WordList::of(
     "abilities ability authorization background based conditions date description details \
-     environment ethic experience history hours knowledge life location of opportunities \
-     permit provided required requirements schedule skills status summary type",
+     environment ethic experience history hours knowledge life location of opportunities permit \
+     provided required requirements schedule skills status summary type",
 );
 
 /// Words that begin a requirement.
@@ -37,14 +40,14 @@ const OPENERS: WordList = WordList::of(
      experience experienced expertise extensive familiar familiarity flexibility fluent good \
      great highly knowledge knowledgeable master's minimum must other outstanding passion \
      passionate possess possesses preferred previous prior proficiency proficient proven \
-     responsible skilled solid strong understanding valid willing willingness",
+     responsible skilled solid strong thorough understanding valid willing willingness",
 );
 
 /// Words that end a heading.
 pub(super) const HEADING_ENDS: WordList = WordList::of(
-    "abilities benefits bring description do doing duties education functions offer overview \
-     position purpose qualifications required requirements responsibilities role skills summary \
-     us you",
+    "abilities benefits bring company description descriptions do doing duties education \
+     experience functions job offer overview position purpose qualifications required \
+     requirements responsibilities role skills summary us you",
 );
 
 /// Words that link others. No statement ends with one, and they say nothing about the work.
