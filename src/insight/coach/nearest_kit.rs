@@ -1,8 +1,8 @@
 //! Finds the built-in role that is nearest to a job.
 //!
 //! **Invariant:** only the person or a job title chooses a role. The rest of an ad also describes
-//! the employer and the colleagues, so it can only rule a role out. A question of the wrong trade is
-//! worse than a general one.
+//! the employer and the colleagues, so it can only rule a role out. A question of the wrong trade
+//! is worse than a general one.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;

@@ -8,6 +8,7 @@ use super::layout;
 use super::sentences::Sentences;
 use super::vocabulary::opens_with_verb;
 use crate::coach::job_questions::LINE_BYTES_MAX;
+use crate::coach::nearest_kit::title_in;
 use crate::cv::profile::lines::Words;
 use crate::cv::profile::{JobProfile, Requirement, RequirementWeight, job_description};
 use crate::engine::Engine;
@@ -100,7 +101,7 @@ impl AdLines {
 
         let sentences = sentences.into_texts();
         let pasted = plain(&ad.split_whitespace().collect::<Vec<_>>().join(" "));
-        let employer = Employer::of(&plain(&text), &sentences);
+        let employer = Employer::of(&plain(&text), title_in(&engine, ad).as_deref(), &sentences);
         AdLines { job: parsed.job, all, sentences, employer, pasted }
     }
 

@@ -45,7 +45,8 @@ const SETTINGS: &str = "under|as|in|when|if|reporting|with|through|on|at";
 
 /// Where a long clause can end, from the best place.
 const ENDS: [&str; 3] = [
-    "including|to include|such as|in order to|to ensure|so that|in accordance with|according to|which|while|\
+    "including|to include|such as|in order to|to ensure|so that|in accordance with|which|while|\
+     according to|\
      as well as|preferably|ideally|e.g|i.e|ensuring|in compliance with|as directed|as needed|\
      with a focus|with an emphasis|with the ability|and other",
     "by|through|using|utilizing|that|to support|to meet|to help|to achieve|to provide|to drive|\
@@ -248,8 +249,8 @@ fn shortened<'a, 'w>(words: &'a [&'w str]) -> &'a [&'w str] {
 /// Whether a clause is complete with its last word.
 fn can_end(words: &[&str]) -> bool {
     const NEED_MORE: WordList = WordList::of(
-        "able ability are closely how if collaboratively directly ensure ensures ensuring is necessary \
-         needed order related required responsible sure",
+        "able ability are closely how if collaboratively directly ensure ensures ensuring is \
+         necessary needed order related required responsible sure",
     );
     let last = words.last().map(|word| bare(word)).unwrap_or_default();
     is_closed(words) && !last.is_empty() && !LINKS.has(&last) && !NEED_MORE.has(&last)

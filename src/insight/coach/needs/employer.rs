@@ -42,9 +42,9 @@ const AFTER_NAME: WordList = WordList::of("has is offers provides seeks was");
 
 /// Capitalised words that are no name.
 const COMMON: WordList = WordList::of(
-    "applicant business candidate client company customer compensation department employment equal experience \
-     here it job join location me office opportunity organization our pay position salary she \
-     he team there this training travel us we what who work you your",
+    "applicant business candidate client company customer compensation department employment \
+     equal experience here it job join location me office opportunity organization our pay \
+     position salary she he team there this training travel us we what who work you your",
 );
 
 const LEGAL_FORMS: WordList = WordList::of("co corp gmbh inc limited llc llp ltd pc plc");
@@ -78,7 +78,7 @@ pub(super) struct Employer {
 }
 
 impl Employer {
-    pub(super) fn of(ad: &str, sentences: &[String]) -> Employer {
+    pub(super) fn of(ad: &str, title: Option<&str>, sentences: &[String]) -> Employer {
         let header = ad.lines().filter(|line| !line.trim().is_empty()).take(HEADER_LINES);
         let header: Vec<String> = header.filter_map(whole_name).collect();
         let mut names = header.clone();
@@ -87,6 +87,10 @@ impl Employer {
                 names.push(name);
             }
         }
+
+        // "The Dishwasher is the backbone of our kitchen."
+        let title = title.map(str::to_lowercase);
+        names.retain(|name| title.as_ref().is_none_or(|it| !name.to_lowercase().ends_with(it)));
 
         let weigh = |name: String| {
             let in_text = evidence(ad, &name);

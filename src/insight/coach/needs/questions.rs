@@ -18,7 +18,7 @@ use crate::text::Document;
 struct Template {
     /// At least one for each practice of a series.
     asks: &'static [&'static str],
-    /// Each point with its follow-up question. `assets/coaching/job-templates.toml` has their notes.
+    /// Each point with its follow-up. `assets/coaching/job-templates.toml` has their notes.
     points: [(&'static str, &'static str); 3],
 }
 
@@ -149,10 +149,12 @@ const KNOWLEDGE: Template = Template {
 const QUALIFICATION: Template = Template {
     asks: &[
         "What training do you have, how have you used it, and how do you keep it up to date?",
-        "Tell me about your training, a time when you relied on it, and what you have learned since.",
+        "Tell me about your training, a time when you relied on it, and what you have learned \
+         since.",
         "Where do you stand with this? Tell me how you use your training and keep it current.",
         "How has your training helped you in real work, and how do you keep learning?",
-        "Talk me through your qualifications, one use that you made of them, and how you stay current.",
+        "Talk me through your qualifications, one use that you made of them, and how you stay \
+         current.",
     ],
     points: [
         (

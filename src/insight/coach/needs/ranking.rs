@@ -4,11 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use greenroom_domain::practice::job_ad::Reason;
 
-use super::READ_MAX;
 use super::ad_lines::{AdLine, AdLines, is_askable, is_waived};
 use super::clause::{self, Clause};
 use super::questions::is_qualification;
 use super::vocabulary::{LINKS, bare, is_opener, opens_with_verb};
+use super::{NEED_BYTES_MAX, READ_MAX};
 use crate::cv::profile::lines::Words;
 use crate::text::lexicon::{WordList, stem};
 
@@ -16,28 +16,28 @@ use crate::text::lexicon::{WordList, stem};
 const READ_MIN: usize = 5;
 
 /// Terms of the job, physical demands, rules of conduct and words about the ad itself.
-const NO_NEED: &str = "monday*|tuesday*|wednesday*|thursday*|friday*|saturday*|sunday*|\
-    full time|part time|per week|a week|per hour|salary|hourly|working hours|business hours|\
+const NO_NEED: &str = "monday*|tuesday*|wednesday*|thursday*|friday*|saturday*|sunday*|full time|\
+    part time|per week|a week|per hour|salary|hourly|working hours|business hours|\
     flexible schedule|flexible hours|work schedule|work nights|evenings|holidays|availability|\
     on site role|onsite role|remote role|hybrid role|work remotely|work from home|days in|\
     located in|reside|reports to|report to the|reports directly|report directly|attendance|\
     punctual*|dress code|uniform|appearance|grooming standard*|additional duties|related duties|\
     other tasks|other projects|other responsibilities|other related|other job|other work|\
-    special projects|duties assigned|all duties|various duties|the following|as follows|\
-    the above|this position|this role|this job|the role|the position|job description|\
-    essential functions|applicant*|upon hire|of hire|pre employment|fingerprint*|background investigation|\
+    special projects|duties assigned|all duties|various duties|the following|as follows|the above|\
+    this position|this role|this job|the role|the position|job description|essential functions|\
+    applicant*|upon hire|of hire|pre employment|fingerprint*|background investigation|\
     equivalent combination|any combination|combination of education|in lieu|sit|sitting|stand|\
     standing|walk|walking|bend*|crouch*|squat*|crawl*|on your feet|hearing|visual acuity|\
-    color vision|close vision|physical demands|physical ability|physical requirements|\
-    exposure to|exposed to|noise|temperatures|weather conditions|english|eligib*|\
-    core values|mission and values|make a difference|make an impact|key role|vital role|\
-    crucial role|pivotal role|critical role|integral part|join|career|compensation package|\
-    paid|bonus|401k|401|pto|insurance coverage|proof of|must pass|able to pass|ability to pass|\
-    ability to obtain|able to obtain|supervisory responsibilities|please|feel free|applying|\
-    frequently|occasionally|n a|upon employment|take pride|every day|all other|learn more|\
-    commission|opportunity|a great way|your schedule|your business|your own business|\
-    excellent pay|great pay|good pay|with benefits|great benefits|excellent benefits|you are not|\
-    on linkedin|physical fitness|work hours|other ad hoc|limited to";
+    color vision|close vision|physical demands|physical ability|physical requirements|exposure to|\
+    exposed to|noise|temperatures|weather conditions|english|eligib*|core values|\
+    mission and values|make a difference|make an impact|key role|vital role|crucial role|\
+    pivotal role|critical role|integral part|join|career|compensation package|paid|bonus|401k|401|\
+    pto|insurance coverage|proof of|must pass|able to pass|ability to pass|ability to obtain|\
+    able to obtain|supervisory responsibilities|please|feel free|applying|frequently|occasionally|\
+    n a|upon employment|take pride|every day|all other|learn more|commission|opportunity|\
+    a great way|your schedule|your business|your own business|excellent pay|great pay|good pay|\
+    with benefits|great benefits|excellent benefits|you are not|on linkedin|physical fitness|\
+    work hours|other ad hoc|limited to|stands|hear|manipulate objects|indoors|outdoors";
 
 /// A line that begins like this names the colleagues or the place, unless it says what for.
 const SETTING: &str = "work with|works with|working with|work in|works in|working in|work within|\
@@ -64,32 +64,32 @@ const FINITE: WordList = WordList::of(
 /// Words that ads of every trade have, so that they say nothing about this job.
 const GENERAL: WordList = WordList::of(
     "abilities ability able accuracy accurate accurately act active activities adapt adaptability \
-     adaptable adhere adherence advanced analytical applicable appropriate approach areas assigned \
-     assist attention attitude basic best business calm capable change changing clear clearly close \
-     collaborate collaboration collaborative collaboratively colleagues comfortable commitment \
-     committed communicate communication communications communicator company complete complex \
-     comply computer confident consistent consistently contribute courteous coworkers creative \
-     critical culture daily deadline deadlines decision dedicated demeanor demonstrate \
+     adaptable adhere adherence advanced analytical applicable appropriate approach areas \
+     assigned assist attention attitude basic best business calm capable change changing clear \
+     clearly close collaborate collaboration collaborative collaboratively colleagues comfortable \
+     commitment committed communicate communication communications communicator company complete \
+     complex comply computer confident consistent consistently contribute courteous coworkers \
+     creative critical culture daily deadline deadlines decision dedicated demeanor demonstrate \
      demonstrated department dependable desire detail details direction directions diverse drive \
      driven duties dynamic eager effective effectively efficient efficiently employees energetic \
      ensure enthusiastic environment equivalent essential establish ethic ethics excellent \
      exceptional exhibit experience experienced external fast field flexibility flexible focus \
-     focused follow foster friendly functions general goals good great guidelines handle hard have \
-     high highly independent independently individual individuals initiative instructions \
+     focused follow foster friendly functions general goals good great guidelines handle hard \
+     have high highly independent independently individual individuals initiative instructions \
      integrity internal interpersonal job judgement judgment keen knowledge learn least level \
-     levels listen listening maintain making manage management manner meet members mindset minimal \
-     minimum more motivated multi multiple multitask must necessary needed needs new one oral \
-     orally organisation organisational organised organization organizational organized oriented \
-     others outstanding paced part passion passionate people perform person personal player plus \
-     policies positive possess practices preferred pressure previous prior priorities prioritise \
-     prioritize proactive problem problems procedures professional professionalism \
+     levels listen listening maintain making manage management manner meet members mindset \
+     minimal minimum more motivated multi multiple multitask must necessary needed needs new one \
+     oral orally organisation organisational organised organization organizational organized \
+     oriented others outstanding paced part passion passionate people perform person personal \
+     player plus policies positive possess practices preferred pressure previous prior priorities \
+     prioritise prioritize proactive problem problems procedures professional professionalism \
      professionally proficiency proficient projects promote proven provide quickly related \
      relationships relevant reliable required requirements respect respectful responsibilities \
-     responsibility responsible results right role self sense similar skill skills solid solutions solve \
-     solving sound speak staff standards starter stressful strong succeed success successful \
-     successfully supervision support take task tasks team teams teamwork thinking three thrive \
-     time timely times two understand understanding urgency variety various verbal verbally \
-     willing willingness work working works writing written year years",
+     responsibility responsible results right role self sense similar skill skills solid \
+     solutions solve solving sound speak staff standards starter stressful strong succeed success \
+     successful successfully supervision support take task tasks team teams teamwork thinking \
+     three thrive time timely times two understand understanding urgency variety various verbal \
+     verbally willing willingness work working works writing written year years",
 );
 
 /// A line with one of these asks for something, whatever its first word.
@@ -138,6 +138,7 @@ pub(super) fn best(ad: &AdLines) -> Vec<(String, Reason)> {
 
 fn candidate(ad: &AdLines, line: &AdLine, clause: Clause) -> Option<Candidate> {
     let Clause { text, had_subject, is_first } = clause;
+    let text = with_closing_quote(text, &ad.pasted);
     let words = Words::of(&text);
     let is_task = opens_with_verb(&text);
     let opens_requirement = words.each().next().is_some_and(is_opener);
@@ -147,6 +148,7 @@ fn candidate(ad: &AdLines, line: &AdLine, clause: Clause) -> Option<Candidate> {
         && (!line.is_prose || is_task || asks || had_subject)
         && (!is_task || !words.starts_with(SETTING) || words.has("to|on"))
         && (is_first || is_task || opens_requirement)
+        && text.len() <= NEED_BYTES_MAX
         && !text.contains('@')
         && is_askable(&text)
         && !words.has(NO_NEED)
@@ -192,6 +194,13 @@ fn candidate(ad: &AdLines, line: &AdLine, clause: Clause) -> Option<Candidate> {
     Some(Candidate { text, reason, stems, is_filler, rank })
 }
 
+/// A line ends with its last word, so it can lack the mark that closes a quotation.
+fn with_closing_quote(text: String, ad: &str) -> String {
+    let is_open = |(open, close): &(char, char)| text.rfind(*open) > text.rfind(*close);
+    let closed = [('‘', '’'), ('“', '”')].into_iter().find(is_open);
+    closed.map(|(_, mark)| format!("{text}{mark}")).filter(|it| ad.contains(it)).unwrap_or(text)
+}
+
 /// Whether the words have a subject of their own, which is then not the applicant.
 fn is_sentence(words: &Words) -> bool {
     let main = words.each().take_while(|word| !SUBORDINATE.has(word));
@@ -218,7 +227,7 @@ fn stems(words: &Words) -> BTreeSet<String> {
     own.filter(|word| !is_general(word)).map(|word| stem(word).to_owned()).collect()
 }
 
-/// Prefers the lines that come first in their list, and those on what the title or other lines name.
+/// Prefers the first lines of a list, and those on what the title or other lines name.
 fn add_relevance(ad: &AdLines, all: &mut [Candidate]) {
     let title = ad.job.title.as_ref().or(ad.sentences.first());
     let title = title.map(|title| stems(&Words::of(title))).unwrap_or_default();

@@ -49,6 +49,7 @@ fn prose_gives_the_words_that_say_what_is_asked() {
         ("You'll be responsible for feeding the otters.", "feeding the otters"),
         ("As our cook, you will also bake rye bread.", "bake rye bread"),
         ("The ideal candidate has experience of lambing ewes.", "experience of lambing ewes"),
+        ("Duties\n- Keep our hygiene rating of ‘Good’.", "Keep our hygiene rating of ‘Good’"),
         ("Duties\n- Under supervision, repair water pumps", "repair water pumps"),
         ("Requirements\n- Knowledge of customs law is required", "Knowledge of customs law"),
         (
@@ -109,11 +110,12 @@ fn the_employer_is_named_only_without_doubt() {
         ("Norvale Foods Ltd\n\nNorvale Foods is a family bakery.", Some("Norvale Foods")),
         ("\nAt Riverside Trust, we house young people.", Some("Riverside Trust")),
         ("Leeds\n\nOur kitchen in Leeds is hiring.", None),
+        ("\nThe Dishwasher is the heart of it. The Dishwasher has a mop.", None),
         ("\nSalesforce is a tool that we use.", None),
         ("\nQuay Search is seeking a cook for our client.", None),
         ("\nNorvale is hiring. Brindle is seeking a cook.", None),
     ] {
-        let ad = format!("Cook\n{text}\n\nDuties\n- Bake rye bread");
+        let ad = format!("Dishwasher\n{text}\n\nDuties\n- Bake rye bread");
         assert_eq!(read(&ENGINE, &ad).employer.as_deref(), name, "{text}");
     }
 }
@@ -148,7 +150,8 @@ fn a_question_quotes_its_need_and_its_key_points_suit_the_form() {
         assert_ne!(usual.question.text, new.question.text);
 
         for JobQuestion { question, quote, .. } in [usual, new] {
-            assert!(quote == need && question.text.contains(&format!("“{need}”")), "{question:?}");
+            assert_eq!(quote, need);
+            assert!(question.text.contains(&format!("“{need}”")), "{question:?}");
             assert!(!format!("{:?}", (question.looks_for, question.follow_ups)).contains("zorb"));
         }
     }

@@ -79,7 +79,8 @@ pub(super) fn is_verb(word: &str) -> bool {
 
 /// Whether a text begins like "Prepare the samples", but not like "Design experience".
 pub(super) fn opens_with_verb(text: &str) -> bool {
-    let is_adverb = |word: &String| word.ends_with("ly") && !is_verb(word) || word == "also";
+    let is_adverb =
+        |word: &String| word.ends_with("ly") && !is_verb(word) || matches!(&**word, "also" | "to");
     let mut words = text.split([' ', '/']).map(bare).skip_while(is_adverb);
     let (first, second) = (words.next().unwrap_or_default(), words.next().unwrap_or_default());
     is_verb(&first) && !AFTER_NOUN.has(&second)
