@@ -52,7 +52,7 @@ const DATES: &str = "jan january feb february mar march apr april may jun june j
     winter from to until since date present current now today";
 
 /// How a line with personal details begins.
-const DETAILS: [&str; 13] = [
+const DETAILS: [&str; 14] = [
     "address:",
     "age:",
     "born",
@@ -63,6 +63,7 @@ const DETAILS: [&str; 13] = [
     "name:",
     "nationality",
     "place of birth",
+    "reason for leaving",
     "references",
     "religion",
     "sex:",
@@ -225,6 +226,9 @@ fn within_limit(mut rest: &str) -> Vec<&str> {
 fn is_statement(line: &str, section: Section) -> bool {
     let mut words = plain_words(line);
     words.retain(|word| !is_in(DATES, word));
+    if words.iter().all(|word| word.chars().count() == 1) && section != Section::List {
+        return false;
+    }
 
     // A name, a place or an employer by itself.
     let is_label = words.len() <= LABEL_WORDS_MAX

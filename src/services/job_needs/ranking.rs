@@ -22,6 +22,12 @@ const TELLING_WORDS: usize = 4;
 /// What a line loses for each word that it is short of that.
 const VAGUE_LOSS: f32 = 0.03;
 
+/// A list of keywords has this many commas, and fewer than three words for each.
+const KEYWORD_COMMAS_MIN: usize = 8;
+
+/// What such a list loses. It has some word of every need, and shows none of them.
+const KEYWORDS_LOSS: f32 = 0.15;
+
 /// The score from which the closest line is filled in.
 const SURE_SCORE: f32 = 0.72;
 
@@ -34,11 +40,15 @@ const SURE_WORDS_MIN: usize = 2;
 /// The lines of one CV.
 pub(super) struct Ranking {
     lines: Vec<BTreeSet<String>>,
+    are_keywords: Vec<bool>,
 }
 
 impl Ranking {
     pub(super) fn of(lines: &[String]) -> Ranking {
-        Ranking { lines: lines.iter().map(|line| stems(line)).collect() }
+        Ranking {
+            lines: lines.iter().map(|line| stems(line)).collect(),
+            are_keywords: lines.iter().map(|line| is_keyword_list(line)).collect(),
+        }
     }
 
     /// The places of the closest lines, and whether the first is close enough to be filled in.
@@ -48,30 +58,37 @@ impl Ranking {
         let wanted = qualifications(&need);
         let overlaps = self.overlaps(&need);
 
-        let score = |at: usize| {
+        let score = |at: usize, overlap: f32| {
             let line = &self.lines[at];
             let is_qualified = qualifications(line).iter().any(|name| wanted.contains(name));
             let gain = if is_qualified {
                 QUALIFICATION_GAIN
+            } else if self.are_keywords[at] {
+                -KEYWORDS_LOSS
             } else {
                 -VAGUE_LOSS * TELLING_WORDS.saturating_sub(line.len()) as f32
             };
             match cosines {
-                Some(cosines) => cosines[at] + OVERLAP_WEIGHT * overlaps[at] + gain,
-                None => overlaps[at] + gain,
+                Some(cosines) => cosines[at] + OVERLAP_WEIGHT * overlap + gain,
+                None => overlap + gain,
             }
         };
+
+        // With the root, one exact word of a long need is enough for a line to be offered.
         let places = (0..self.lines.len()).filter(|at| cosines.is_some() || overlaps[*at] > 0.0);
-        let mut scored: Vec<(usize, f32)> = places.map(|at| (at, score(at))).collect();
+        let mut scored: Vec<(usize, f32)> =
+            places.map(|at| (at, score(at, overlaps[at].sqrt()))).collect();
         scored.sort_by(|a, b| b.1.total_cmp(&a.1));
         scored.truncate(CLOSEST);
 
         // A degree in another subject, or another state's licence, looks as close as the right one.
-        let is_sure = scored.first().is_some_and(|&(at, score)| {
-            let is_close = score >= if cosines.is_some() { SURE_SCORE } else { SURE_OVERLAP };
+        let is_sure = scored.first().is_some_and(|&(at, _)| {
+            let least = if cosines.is_some() { SURE_SCORE } else { SURE_OVERLAP };
+            let is_close = score(at, overlaps[at]) >= least;
             let line = &self.lines[at];
             let shared = line.intersection(&need).count();
-            is_close && shared >= SURE_WORDS_MIN && line.len() >= TELLING_WORDS && wanted.is_empty()
+            let is_telling = line.len() >= TELLING_WORDS && !self.are_keywords[at];
+            is_close && is_telling && shared >= SURE_WORDS_MIN && wanted.is_empty()
         });
         (scored.into_iter().map(|(at, _)| at).collect(), is_sure)
     }
@@ -92,6 +109,11 @@ impl Ranking {
         };
         self.lines.iter().map(share).collect()
     }
+}
+
+fn is_keyword_list(line: &str) -> bool {
+    let commas = line.matches(',').count();
+    commas >= KEYWORD_COMMAS_MIN && line.split(' ').count() < 3 * commas
 }
 
 #[cfg(test)]
@@ -115,6 +137,14 @@ mod tests {
 
         let degree = ranking().closest("Bachelor's degree", Some(&[0.4, 0.1, 0.3, 0.2]));
         assert_eq!((degree.0[0], degree.1), (2, false));
+    }
+
+    #[test]
+    fn a_list_of_keywords_comes_after_a_statement_and_is_never_filled_in() {
+        let list = "Excel, filing, events, planning, sales, phones, mail, travel, budgets, typing";
+        let lines = [list.to_owned(), "Helped with planning three events for donors".to_owned()];
+        assert_eq!(Ranking::of(&lines).closest("Event planning", None).0, [1, 0]);
+        assert_eq!(Ranking::of(&lines[..1]).closest("Event planning", None), (vec![0], false));
     }
 
     #[test]
