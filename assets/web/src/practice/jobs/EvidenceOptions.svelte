@@ -80,7 +80,7 @@
     onclick={(event) => pick(event, choice)}
   >
     <span>
-      <bdi>{text}</bdi>
+      {#if choice.kind === 'cv'}<q>{text}</q>{:else}{text}{/if}
       {#if isChosen && evidence?.filled_in}<span class="small soft">{s.filledIn}</span>{/if}
     </span>
     {#if isChosen}<Check />{/if}
@@ -143,6 +143,7 @@
   }
   h3 {
     font-size: var(--lead);
+    text-wrap: pretty;
     overflow-wrap: anywhere;
   }
   h3::first-letter {

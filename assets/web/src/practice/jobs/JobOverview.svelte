@@ -97,6 +97,10 @@
     .start {
       flex-direction: column;
       align-items: stretch;
+    }
+    .start span {
+      margin-block: calc(-1 * var(--s2));
+      font-size: var(--small);
       text-align: center;
     }
   }

@@ -43,7 +43,7 @@
 </script>
 
 <section class="stack tight" aria-labelledby={uid}>
-  <div class="row apart">
+  <div class="top">
     <h2 id={uid}>{s.title}</h2>
     <p class="small soft" role="status">
       {#if needs.isMatching && list.has_cv}
@@ -52,15 +52,15 @@
         {s.ready({ ready, total: list.items.length })}
       {/if}
     </p>
+    <div class="row tools">
+      <CvChip onclosed={() => void needs.reload()} />
+      <button type="button" class="link" aria-haspopup="dialog" onclick={() => (isEditing = true)}>
+        {s.edit}
+      </button>
+    </div>
   </div>
   {#if needs.problem && picking === null}<Notice kind="bad" text={needs.problem} />{/if}
   {#if !list.has_cv}<p class="soft">{s.noCv}</p>{/if}
-  <div class="row tools">
-    <CvChip onclosed={() => void needs.reload()} />
-    <button type="button" class="link" aria-haspopup="dialog" onclick={() => (isEditing = true)}>
-      {s.edit}
-    </button>
-  </div>
   {#if list.items.length === 0}
     <p class="soft">{s.noneRead}</p>
   {:else}
@@ -138,6 +138,19 @@
 {#if isEditing}<EditNeeds {needs} {list} onclose={() => (isEditing = false)} />{/if}
 
 <style>
+  section {
+    margin-block-start: var(--s3);
+  }
+  .top {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    column-gap: var(--s4);
+  }
+  .top p {
+    flex: 1 0 auto;
+    max-width: 100%;
+  }
   button {
     min-height: var(--target);
     padding: 0;
@@ -162,7 +175,7 @@
     font-size: 0.75rem;
   }
   tbody tr > * {
-    padding-block: 0.3125rem;
+    padding-block: 0.375rem;
   }
   tr > :first-child {
     padding-inline: 0 var(--s5);
@@ -185,8 +198,13 @@
     width: 100%;
     overflow-wrap: anywhere;
   }
-  q + span {
-    display: block;
+  /* The dialog shows a long line whole. */
+  q {
+    display: -webkit-box;
+    overflow: hidden;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 2;
+    line-clamp: 2;
   }
   .story,
   .action {
@@ -223,6 +241,10 @@
     tbody th,
     .evidence {
       grid-column: 1 / 3;
+    }
+    tbody td.evidence {
+      width: auto;
+      margin-block-start: var(--s1);
     }
   }
 </style>
