@@ -202,11 +202,7 @@ impl<'a> Checker<'a> {
     fn read_points(&self, progress: &dyn Fn(usize, Verdict)) -> Result<Vec<Inference>, ModelError> {
         let mut found = Vec::new();
         for at in 0..self.task.without_model().points.len() {
-            found.push(if self.is_withheld(at) {
-                withheld()
-            } else {
-                self.read(self.statement(at))?
-            });
+            found.push(self.read_point(at)?);
             progress(at, self.verdict_before_quotes(&found[at]));
         }
         Ok(found)
@@ -235,6 +231,27 @@ impl<'a> Checker<'a> {
             checked.detail.points.iter_mut().for_each(|point| point.maybe = None);
         }
         Ok(checked)
+    }
+
+    fn read_point(&self, at: usize) -> Result<Inference, ModelError> {
+        if self.is_withheld(at) {
+            return Ok(withheld());
+        }
+
+        let first = self.read(self.statement(at))?;
+        let is_clear = self.verdict_before_quotes(&first) == Verdict::Confirmed;
+        let Some(statement) = self.second_statement(at).filter(|_| !is_clear) else {
+            return Ok(first);
+        };
+
+        let second = self.read(statement)?;
+        let is_clear = self.verdict_before_quotes(&second) == Verdict::Confirmed;
+        Ok(if is_clear { second } else { first })
+    }
+
+    fn second_statement(&self, at: usize) -> Option<&str> {
+        let notes = notes::of_point(self.task.without_model(), at)?;
+        notes.second_statement.as_deref().filter(|_| !self.models.thresholds.is_literal)
     }
 
     /// A key point as the reader gets it.

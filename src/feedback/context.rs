@@ -61,6 +61,8 @@ impl AnswerContext {
         // The log-odds are about the first answer, and know of no claim or reply.
         let is_settled =
             |at: usize| self.claims.contains(&at) || content.points[at].answer_id.is_some();
+        let is_certain =
+            |job: &JobDetail| job.has_job || job.is_general || job.general_words.is_some();
         let point = |at: usize| MeasuredPoint {
             verdict: match self.maybe(content, at) {
                 _ if self.is_made(content, at) => Verdict::Confirmed,
@@ -72,7 +74,9 @@ impl AnswerContext {
                 .map(|log_odds| if is_settled(at) { FULL_CREDIT } else { log_odds }),
             essential: self.essential.contains(&at) && !self.is_from_release(content),
             denied: self.denials.contains(&at),
-            misses_job: self.is_withheld(at) && self.job_detail().is_some_and(|job| job.has_job),
+            misses_job: self.is_withheld(at)
+                && !self.is_made(content, at)
+                && self.job_detail().is_some_and(is_certain),
         };
         (0..content.points.len()).map(point).collect()
     }

@@ -47,8 +47,12 @@ impl StepWriter<'_> {
         };
 
         if !quotes.is_empty() {
-            let employer = job.employer.as_deref().unwrap_or("this employer");
-            step.text = advice.text.replace("{employer}", employer);
+            step.text = match &job.employer {
+                Some(name) => advice.text.replace("{employer}", name),
+                None => {
+                    advice.text.replace(" at {employer}", "").replace("{employer}", "this employer")
+                }
+            };
             step.quotes = quotes;
         }
     }

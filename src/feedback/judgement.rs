@@ -10,7 +10,7 @@ use crate::delivery::Delivery;
 use crate::faults::{Fault, Topic};
 use crate::feedback::{Dismissed, Feedback, NextKind};
 use crate::measurements::Measurements;
-use crate::rule::{self, Grade};
+use crate::rule::{self, Grade, Step};
 use crate::steps::{self, StepWriter, has_warning, is_confirmed};
 use crate::telling::Telling;
 use crate::thresholds::RESTORED_POINT;
@@ -83,7 +83,9 @@ pub(crate) fn judge(analysis: &Analysis, context: &AnswerContext) -> Judgement {
     let is_about_link =
         next.kind == NextKind::Point && next.point.is_some_and(|at| context.is_withheld(at));
     let link = context.job_detail().filter(|_| is_about_link).map(advice::job_summary);
-    let summary = named.map(|fault| advice::summary(*fault)).or(link);
+    let is_faint = step == Step::Stretch && band == Some(Band::Good);
+    let faint = is_faint.then_some(advice::FAINT_POINT);
+    let summary = named.map(|fault| advice::summary(*fault)).or(link).or(faint);
     let has_claims = !context.claims.is_empty() && !next.kind.is_warning();
     let mut feedback = Feedback {
         band,

@@ -57,7 +57,7 @@ pub(crate) struct MeasuredPoint {
     pub(crate) essential: bool,
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) denied: bool,
-    /// Whether it was withheld because the answer does not fit its ad.
+    /// Whether it was withheld because the answer does not fit its ad, or has words that fit any.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) misses_job: bool,
 }

@@ -114,6 +114,8 @@ pub(crate) struct PointNotes {
     pub(crate) advice: String,
     /// What the large model looks for, if the point's own words are too loose or too narrow.
     pub(crate) statement: Option<String>,
+    /// Another way to make the point, which the large model looks for if it misses the first.
+    pub(crate) second_statement: Option<String>,
     /// Other wordings for the small model. Each one is enough to confirm the point.
     #[serde(default)]
     pub(crate) also: Vec<String>,

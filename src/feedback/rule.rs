@@ -3,7 +3,7 @@
 //! | Band | Key points | How it is told |
 //! |---|---|---|
 //! | Strong | all are made, each with a probability of 0.5 | no fault |
-//! | Good | enough, with every essential one | no serious fault |
+//! | Good | enough, with every essential one; all others if one misses the job | no serious fault |
 //! | Developing | fewer | or a serious fault, which has words to show |
 //! | Rethink | a warning, or a declined question | |
 
@@ -38,7 +38,6 @@ pub(crate) enum Step {
     FailingTests,
     Fix(Fault),
     MissingPoint(usize),
-    /// A point that may be made, or is made too faintly for Strong.
     UnsurePoint(usize),
     Wording,
     SelfCheck,
@@ -102,7 +101,9 @@ impl Rule<'_> {
     /// The band of a checked answer that has no warning.
     fn band(&self) -> Band {
         let answer = self.answer;
+        let misses_job = answer.points.iter().any(|point| point.misses_job);
         let is_ruled_out = self.lacks_essential()
+            || misses_job && answer.count(Confirmed) + 1 < answer.points.len()
             || answer.tests_fail
             || self.faults.iter().any(|fault| fault.is_serious());
 
@@ -140,8 +141,7 @@ impl Rule<'_> {
         let answer = self.answer;
         let point = |verdict| point_to_ask(&answer.points, verdict).filter(|_| answer.checked);
         let missing = point(NotHeard).map(Step::MissingPoint);
-        let faint = answer.points.iter().position(|it| answer.checked && !is_clear(it));
-        let unsure = point(Unsure).or(faint).map(Step::UnsurePoint);
+        let unsure = point(Unsure).map(Step::UnsurePoint);
         let essential = |verdict| point(verdict).filter(|at| answer.points[*at].essential);
         let fault_up_to =
             |last| self.faults.first().filter(|it| **it <= last).copied().map(Step::Fix);

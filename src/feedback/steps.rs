@@ -55,7 +55,7 @@ impl StepWriter<'_> {
             Step::FailingTests => NextStep::new(NextKind::Form, FAILING_TESTS),
             Step::Fix(fault) => self.advise(fault),
             Step::MissingPoint(at) => self.missing_point(at),
-            Step::UnsurePoint(at) => self.faint_point(at),
+            Step::UnsurePoint(at) => self.unsure_point(at),
             Step::Wording => dismissible(HINT, wording_hint(analysis)),
             Step::SelfCheck => self_check(content, context),
             Step::Stretch => stretch(analysis, content),
@@ -68,8 +68,10 @@ impl StepWriter<'_> {
         let job = self.context.job_detail().filter(|_| self.context.is_withheld(at));
         let general = job.and_then(|job| job.general_words);
 
+        let is_in_order =
+            !self.content.has_reference && self.analysis.asks != Some(QuestionType::Intro);
         let before = self.content.points[..at].last().filter(|it| is_confirmed(it));
-        let before = before.and_then(own_words).filter(|_| !self.content.has_reference);
+        let before = before.and_then(own_words).filter(|_| is_in_order);
         let text = match (general, before.map(|span| wording::quote(answer, span))) {
             (Some(AnswerSpan { from, to }), _) => {
                 format!("{} would fit any job. {advice}", wording::quote(answer, (from, to)))
@@ -83,13 +85,13 @@ impl StepWriter<'_> {
     }
 
     /// The person has often made such a point, so this asks them to build on their words.
-    fn faint_point(&self, at: usize) -> NextStep {
+    fn unsure_point(&self, at: usize) -> NextStep {
         let label = notes::label(self.content, at);
         let maybe = self
             .context
             .maybe(self.content, at)
             .filter(|_| self.context.unsure_in_reply != Some(at));
-        let words = maybe.map(|it| (it.from, it.to)).or(own_words(&self.content.points[at]));
+        let words = maybe.map(|it| (it.from, it.to));
 
         let advice = "Say it outright, with one concrete detail.";
         let text = match words.map(|span| wording::quote(&self.context.answer, span)) {

@@ -128,7 +128,9 @@ impl Checker<'_> {
         point: usize,
         passages: &[Scored],
     ) -> Result<Option<Scored>, ModelError> {
-        self.best_of(&*self.models.reader, passages, &self.wordings(point), |found| found.entailed)
+        let mut statements = self.wordings(point);
+        statements.extend(self.second_statement(point));
+        self.best_of(&*self.models.reader, passages, &statements, |found| found.entailed)
     }
 
     /// The passage that scores highest for any of the statements, with its prior. The first is

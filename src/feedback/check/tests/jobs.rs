@@ -3,7 +3,7 @@
 use super::*;
 use crate::{Band, BriefNeed, Feedback, NeedEvidence, QuoteSource};
 
-const OFFICE: &str = "I kept the invoices and the diary of a building firm for six years, and cut \
+const OFFICE: &str = "I kept the invoices and expenses of a building firm for six years, and cut \
     its late payments by half.";
 const INSURANCE: &str = "I sold car insurance by telephone for six years, and won the regional \
     prize for renewals twice.";
