@@ -13,8 +13,9 @@ use crate::org::Org;
 const NEED: &str = "Plan the shifts of twelve pickers";
 const CV_LINE: &str = "Cut picking errors by 40% in one year";
 
-/// Model-written. The marker model hears every key point in it.
-fn introduction(ending: &str) -> String {
+/// Model-written. The marker model hears every key point in it, and every red flag, so the tests
+/// use a question without one.
+fn pitch(ending: &str) -> String {
     format!(
         "For six years I sold car insurance by telephone at {AGREES} Mutual in Leeds. Last spring \
          I rewrote our script for renewals, and as a result we kept 15 percent more customers. I \
@@ -23,7 +24,7 @@ fn introduction(ending: &str) -> String {
 }
 
 async fn answer(api: &Api, job: Option<&str>, words: &str) -> (Practice, String) {
-    let id = &listed(api, "q=about+yourself").await[0]["id"];
+    let id = &listed(api, "q=makes+you+unique").await[0]["id"];
     let job = job.and_then(|path| path.rsplit('/').next());
     let body = json!({"style": "coached", "question_ids": [id], "job_id": job});
 
@@ -55,21 +56,18 @@ async fn an_answer_for_another_trade_is_offered_a_need_that_only_its_owner_sees(
     let ad = save(api, AD).await;
     choose_evidence(api, &ad).await;
 
-    let words = introduction("I want this job because I love to sell pensions and annuities.");
+    let words = pitch("I want this job because I love to sell pensions and annuities.");
     let (practice, first) = answer(api, Some(&ad), &words).await;
     let checked = practice.checked(&first).await;
-    assert_eq!(
-        statuses(&json!({"content": checked})),
-        ["covered", "covered", "covered", "unknown"]
-    );
+    assert_eq!(statuses(&json!({"content": checked})), ["covered", "covered", "unknown"]);
     let expected = json!([{"source": "ad", "text": NEED}, {"source": "cv", "text": CV_LINE}]);
     assert_eq!(quotes(&checked), &expected);
 
     let link = "I also planned the shifts of our team, and I want to do that for your pickers.";
-    let (linked, second) = answer(api, Some(&ad), &introduction(link)).await;
-    assert_eq!(linked.checked(&second).await["points"][3]["status"], "covered");
+    let (linked, second) = answer(api, Some(&ad), &pitch(link)).await;
+    assert_eq!(linked.checked(&second).await["points"][2]["status"], "covered");
     let (jobless, third) = answer(api, None, &words).await;
-    assert_eq!(jobless.checked(&third).await["points"][3]["status"], "covered");
+    assert_eq!(jobless.checked(&third).await["points"][2]["status"], "covered");
 
     practice.finish().await;
     practice.report(|_| true).await;
@@ -93,11 +91,11 @@ fn the_score_command_checks_an_answer_against_the_ad_in_its_line() {
     let folder = tempfile::tempdir().unwrap();
     let model = super::tiny::write(folder.path(), &super::tiny::marker());
     let line = json!({
-        "id": 1, "kit_id": "common-questions", "question_id": "about-you", "job_description": AD,
-        "answer": introduction("I'm looking for a new opportunity where I can grow."),
+        "id": 1, "kit_id": "common-questions", "question_id": "what-makes-you-unique", "job_description": AD,
+        "answer": pitch("I'm looking for a new opportunity where I can grow."),
     });
 
     let result = &score(&["--content-model", &model], &[line], 0)[0];
-    assert_eq!(result["content"]["job"]["withheld"], json!([3]));
+    assert_eq!(result["content"]["job"]["withheld"], json!([2]));
     assert_eq!(quotes(result)[0]["source"], "ad");
 }

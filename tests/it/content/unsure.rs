@@ -103,7 +103,7 @@ async fn every_view_agrees_on_unsure_points_ticks_and_delivery_after_a_restart()
     let page = practice.export("html").await;
     let (scope, delivery) =
         (text(&own["band_scope"]), text(&content["feedback"]["delivery"]["text"]));
-    for said in [&scope, &delivery, "Unsure</strong>: I asked the customers", "1 by own claim"] {
+    for said in [&scope, &delivery, "Not clear</strong>: I asked the customers", "1 by own claim"] {
         assert!(page.contains(said), "{said}");
     }
 }
