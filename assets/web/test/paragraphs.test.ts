@@ -33,7 +33,7 @@ test('speech without punctuation is split where the speaker turns, or else betwe
   assert.deepEqual(shown(turns.join(' ')), turns);
 
   const lengths = shown('word '.repeat(274)).map((paragraph) => paragraph.split(' ').length);
-  assert.deepEqual(lengths, [50, 50, 50, 50, 74]);
+  assert.deepEqual(lengths, [55, 55, 55, 54, 55]);
 });
 
 test('paragraphs keep every character, and a mark across them has its words and one number', () => {

@@ -60,6 +60,7 @@ test('numbers run from 1 in the order of reading, and only words that are shown 
     { ...made, from: 40, to: 50 },
     { ...made, from: 0, to: 4, too_general: true },
     { ...made, status: 'open', maybe: { from: 0, to: 4 } },
+    { ...made, from: 0, to: 4 },
     { ...made, status: 'claimed', from: 0, to: 4 },
   ];
   const feedback = { next: { kind: 'point' } };

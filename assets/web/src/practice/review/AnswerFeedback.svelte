@@ -71,7 +71,7 @@
   {#if heading}<div class="heading">{@render heading()}</div>{/if}
 
   <!-- Before the answer, so that a phone shows it without scrolling. -->
-  <div class="stack verdict">
+  <div class="stack verdict" class:pinned={!isInReport}>
     <Verdict {answer} {own} {onretry} {canGoOn} {afterStep} />
     {#if own?.review}<AskCoach interviewId={own.review.interview_id} {answer} />{/if}
     {#if hasPoints}
@@ -167,6 +167,14 @@
     .verdict {
       grid-row: 1 / 3;
       grid-column: 2;
+    }
+  }
+  /* The next step stays beside the words that it underlines, also at the end of a long answer. */
+  @media (min-width: 64rem) and (min-height: 42rem) {
+    .pinned {
+      position: sticky;
+      inset-block-start: calc(var(--top-bar) + var(--s4));
+      align-self: start;
     }
   }
 </style>

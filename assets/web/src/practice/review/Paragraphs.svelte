@@ -30,7 +30,7 @@
     max-width: 43.5rem;
     font-size: 1rem;
     line-height: 1.7;
-    white-space: pre-wrap;
+    white-space: pre-line;
     overflow-wrap: anywhere;
   }
   p + p {

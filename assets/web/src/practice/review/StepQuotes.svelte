@@ -19,9 +19,9 @@
 
 <style>
   dl {
-    margin: var(--s1) 0 0;
+    margin: var(--s2) 0 0;
     padding-block-start: var(--s3);
-    border-block-start: 1px solid var(--line);
+    border-block-start: 1px solid var(--edge-soft);
     font-size: 0.9375rem;
     overflow-wrap: anywhere;
   }

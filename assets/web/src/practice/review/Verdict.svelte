@@ -52,12 +52,12 @@
         {answer.delayed ? waitText.delayedShort : s.checking}
       {:else if band}
         <BandBadge {band} />
+        {#if self_assessed}<span class="badge">{adviceText.selfAssessed}</span>{/if}
         {#if headline}
           <span class="headline" lang="en">{headline}</span>
         {:else if points.length > 0 && !warns}
           <span>{s.count({ made: answer.confirmed, points: points.length, claimed: 0 })}</span>
         {/if}
-        {#if self_assessed}<span class="badge">{adviceText.selfAssessed}</span>{/if}
       {:else if claimed > 0}
         {s.selfAssessed({ claimed, points: points.length })}
       {:else}
@@ -138,7 +138,7 @@
     font-size: var(--small);
   }
   .headline {
-    flex: 1 1 12rem;
+    flex: 1 1 15rem;
   }
   .lead {
     font-size: 1rem;

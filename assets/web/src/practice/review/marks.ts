@@ -46,14 +46,15 @@ function wordsAt(characters: readonly string[], { from, to }: Span): Highlight[]
   return words ? [{ from, to: from + Array.from(words).length }] : [];
 }
 
-// The key points that were made in words that can be shown, numbered in the order of reading.
+// The confirmed key points whose words can be shown, numbered in the order of reading. The words of
+// a claimed point are only the model's guess.
 export function quotedPoints(answer: Reviewed) {
   const own = Array.from(answer.text);
   const reply = Array.from(answer.follow_up?.text ?? '');
 
   const quoted = answer.points.flatMap((point, index) => {
     const { status, too_general, in_follow_up: inFollowUp } = point;
-    if (too_general || (status !== 'confirmed' && status !== 'claimed')) return [];
+    if (too_general || status !== 'confirmed') return [];
     return wordsAt(inFollowUp ? reply : own, point).map((span) => ({ ...span, index, inFollowUp }));
   });
 

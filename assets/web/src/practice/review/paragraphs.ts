@@ -63,17 +63,20 @@ function worthOfBreak(words: readonly Word[], at: number): number {
   const opening = following.join(' ').toLowerCase().replaceAll(',', '');
   const ofOpening = TURN.test(opening) ? WORTH.turn : OPENER.test(opening) ? WORTH.opener : 0;
 
-  if (endsSentence(before)) return WORTH.sentenceEnd + ofOpening / 3;
+  if (endsSentence(before)) return WORTH.sentenceEnd + ofOpening / 4;
   return ofOpening + (/[,;:]$/u.test(before.text) || before.gap.includes('\n') ? WORTH.clause : 0);
 }
 
 // The index of the word that begins the paragraph after the one at `start`.
 function nextStart(words: readonly Word[], start: number): number {
   const last = Math.min(start + PARAGRAPH.max, words.length - PARAGRAPH.min);
-  let best = { at: last, worth: -Infinity };
+  // An equal share of the rest, so that the last paragraph is not the longest by far.
+  const rest = words.length - start;
+  const ideal = start + rest / Math.round(rest / PARAGRAPH.ideal);
 
+  let best = { at: last, worth: -Infinity };
   for (let at = start + PARAGRAPH.min; at <= last; at += 1) {
-    const worth = worthOfBreak(words, at) - Math.abs(at - start - PARAGRAPH.ideal);
+    const worth = worthOfBreak(words, at) - Math.abs(at - ideal);
     if (worth > best.worth) best = { at, worth };
   }
   return best.at;

@@ -14,9 +14,7 @@ export type PointState =
   | 'open';
 
 export function pointState(
-  point: Pick<ReviewedPoint, 'status' | 'verdict' | 'maybe' | 'too_general'> & {
-    needs_job_link?: boolean;
-  },
+  point: Pick<ReviewedPoint, 'status' | 'verdict' | 'maybe' | 'too_general' | 'needs_job_link'>,
   { pending, isChecked }: { pending: boolean; isChecked: boolean },
 ): PointState {
   if (pending) return point.verdict ?? 'checking';
