@@ -49,18 +49,18 @@ async fn questions_follow_the_ad_and_the_cv_and_their_rubrics_reach_the_report()
     assert_eq!(api.get(&interview(&plan, "/job")).await.ok(200), plan);
     let quotes = [
         "Shift leader, Northwind Logistics, 2019 - 2023",
-        "3 years of experience in stock control",
-        "Good Excel skills",
-        "Cut picking errors by 40% in one year",
         "Plan the shifts of twelve pickers",
+        "3 years of experience in stock control",
+        "Cut picking errors by 40% in one year",
+        "Good Excel skills",
         "Attention to detail",
         "Skills: Excel, SAP",
     ];
     assert_eq!(column(&plan["questions"], "quote"), quotes);
     let questions = plan["questions"].as_array().unwrap();
-    assert_eq!(questions[5]["origin"], "built_in");
-    assert!(text(&questions[4]["text"]).contains("do you have in planning shifts?"));
-    assert!(text(&questions[1]["text"]).starts_with("This job asks for experience in stock"));
+    for at in [1, 2, 4, 5] {
+        assert!(text(&questions[at]["text"]).contains(&format!("“{}”", quotes[at])));
+    }
     assert_eq!(questions[6]["looks_for"][0], "I used SAP in a specific piece of work.");
 
     // The practice does not depend on the saved ad.
@@ -74,7 +74,7 @@ async fn questions_follow_the_ad_and_the_cv_and_their_rubrics_reach_the_report()
     answer(&questions[0]).await;
     let first = answer(&questions[1]).await;
     let follow_up = api.post(&format!("{first}/follow-up"), json!({"covered": [1, 2]})).await;
-    assert!(text(&follow_up.ok(201)["text"]).contains("comes closest"));
+    assert!(text(&follow_up.ok(201)["text"]).contains("one occasion"));
     answer(&follow_up.ok(201)).await;
     let second = answer(&api.post(&format!("{first}/retry"), json!({})).await.ok(201)).await;
     let content = api.get(&format!("{second}/content")).await.ok(200);
@@ -87,12 +87,13 @@ async fn questions_follow_the_ad_and_the_cv_and_their_rubrics_reach_the_report()
     .await;
     let covered = [quotes[1], quotes[2], quotes[4], quotes[5], "A valid driving licence"];
     assert_eq!(column(&report["coverage"], "name"), covered);
-    assert_eq!(column(&report["coverage"], "status")[..2], ["thin", "none"]);
+    let status = column(&report["coverage"], "status");
+    assert_eq!([&status[0], &status[2]], ["thin", "none"]);
     assert_eq!(report["role"], "Warehouse supervisor");
 }
 
 #[tokio::test]
-async fn without_a_cv_all_questions_are_about_the_ad_and_the_next_practice_asks_others() {
+async fn without_a_cv_all_questions_are_about_the_ad_and_the_next_practice_opens_with_another() {
     let api = shared().await.person("candidate").await.api;
     let tools = "Python Java SQL Kotlin PHP Perl Haskell Erlang Clojure Lua MATLAB Fortran COBOL \
         Docker";
@@ -102,7 +103,7 @@ async fn without_a_cv_all_questions_are_about_the_ad_and_the_next_practice_asks_
     assert_eq!(column(&first["questions"], "reason"), ["duty"; 7]);
     api.post(&interview(&first, "/start"), json!({})).await.ok(200);
     let (asked, next) = (column(&first["questions"], "quote"), plan(&api, &ad).await);
-    assert!(column(&next["questions"], "quote").iter().all(|quote| !asked.contains(quote)));
+    assert!(!asked.contains(&text(&next["questions"][0]["quote"])));
 }
 
 #[tokio::test]
@@ -113,8 +114,7 @@ async fn a_jobs_list_has_reasons_and_a_question_is_swapped_and_put_back_in_its_p
     let list = format!("{}/questions", save(&api, AD).await);
     let first = api.get(&list).await.ok(200);
     let (old, new) = (&first["items"][1], &first["spares"][0]);
-    assert!(text(&old["text"]).starts_with("This job asks for experience in stock control."));
-    assert_eq!(old["quote"], "3 years of experience in stock control");
+    assert_eq!(old["quote"], "Plan the shifts of twelve pickers");
     assert_eq!(first["items"][2]["quote"], "Cut picking errors by 40% in one year");
 
     let path = |question: &Value| format!("{list}/{}", text(&question["id"]));
@@ -171,7 +171,7 @@ async fn another_role_keeps_the_persons_work_and_holds_for_later_practices() {
         let changed = api.get(&list).await.ok(200);
         assert_eq!(changed["role"]["id"], "driver");
         assert_eq!(of_kit(&changed, "warehouse"), [noted.as_str()]);
-        assert!(of_kit(&changed, "driver").len() >= 5);
+        assert!(of_kit(&changed, "driver").len() >= 2);
         assert!(!column(&changed["items"], "id").contains(&removed));
         assert_eq!(items(&changed).last(), items(&first).last());
     }

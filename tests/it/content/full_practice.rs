@@ -243,9 +243,8 @@ async fn a_job_practice_asks_about_the_chosen_lines_the_cv_and_the_nearest_kit()
     let practice = for_ad(&api, &ad, json!({"style": "coached", "requirements": chosen})).await;
     let asked = questions(&practice);
     assert_opens_and_closes(&asked);
-    assert!(asked[2].starts_with("Think about this part of the job."), "{asked:?}");
-    for words in ["critical care", "gives a figure", "Suppose you are giving", "signs of a stroke"]
-    {
+    assert!(asked[2].contains("“Night shifts at weekends”"), "{asked:?}");
+    for words in ["ventilated", "gives a figure", "Suppose you are giving", "signs of a stroke"] {
         assert!(has(&asked, words), "{words}: {asked:?}");
     }
     assert_eq!(asked.len(), 8, "{asked:?}");
@@ -263,7 +262,7 @@ async fn a_job_question_can_be_retried_with_its_key_points_after_the_ad_is_delet
     let practice = for_ad(&api, &ad, json!({})).await;
     practice.answer_first(fixtures::ANSWER).await;
     let first = review(&practice).await;
-    assert_eq!(first["answers"][0]["points"][0]["label"], "Say what you used it for");
+    assert_eq!(first["answers"][0]["points"][0]["label"], "Give your own example");
     assert!(text(&first["answers"][0]["example"]).starts_with("An example from another job"));
     assert_eq!(api.delete(&ad).await.status, 204);
 

@@ -9,7 +9,8 @@ use crate::fixtures::{ANSWER, QUESTIONS, path};
 use crate::job_ads::{AD, save};
 use crate::org::{Org, shared};
 
-/// Model-written. No answer has the words of [`PRIVATE`], of which the second tell what it lacks.
+/// Model-written. No answer has the words of [`PRIVATE`], of which the second open a question
+/// that earlier releases asked about what a CV lacks.
 const CV: &str = "Experience\nShift leader, Northwind Logistics, 2019 - 2023\n\
     - Cut picking errors by 40% in one year\n- Led a team of five nurses at Quxol Clinic.\n\n\
     Skills: Excel, SAP";
@@ -53,7 +54,7 @@ async fn a_link_shows_its_preview_and_the_cv_only_on_request() {
     let me = api.get("/api/v1/me").await.ok(200).to_string();
     assert!(me.contains(&text(&usual["review"]["owner_name"])));
     let whole = read_link(&practice, json!({"include_cv": true})).await;
-    assert_eq!((quotes_cv(&whole), &whole), ([true; 4], &previewed["with_cv"]));
+    assert_eq!((quotes_cv(&whole), &whole), ([true, false, true, true], &previewed["with_cv"]));
     assert_eq!(usual["report"]["score"], whole["report"]["score"]);
     // This stores the same row as a link from before links had a scope.
     let old = read_link(&practice, json!({"include_name": false})).await;
@@ -62,7 +63,8 @@ async fn a_link_shows_its_preview_and_the_cv_only_on_request() {
     assert_eq!(links.iter().filter(|link| link["include_cv"] == true).count(), 1);
     assert_eq!(org.admin.api.get(&path(&practice.interview, "/share-preview")).await.status, 404);
 
-    let texts: Vec<&str> = questions.iter().filter_map(|one| one["text"].as_str()).collect();
+    let mut texts: Vec<&str> = questions.iter().filter_map(|one| one["text"].as_str()).collect();
+    texts.insert(1, "This job asks for experience in stock control. What comes closest?");
     let copy = Practice::typed(&api, &texts).await;
     copy.answer_first(ANSWER).await;
     api.delete(&path(&practice.interview, "")).await.ok(204);
