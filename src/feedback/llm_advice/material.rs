@@ -8,7 +8,7 @@ use greenroom_domain::interviews::llm_coaching::LlmQuoteSource;
 use serde::Serialize;
 
 use super::instructions::addresses_grader;
-use super::quotes::{is_same, locate, passages};
+use super::quotes::{locate, passages, shared_percent};
 use crate::job::{JobBrief, NeedEvidence};
 use crate::wording::slice;
 
@@ -27,6 +27,9 @@ const NEEDS_MAX: usize = 8;
 
 /// Sentences about the employer.
 const ABOUT_MAX: usize = 3;
+
+/// The share of words from which a quote means a line. The line is what is shown.
+const SAME_LINE_PERCENT: usize = 66;
 
 /// Digits from which a line without much else is a phone number. A range of years has eight.
 const PHONE_DIGITS_MIN: usize = 9;
@@ -264,8 +267,12 @@ fn is_contact(line: &str) -> bool {
     line.chars().count() <= LINE_CHARS_MAX && (has_phone || has_address)
 }
 
+/// The line that has a quote, or else one that the quote puts in another order.
 fn line_with(quote: &str, lines: Vec<(LlmQuoteSource, &str)>) -> Option<(LlmQuoteSource, String)> {
-    let has_quote = |line: &str| is_same(quote, line) || locate(quote, line).is_some();
-    let (source, line) = lines.into_iter().find(|(_, line)| has_quote(line))?;
-    Some((source, line.to_owned()))
+    let exact = lines.iter().find(|(_, line)| locate(quote, line).is_some());
+    let nearest = lines.iter().max_by_key(|(_, line)| shared_percent(quote, line));
+    let nearest = nearest.filter(|(_, line)| shared_percent(quote, line) >= SAME_LINE_PERCENT);
+
+    let (source, line) = exact.or(nearest)?;
+    Some((*source, (*line).to_owned()))
 }

@@ -1,6 +1,8 @@
 //! Finds an LLM's quote in its source. Models change case and punctuation, so only the words have
 //! to match, and what is shown is always taken from the source.
 
+use std::collections::BTreeSet;
+
 use greenroom_domain::interviews::content_detail::AnswerSpan;
 
 use crate::clauses::{self, Span};
@@ -50,10 +52,11 @@ pub(super) fn locate(quote: &str, text: &str) -> Option<AnswerSpan> {
     find(&wanted).or_else(|| find(wanted.split_last()?.1))
 }
 
-/// Whether two texts have the same words.
-pub(super) fn is_same(one: &str, other: &str) -> bool {
-    let bare = |text: &str| Vec::from_iter(words(text).into_iter().map(|(word, _)| word));
-    bare(one) == bare(other)
+/// The percentage of their distinct words that two texts share, of the one that has more.
+pub(super) fn shared_percent(one: &str, other: &str) -> usize {
+    let distinct = |text: &str| BTreeSet::from_iter(words(text).into_iter().map(|(word, _)| word));
+    let (one, other) = (distinct(one), distinct(other));
+    100 * one.intersection(&other).count() / one.len().max(other.len()).max(1)
 }
 
 /// The sentences and lines of a text, with long ones cut into passages.

@@ -123,6 +123,25 @@ fn a_tick_needs_its_own_words_from_the_answer() {
 }
 
 #[test]
+fn alone_it_confirms_no_point_about_the_job_with_words_that_fit_any() {
+    let mut questions =
+        greenroom_formats::kits::for_practice().iter().flat_map(|kit| &kit.questions);
+    let points = &questions.find(|one| crate::is_about_job(&one.looks_for)).unwrap().looks_for;
+    let open = |text: &String| RubricPoint::new(text, PointStatus::Unknown, None);
+    let unchecked = Content { points: points.iter().map(open).collect(), ..Content::default() };
+    let at =
+        (0..points.len()).find(|at| crate::notes::job_link(&unchecked, *at).is_some()).unwrap();
+
+    for (words, counts) in [("I am a hard worker", false), ("I want to run your payroll", true)] {
+        let all = (0..points.len()).map(|n| json!({"answer_quote": words, "shown": n == at}));
+        let reply = json!({"checklist": Vec::from_iter(all)});
+        let reply: CoachReply = serde_json::from_value(reply).unwrap();
+        let material = CoachMaterial::new("Why?", points.iter().map(String::as_str), words);
+        assert_eq!(ticks(&reply.alone(&material, "tiny", &unchecked))[at], counts, "{words}");
+    }
+}
+
+#[test]
 fn advice_that_invents_something_or_asks_for_a_ticked_point_is_dropped() {
     let step = |changes: Value| {
         let mut step = json!({"item": "3", "ad_quote": "stock records accurate",
@@ -138,6 +157,7 @@ fn advice_that_invents_something_or_asks_for_a_ticked_point_is_dropped() {
         step(json!({"cv_quote": "the yearly stocktake"})).unwrap().quotes[1].0,
         LlmQuoteSource::Note
     );
+    assert_eq!(step(json!({"cv_quote": "Picking errors cut by 40%"})), step(json!({})));
     assert_eq!(step(json!({"ad_quote": "Drive a forklift truck"})).unwrap().quotes.len(), 1);
 
     for wrong in [

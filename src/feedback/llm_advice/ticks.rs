@@ -18,6 +18,7 @@ use super::overlap;
 use super::reply::{CoachReply, ReplyTick};
 use crate::check::Checked;
 use crate::steps::has_warning;
+use crate::{notes, particular};
 
 /// The local model's log-odds from which an LLM cannot withhold its tick: a probability of 0.88.
 const SURE: Milli = Milli::whole(2);
@@ -82,7 +83,10 @@ impl CoachReply {
             }
 
             *point = RubricPoint::new(&point.text, PointStatus::Unknown, None);
-            if let Some(span) = self.evidence(tick, material) {
+            // The local model's rule for the job needs the encoder. This part of it does not.
+            let fits_any_job = notes::job_link(unchecked, at).is_some()
+                && particular::stems(&tick.quote).is_empty();
+            if let Some(span) = self.evidence(tick, material).filter(|_| !fits_any_job) {
                 *point = covered(point, span);
                 confirmed.push(at);
             }

@@ -12,7 +12,7 @@ use greenroom_domain::interviews::kit::KitQuestion;
 use greenroom_domain::practice::job_ad::{JobQuestion, Origin};
 use greenroom_feedback::addresses_grader;
 use greenroom_insight::Engine;
-use greenroom_insight::coach::job_questions::GAP_OPENING;
+use greenroom_insight::coach::needs::is_for_no_experience;
 use greenroom_insight::coach::rephrasing_check::{is_plain, place_of};
 use serde::Deserialize;
 use serde_json::json;
@@ -104,8 +104,8 @@ async fn draft_some(
         let left = deadline.saturating_duration_since(Instant::now());
         let at = next.fetch_add(1, Ordering::Relaxed);
         let Some(original) = all.get(at).filter(|_| left >= REQUEST_TIME_MIN) else { break };
-        // The LLM is not told what the CV lacks.
-        if original.origin != Origin::Template || original.question.text.starts_with(GAP_OPENING) {
+        // The key points for an honest answer stay, and the LLM is not told what a person lacks.
+        if original.origin != Origin::Template || is_for_no_experience(&original.question) {
             continue;
         }
         // The questions' key points decide grades, so no instruction may shape them.
