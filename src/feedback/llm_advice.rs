@@ -45,7 +45,7 @@ pub(crate) fn apply(feedback: &mut Feedback, content: &Content, context: &Answer
         feedback.praise = Some(Praise { text: text.clone(), from, to });
     }
     if let Some(step) = step {
-        feedback.next = next_step(step, &feedback.next);
+        feedback.next = next_step(step);
     }
     feedback.written_by = (praise.is_some() || step.is_some()).then(|| coaching.model.clone());
 }
@@ -82,10 +82,12 @@ fn can_advise(
         Some(at) => is_open(at) && (!is_fixed || local.point == Some(at)),
         None => local.kind != NextKind::Point,
     };
-    is_replaceable && is_needed
+    // A step that quotes the job is better than one that could be for any.
+    let is_as_specific = local.quotes.is_empty() || !step.quotes.is_empty();
+    is_replaceable && is_needed && is_as_specific
 }
 
-fn next_step(step: &LlmStep, local: &NextStep) -> NextStep {
+fn next_step(step: &LlmStep) -> NextStep {
     let kind = if step.point.is_some() { NextKind::Point } else { NextKind::Form };
     let quote = |(source, text): &(LlmQuoteSource, String)| {
         let source = match source {
@@ -97,20 +99,12 @@ fn next_step(step: &LlmStep, local: &NextStep) -> NextStep {
         StepQuote { source, text: text.clone() }
     };
 
-    // The local coach's quotes for the same point help where the LLM found none.
-    let is_same_point = step.point.is_some() && step.point == local.point;
-    let quotes = if step.quotes.is_empty() && is_same_point {
-        local.quotes.clone()
-    } else {
-        step.quotes.iter().map(quote).collect()
-    };
-
     NextStep {
         point: step.point,
         from: step.span.map(|span| span.from),
         to: step.span.map(|span| span.to),
         underlined: Vec::from_iter(step.span),
-        quotes,
+        quotes: step.quotes.iter().map(quote).collect(),
         ..NextStep::new(kind, step.text.clone())
     }
 }

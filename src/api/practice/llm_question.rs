@@ -66,7 +66,7 @@ struct FeedbackMaterial<'a> {
     grade: Option<Band>,
     points_made: Vec<&'a str>,
     points_not_heard: Vec<&'a str>,
-    next_step: &'a str,
+    next_step: String,
 }
 
 pub(crate) async fn ask(
@@ -94,7 +94,11 @@ pub(crate) async fn ask(
     let about = CoachMaterial::new(&answer.question, points, &answer.text);
     let about = llm_judge::with_job(&app, &client, about, person, job.as_ref()).await?;
 
-    let feedback = FeedbackMaterial::of(&answer);
+    let mut feedback = FeedbackMaterial::of(&answer);
+    if let Some(employer) = job.and_then(|job| job.employer).filter(|_| !client.reads_job) {
+        feedback.next_step = feedback.next_step.replace(&employer, "the employer");
+    }
+
     let material = QuestionMaterial { about: &about, feedback, the_person_asks: question.trim() };
     let task = LlmPrompt {
         text: PROMPT,
@@ -123,7 +127,7 @@ impl<'a> FeedbackMaterial<'a> {
             grade: answer.feedback.band,
             points_made: points(true),
             points_not_heard: points(false),
-            next_step: &answer.feedback.next.text,
+            next_step: answer.feedback.next.text.clone(),
         }
     }
 }

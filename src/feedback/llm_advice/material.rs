@@ -267,12 +267,14 @@ fn is_contact(line: &str) -> bool {
     line.chars().count() <= LINE_CHARS_MAX && (has_phone || has_address)
 }
 
-/// The line that has a quote, or else one that the quote puts in another order.
+/// The line that has a quote, or else the last of several that it runs together, or one that it
+/// puts in another order.
 fn line_with(quote: &str, lines: Vec<(LlmQuoteSource, &str)>) -> Option<(LlmQuoteSource, String)> {
     let exact = lines.iter().find(|(_, line)| locate(quote, line).is_some());
+    let joined = lines.iter().rfind(|(_, line)| locate(line, quote).is_some());
     let nearest = lines.iter().max_by_key(|(_, line)| shared_percent(quote, line));
     let nearest = nearest.filter(|(_, line)| shared_percent(quote, line) >= SAME_LINE_PERCENT);
 
-    let (source, line) = exact.or(nearest)?;
+    let (source, line) = exact.or(joined).or(nearest)?;
     Some((*source, (*line).to_owned()))
 }

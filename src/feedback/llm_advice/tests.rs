@@ -157,7 +157,9 @@ fn advice_that_invents_something_or_asks_for_a_ticked_point_is_dropped() {
         step(json!({"cv_quote": "the yearly stocktake"})).unwrap().quotes[1].0,
         LlmQuoteSource::Note
     );
-    assert_eq!(step(json!({"cv_quote": "Picking errors cut by 40%"})), step(json!({})));
+    for loose in ["Picking errors cut by 40%", "Ada Byrne, Experience: Cut picking errors by 40%"] {
+        assert_eq!(step(json!({"cv_quote": loose})), step(json!({})), "{loose}");
+    }
     assert_eq!(step(json!({"ad_quote": "Drive a forklift truck"})).unwrap().quotes.len(), 1);
 
     for wrong in [

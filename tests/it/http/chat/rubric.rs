@@ -123,6 +123,8 @@ async fn with_consent_it_gets_the_job_and_cv_and_only_the_owner_reads_its_words(
     assert_eq!(feedback["next"]["quotes"], quote);
 
     api.post(&fixtures::path(&practice, "/finish"), json!({})).await.ok(200);
+    let report = fixtures::path(&practice, "/report");
+    until("the report", async || (api.get(&report).await.status == 200).then_some(())).await;
     let share = api.post(&fixtures::path(&practice, "/shares"), json!({})).await.ok(201);
     let shared = api.get(&format!("/api/v1/shared/{}/review", text(&share["token"]))).await.ok(200);
     assert_eq!(shared["answers"][0]["feedback"]["band"], feedback["band"]);

@@ -42,7 +42,16 @@
 
 {#if writer || canAsk}
   <div class="stack tight" data-ask-coach>
-    {#if writer}<p class="small soft">{s.writtenBy({ model: writer })}</p>{/if}
+    {#if writer || !isOpen}
+      <div class="opener">
+        {#if canAsk && !isOpen}
+          <div class="no-print">
+            <Button onclick={open}><MessageCircleQuestion />{s.ask}</Button>
+          </div>
+        {/if}
+        {#if writer}<p class="small soft">{s.writtenBy({ model: writer })}</p>{/if}
+      </div>
+    {/if}
     {#if canAsk && isOpen}
       <div class="stack tight" role="log">
         {#each shown as exchange, index (index)}
@@ -55,7 +64,7 @@
         {#if form.busy}<p class="small soft">{s.asking}</p>{/if}
       </div>
       <form
-        class="stack tight no-print"
+        class="no-print"
         novalidate
         bind:this={element}
         onsubmit={(event) => form.submit(event, { question: needed(question) }, ask)}
@@ -69,16 +78,27 @@
           error={form.errors['question']}
           bind:value={question}
         />
-        {#if form.problem}<FormTrouble {form} />{/if}
-        <div><Button submit busy={form.busy}>{s.send}</Button></div>
+        <Button submit busy={form.busy}>{s.send}</Button>
       </form>
-    {:else if canAsk}
-      <div class="no-print"><Button onclick={open}><MessageCircleQuestion />{s.ask}</Button></div>
+      {#if form.problem}<FormTrouble {form} />{/if}
     {/if}
   </div>
 {/if}
 
 <style>
+  .opener {
+    display: flex;
+    flex-wrap: wrap-reverse;
+    align-items: center;
+    gap: var(--s2) var(--s3);
+  }
+  form {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    align-items: end;
+    gap: var(--s2);
+    margin-block-start: var(--s2);
+  }
   .asked {
     padding-block-start: var(--s2);
     border-block-start: 1px solid var(--line);
