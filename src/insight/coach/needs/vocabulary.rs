@@ -35,12 +35,13 @@ const AFTER_NOUN: WordList = WordList::of(
 
 /// Words that begin a requirement.
 const OPENERS: WordList = WordList::of(
-    "ability able advanced associate's bachelor bachelor's bachelors basic capable certification \
-     comfortable commitment demonstrable demonstrated desire effective excellent exceptional \
-     experience experienced expertise extensive familiar familiarity flexibility fluent good \
-     great highly knowledge knowledgeable master's minimum must other outstanding passion \
-     passionate possess possesses preferred previous prior proficiency proficient proven \
-     responsible skilled solid strong thorough understanding valid willing willingness",
+    "ability able adept advanced associate's bachelor bachelor's bachelors basic capable \
+     certification comfortable commitment competent confident demonstrable demonstrated desire \
+     effective excellent exceptional experience experienced expertise extensive familiar \
+     familiarity flexibility fluent good great highly knowledge knowledgeable master's minimum \
+     must other outstanding passion passionate possess possesses preferred previous prior \
+     proficiency proficient proven responsible skilled solid strong thorough understanding valid \
+     willing willingness",
 );
 
 /// Words that end a heading.
