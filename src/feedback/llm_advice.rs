@@ -45,7 +45,7 @@ pub(crate) fn apply(feedback: &mut Feedback, content: &Content, context: &Answer
         feedback.praise = Some(Praise { text: text.clone(), from, to });
     }
     if let Some(step) = step {
-        feedback.next = next_step(step);
+        feedback.next = next_step(step, &feedback.next);
     }
     feedback.written_by = (praise.is_some() || step.is_some()).then(|| coaching.model.clone());
 }
@@ -83,11 +83,12 @@ fn can_advise(
         None => local.kind != NextKind::Point,
     };
     // A step that quotes the job is better than one that could be for any.
-    let is_as_specific = local.quotes.is_empty() || !step.quotes.is_empty();
+    let is_as_specific =
+        local.quotes.is_empty() || !step.quotes.is_empty() || step.point == local.point;
     is_replaceable && is_needed && is_as_specific
 }
 
-fn next_step(step: &LlmStep) -> NextStep {
+fn next_step(step: &LlmStep, local: &NextStep) -> NextStep {
     let kind = if step.point.is_some() { NextKind::Point } else { NextKind::Form };
     let quote = |(source, text): &(LlmQuoteSource, String)| {
         let source = match source {
@@ -99,12 +100,18 @@ fn next_step(step: &LlmStep) -> NextStep {
         StepQuote { source, text: text.clone() }
     };
 
+    // Small models seldom quote the ad. The local coach's quotes are then for the same point.
+    let mut quotes = Vec::from_iter(step.quotes.iter().map(quote));
+    if quotes.is_empty() {
+        quotes.clone_from(&local.quotes);
+    }
+
     NextStep {
         point: step.point,
         from: step.span.map(|span| span.from),
         to: step.span.map(|span| span.to),
         underlined: Vec::from_iter(step.span),
-        quotes: step.quotes.iter().map(quote).collect(),
+        quotes,
         ..NextStep::new(kind, step.text.clone())
     }
 }

@@ -24,6 +24,13 @@ pub(super) const TURNS: usize = 2;
 /// How long a local result waits for a turn. A class that outruns the LLM gets the local coach.
 const TURN_WAIT: Duration = Duration::from_secs(10);
 
+/// A request may take this many times `chat.timeout`, because its reply is several times longer
+/// than those that the setting is for,
+const TIMEOUTS_AFTER_LOCAL: u32 = 2;
+
+/// and this many where the person has no other feedback to wait for.
+const TIMEOUTS_ALONE: u32 = 4;
+
 /// Whether a local result goes to the LLM before it is stored. The reply to a follow-up does not:
 /// it gets no advice of its own.
 pub(super) async fn is_wanted(app: &App, job: &ContentJob, local: &Checked) -> Result<bool, Fault> {
@@ -48,7 +55,9 @@ pub(super) async fn add_and_store(
         let points = checked.content.points.iter().enumerate();
         let open = points.filter(|(_, point)| point.status != PointStatus::Covered);
         let material = material(&job, &checked.content).with_open_points(open.map(|(at, _)| at));
-        if let Some((material, reply)) = ask(&app, &client, &job, material).await {
+        if let Some((material, reply)) =
+            ask(&app, &client, &job, material, TIMEOUTS_AFTER_LOCAL).await
+        {
             checked = reply.join(&material, &client.model, checked);
         }
     }
@@ -62,7 +71,8 @@ pub(super) async fn alone(app: &App, job: &ContentJob) -> Option<Checked> {
     let client = llm(app).filter(|_| job.kind == InterviewKind::Practice)?;
     let unchecked = job.analysis.content.as_ref()?;
 
-    let (material, reply) = ask(app, &client, job, material(job, unchecked)).await?;
+    let (material, reply) =
+        ask(app, &client, job, material(job, unchecked), TIMEOUTS_ALONE).await?;
     Some(reply.alone(&material, &client.model, unchecked))
 }
 
@@ -79,6 +89,7 @@ async fn ask(
     client: &LlmClient,
     job: &ContentJob,
     mut material: CoachMaterial,
+    timeouts: u32,
 ) -> Option<(CoachMaterial, CoachReply)> {
     // Only advice needs the job, and the reply to a follow-up gets none.
     if job.follows.is_none() {
@@ -86,7 +97,7 @@ async fn ask(
         material = added.inspect_err(|fault| tracing::error!(%fault, "cannot read a CV")).ok()?;
     }
 
-    let reply = llm_judge::ask(client, &material).await;
+    let reply = llm_judge::ask(client, &material, timeouts).await;
     let reply =
         reply.inspect_err(|reason| tracing::warn!(reason, "the LLM did not coach an answer"));
     Some((material, reply.ok()?))

@@ -49,10 +49,6 @@ const TEXT_CHARS_MAX: usize = 400;
 const TOKENS_PER_POINT: u32 = 80;
 const TOKENS_FOR_ADVICE: u32 = 520;
 
-/// The request may take this many times `chat.timeout`. That setting is short because a person's
-/// request waits for it; a check runs in the background, and its response is several times longer.
-const TIMEOUT_FACTOR: u32 = 4;
-
 /// Adds the job and the person's CV, if the admin has agreed to send them.
 pub async fn with_job(
     app: &App,
@@ -69,12 +65,13 @@ pub async fn with_job(
     Ok(material.with_job(job, &context.unwrap_or_default().cv_text))
 }
 
-/// The same as [`ask_at_once`] with more time, for a check in the background.
+/// The same as [`ask_at_once`] within so many times `chat.timeout`, for a check in the background.
 pub(super) async fn ask(
     llm: &LlmClient,
     material: &CoachMaterial,
+    timeouts: u32,
 ) -> Result<CoachReply, &'static str> {
-    request(llm, material, TIMEOUT_FACTOR, &llm.rubrics).await
+    request(llm, material, timeouts, &llm.rubrics).await
 }
 
 /// The LLM's reply within `chat.timeout`, or a code for why there is none.
