@@ -288,9 +288,10 @@ test('evidence is chosen for one need after another, and the needs are edited an
   const dialog = page.getByRole('dialog');
 
   // The first save is held back until the second choice has been made.
-  const held = Promise.withResolvers();
+  let release;
+  const held = new Promise((resolve) => (release = resolve));
   await page.route(`**${route}`, async (request) => {
-    if (request.request().method() === 'PUT') await held.promise;
+    if (request.request().method() === 'PUT') await held;
     await request.continue();
   });
   await row(texts[0]).getByRole('button', { name: /Choose a line|Counted/ }).click();
@@ -298,7 +299,7 @@ test('evidence is chosen for one need after another, and the needs are edited an
   await dialog.getByRole('group', { name: texts[1] }).waitFor();
   await browser.accessible(page, 'evidence');
   await button('I have no experience of this yet').click();
-  held.resolve();
+  release();
   await dialog.getByRole('group', { name: texts[2] }).getByText('Write your own').click();
   await page.getByLabel('What have you done that shows it?').fill('I covered nights in May');
   await page.keyboard.press('Enter');

@@ -34,7 +34,7 @@
       read: (): Promise<JobNeedList> => jobAds.needs(needs.job),
       valuesOf: ({ items }) => ({ rows: rowsOf(items) }),
       describe: ({ rows }) =>
-        rows.map(({ id, text }, at) => ({ key: id, label: s.need({ number: at + 1 }), text })),
+        rows.map(({ text }, at) => ({ key: `${at}`, label: s.need({ number: at + 1 }), text })),
     },
   );
   let rows = $derived(editor.values.rows);

@@ -2,7 +2,6 @@
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
   import { onMount, tick, untrack } from 'svelte';
-  import { saying } from '../../api/client.ts';
   import { Draft } from '../../lib/draft.svelte.ts';
   import { matcher } from '../../lib/search.ts';
   import { Form, needed } from '../../parts/form.svelte.ts';
@@ -12,7 +11,7 @@
   import TextField from '../../ui/TextField.svelte';
   import type { CvLine, EvidenceChoice, JobNeed, JobNeedList } from '../api/jobAds.ts';
   import { needsText as s } from '#messages';
-  import type { Needs } from './needs.svelte.ts';
+  import { type Needs, whyNotSaved } from './needs.svelte.ts';
 
   // The server takes 400 bytes.
   const OWN_CHARS_MAX = 300;
@@ -64,7 +63,7 @@
     try {
       await needs.choose(need.text, { kind: 'own', text: own });
     } catch (error) {
-      form.errors = { own: saying(error) };
+      form.errors = { own: whyNotSaved(error) };
       return;
     }
     draft.text = '';

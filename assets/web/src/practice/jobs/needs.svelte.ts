@@ -1,6 +1,6 @@
 // What a job asks for, with the changes that its page offers.
 import { saying } from '../../api/client.ts';
-import { saveUnchanged } from '../../lib/api/versions.ts';
+import { isStale, saveUnchanged } from '../../lib/api/versions.ts';
 import { Resource } from '../../ui/resource.svelte.ts';
 import {
   type EvidenceChoice,
@@ -17,6 +17,9 @@ export function bodyOf({ text, kind, evidence }: JobNeed): NeedBody {
   const own = evidence.kind === 'own' ? evidence.text : null;
   return { text, kind, evidence: { kind: evidence.kind, line_id: evidence.line_id, text: own } };
 }
+
+// After a stale choice the needs have been loaded again.
+export const whyNotSaved = (error: unknown): string => (isStale(error) ? s.stale : saying(error));
 
 export class Needs {
   readonly list: Resource<JobNeedList>;
@@ -66,7 +69,7 @@ export class Needs {
   // The same without waiting, so that the person can go on to the next need.
   pick(text: string, evidence: EvidenceChoice): void {
     this.choose(text, evidence).catch((error) => {
-      this.problem = s.notSaved({ need: text, reason: saying(error) });
+      this.problem = s.notSaved({ need: text, reason: whyNotSaved(error) });
     });
   }
 
