@@ -181,6 +181,11 @@ impl CoachMaterial {
         sources
     }
 
+    /// Whether the answer is more than instructions.
+    pub(super) fn has_answer(&self) -> bool {
+        !self.answer.is_empty()
+    }
+
     /// Whether the end of the answer was left out for its length.
     pub(super) fn is_cut(&self) -> bool {
         self.is_cut

@@ -44,7 +44,7 @@ impl CoachReply {
         let mut claims = self.points.iter().filter(|tick| tick.made == Some(true)).peekable();
         let has_claims = claims.peek().is_some();
         let never_quotes = claims.all(|tick| material.in_answer(&tick.quote).is_none());
-        (has_claims && never_quotes).then_some("misquoted")
+        (has_claims && never_quotes && material.has_answer()).then_some("misquoted")
     }
 
     /// The local model's result with this reply. Its score, warnings and blame stay as they are.
