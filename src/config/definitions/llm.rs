@@ -147,8 +147,8 @@ pub(super) const TIMEOUT: Setting = Setting {
     example: "",
     brief: "Timeout for the endpoint, in seconds",
     long: "After a timeout the user is told that the model is too slow. Coaching runs in the \
-         background, and may take up to four times as long. One request that timed out stays open for \
-         up to 5 minutes, so that the server can finish loading the model.",
+         background, and may take up to four times as long. One request that timed out stays \
+         open for up to 5 minutes, so that the server can finish loading the model.",
     set: |settings, value| {
         settings.chat_timeout_seconds = value::number(value, 1, limit::CHAT_SECONDS_MAX)?;
         Ok(())
