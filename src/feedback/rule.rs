@@ -69,12 +69,12 @@ pub(crate) fn grade(answer: &Measurements, dismissed: &[Dismissed]) -> Grade {
 
 /// The point to ask for among those with a verdict: an essential one, then one that the person
 /// denied, then a link to their job, then the least likely, which is seldom one that was made. If
-/// none is made it is the first, because later points build on earlier ones.
+/// none is made, or they are unsure, it is the first, because later points build on earlier ones.
 pub(crate) fn point_to_ask(points: &[MeasuredPoint], verdict: Verdict) -> Option<usize> {
-    let has_start = points.iter().any(|point| point.verdict == Confirmed);
+    let by_odds = verdict == NotHeard && points.iter().any(|point| point.verdict == Confirmed);
     let rank = |at: &usize| {
         let MeasuredPoint { essential, denied, misses_job, log_odds, .. } = points[*at];
-        (!essential, !denied, has_start.then_some((!misses_job, log_odds)))
+        (!essential, !denied, by_odds.then_some((!misses_job, log_odds)))
     };
     (0..points.len()).filter(|at| points[*at].verdict == verdict).min_by_key(rank)
 }

@@ -10,7 +10,7 @@ pub(crate) fn slice(text: &str, (from, to): (u32, u32)) -> String {
 
 /// A span as a short quote, cut at a word.
 pub(crate) fn quote(text: &str, span: (u32, u32)) -> String {
-    let words = slice(text, span);
+    let words = slice(text, span).replace('“', "‘").replace('”', "’");
     let words: Vec<&str> = words.split_whitespace().collect();
     let kept = words[..words.len().min(QUOTE_WORDS_MAX)].join(" ");
     let rest = if words.len() > QUOTE_WORDS_MAX { "…" } else { "" };
