@@ -8,6 +8,8 @@ use greenroom_insight::coach::needs;
 pub struct JobBrief {
     /// The job title.
     pub title: String,
+    /// The whole ad.
+    pub ad: String,
     /// The employer's name.
     pub employer: Option<String>,
     /// The ad's sentences about the employer.
@@ -41,6 +43,6 @@ impl JobBrief {
     pub fn of_ad(engine: &Engine, title: String, ad: &str) -> JobBrief {
         let needs::AdSummary { needs, employer, about_employer } = needs::read(engine, ad);
         let needs = needs.into_iter().map(|(text, _)| BriefNeed { text, evidence: None });
-        JobBrief { title, employer, about_employer, needs: needs.collect() }
+        JobBrief { title, ad: ad.to_owned(), employer, about_employer, needs: needs.collect() }
     }
 }

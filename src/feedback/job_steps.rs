@@ -28,7 +28,8 @@ impl StepWriter<'_> {
             self.advise_for_job(job, advice, step);
         } else if let Some(asked) = &self.context.asked_need {
             let need = job.needs.iter().find(|need| need.text == *asked);
-            let is_helpful = wants_details || step.kind == NextKind::Point;
+            // The first point asks for an example. A later one belongs to the story that was told.
+            let is_helpful = wants_details || step.kind == NextKind::Point && step.point == Some(0);
             step.quotes.extend(need.filter(|_| is_helpful).and_then(|it| self.unused_evidence(it)));
         } else if wants_details && is_about_self {
             step.quotes = self.need_to_offer(job).map(|it| self.quotes(it)).unwrap_or_default();

@@ -100,15 +100,21 @@ pub(crate) const OFF_TOPIC_BELOW: Milli = Milli::whole(30);
 /// An answer with fewer particular words would fit any job,
 pub(crate) const PARTICULAR_IN_ANSWER: usize = 3;
 
+/// or with less than one in this many words,
+pub(crate) const WORDS_PER_PARTICULAR: usize = 15;
+
 /// and so would a passage with fewer.
 pub(crate) const PARTICULAR_IN_PASSAGE: usize = 2;
 
 /// For `all-mpnet-base-v2` and particular words: an answer fits an ad if one of its passages has
-/// this cosine with a line of the ad,
+/// this cosine with a line of the ad, or a word of the job title,
 pub(crate) const FITS_JOB: f32 = 0.42;
 
 /// and all of it has this one. Any passage of such an answer fits from here on.
 pub(crate) const NEAR_JOB: f32 = 0.33;
+
+/// An answer with this cosine with the ad's opening is about the employer.
+pub(crate) const FITS_EMPLOYER: f32 = 0.5;
 
 /// The log-odds that stand for a point about the job that was withheld. They earn no credit.
 pub(crate) const WITHHELD: Milli = Milli::whole(-6);

@@ -17,15 +17,15 @@ pub fn of_practice(
 ) -> Result<Option<JobBrief>, Fault> {
     let plan = &room.plan;
     let Some(practice) = query::practice::job_ad::practice(db, plan.id)? else { return Ok(None) };
+    let ad = query::practice::job_ad::ad_text(db, plan.id)?.unwrap_or_default();
     if let Some(job) = StoredJob::load(db, plan.owner, practice.job_ad)? {
-        return Ok(Some(of_job(job.read(engine))));
+        return Ok(Some(of_job(job.read(engine), ad)));
     }
 
-    let ad = query::practice::job_ad::ad_text(db, plan.id)?;
-    Ok(ad.map(|ad| JobBrief::of_ad(engine, plan.role.clone().unwrap_or_default(), &ad)))
+    Ok(Some(JobBrief::of_ad(engine, plan.role.clone().unwrap_or_default(), &ad)))
 }
 
-fn of_job(job: JobNeeds) -> JobBrief {
+fn of_job(job: JobNeeds, ad: String) -> JobBrief {
     let with_evidence = |need: &JobNeed| {
         let evidence = job.evidence(need).and_then(|evidence| match evidence {
             Evidence::Chosen(line) | Evidence::FilledIn(line) => {
@@ -40,5 +40,5 @@ fn of_job(job: JobNeeds) -> JobBrief {
     let needs = job.items.iter().map(with_evidence).collect();
 
     let (employer, about_employer) = (job.ad.employer, job.ad.about_employer);
-    JobBrief { title: job.title, employer, about_employer, needs }
+    JobBrief { title: job.title, ad, employer, about_employer, needs }
 }

@@ -3,18 +3,19 @@
 //! **Invariant:** it only withholds a point, and before the reader runs, so no tick is shown and
 //! then taken back.
 
-use std::collections::BTreeSet;
+mod nearness;
+
 use std::sync::LazyLock;
 
 use greenroom_domain::interviews::content_detail::{AnswerSpan, JobDetail};
-use greenroom_inference::embedding::cosine;
 use greenroom_inference::entailment::ModelError;
 
+use self::nearness::Nearness;
 use crate::clauses::Span;
 use crate::job::JobBrief;
 use crate::models::ContentModels;
 use crate::notes::JobLink;
-use crate::thresholds::{FITS_JOB, NEAR_JOB, PARTICULAR_IN_ANSWER, PARTICULAR_IN_PASSAGE};
+use crate::thresholds::{PARTICULAR_IN_ANSWER, PARTICULAR_IN_PASSAGE, WORDS_PER_PARTICULAR};
 use crate::words::{self, Phrases};
 use crate::{particular, wording};
 
@@ -58,14 +59,6 @@ pub(super) struct JobFit {
     nearest_needs: Vec<String>,
 }
 
-/// How near each passage is to a job.
-struct Nearness {
-    is_about: bool,
-    passages: Vec<bool>,
-    /// For each need, from 0 to 1.
-    needs: Vec<f32>,
-}
-
 impl JobFit {
     pub(super) fn of(
         models: &ContentModels,
@@ -78,12 +71,14 @@ impl JobFit {
         let texts = Vec::from_iter(passages.iter().map(|span| wording::slice(answer, *span)));
         let stems = Vec::from_iter(texts.iter().map(|text| particular::stems(text)));
         let is_particular = |at: usize| stems[at].len() >= PARTICULAR_IN_PASSAGE;
-        let is_general = particular::stems(answer).len() < PARTICULAR_IN_ANSWER;
+        let needed = PARTICULAR_IN_ANSWER.max(words::of(answer).len() / WORDS_PER_PARTICULAR);
+        let is_general = particular::stems(answer).len() < needed;
 
         let job = job.filter(|job| !job.needs.is_empty());
-        let near = match job {
-            Some(job) => Nearness::to(models, job, answer, &texts)?,
-            None => Nearness {
+        let near = match (job, &models.encoder) {
+            (Some(job), Some(encoder)) => Nearness::by_meaning(&**encoder, job, &texts)?,
+            (Some(job), None) => Nearness::by_words(job, &texts),
+            (None, _) => Nearness {
                 is_about: true,
                 passages: (0..texts.len()).map(is_particular).collect(),
                 needs: Vec::new(),
@@ -91,10 +86,12 @@ impl JobFit {
         };
 
         // People know more of an employer than its ad says.
-        let name = job.map(name_of).unwrap_or_default();
-        let names = |at: usize| !name.is_empty() && name.is_subset(&stems[at]);
-        let tells_of_employer =
-            |at: usize| names(at) && stems[at].len() >= name.len() + PARTICULAR_IN_PASSAGE;
+        let in_ad = job.map(nearness::names_in_ad).unwrap_or_default();
+        let names = |at: usize| nearness::has_name(&texts[at], &in_ad);
+        let tells_of_employer = |at: usize| {
+            let said = stems[at..].iter().take(2).flatten();
+            names(at) && said.filter(|stem| !in_ad.contains(*stem)).count() >= PARTICULAR_IN_PASSAGE
+        };
         let fits = |at: usize| {
             let is_near = |at| near.is_about && near.passages[at] || tells_of_employer(at);
             !is_general && at < texts.len() && is_near(at)
@@ -134,78 +131,6 @@ impl JobFit {
             nearest_needs: self.nearest_needs.clone(),
         }
     }
-}
-
-impl Nearness {
-    /// Only particular words are compared, because "I am a great fit for this role" is near any ad.
-    fn to(
-        models: &ContentModels,
-        job: &JobBrief,
-        answer: &str,
-        passages: &[String],
-    ) -> Result<Nearness, ModelError> {
-        let needs = job.needs.iter().map(|need| need.text.as_str());
-        let others = job.about_employer.iter().chain([&job.title]).map(String::as_str);
-        let lines: Vec<&str> = needs.chain(others).collect();
-        let Some(encoder) = &models.encoder else {
-            return Ok(Nearness::by_words(job, &lines, passages));
-        };
-
-        let essence = |text: &str| particular::words(text).join(" ");
-        let work = format!("{}. {}", job.title, lines[..job.needs.len()].join(". "));
-        let employer = format!(
-            "{} {}",
-            job.employer.as_deref().unwrap_or_default(),
-            job.about_employer.join(" ")
-        );
-        let wholes = [answer, &work, &employer].map(essence);
-        let lines = Vec::from_iter(lines.iter().map(|line| essence(line)));
-        let passages = Vec::from_iter(passages.iter().map(|passage| essence(passage)));
-
-        let texts = wholes.iter().chain(&lines).chain(&passages).map(String::as_str);
-        let texts: Vec<&str> = texts.collect();
-        let vectors = encoder.encode(&texts)?;
-        let likeness = |a: usize, b: usize| {
-            let is_empty = texts[a].is_empty() || texts[b].is_empty();
-            if is_empty { 0.0 } else { cosine(&vectors[a], &vectors[b]) }
-        };
-
-        let of_job = 1..wholes.len() + lines.len();
-        let of_answer = of_job.end..texts.len();
-        let best = |one: usize, others: &std::ops::Range<usize>| {
-            others.clone().map(|other| likeness(one, other)).fold(0.0, f32::max)
-        };
-        let of_needs = wholes.len()..wholes.len() + job.needs.len();
-        let is_clear = |at: usize| texts[at].contains(' ') && best(at, &of_job) >= FITS_JOB;
-        Ok(Nearness {
-            is_about: best(0, &of_job) >= NEAR_JOB && of_answer.clone().any(is_clear),
-            passages: of_answer.clone().map(|at| best(at, &of_job) >= NEAR_JOB).collect(),
-            needs: of_needs.map(|at| best(at, &of_answer)).collect(),
-        })
-    }
-
-    /// Without the encoder, a passage fits if it has one of the job's particular words.
-    fn by_words(job: &JobBrief, lines: &[&str], passages: &[String]) -> Nearness {
-        let wanted = particular::stems(&lines.join(". "));
-        let said = particular::stems(&passages.join(" "));
-
-        let fits = |passage: &String| !particular::stems(passage).is_disjoint(&wanted);
-        let share = |line: &&str| {
-            let stems = particular::stems(line);
-            stems.intersection(&said).count() as f32 / stems.len().max(1) as f32
-        };
-        Nearness {
-            is_about: said.intersection(&wanted).count() >= PARTICULAR_IN_PASSAGE,
-            passages: passages.iter().map(fits).collect(),
-            needs: lines[..job.needs.len()].iter().map(share).collect(),
-        }
-    }
-}
-
-/// The first words of the employer's name, by which people call it.
-fn name_of(job: &JobBrief) -> BTreeSet<String> {
-    let words = particular::words(job.employer.as_deref().unwrap_or_default());
-    particular::stems(&words[..words.len().min(2)].join(" "))
 }
 
 fn nearest(job: &JobBrief, nearness: &[f32]) -> Vec<String> {

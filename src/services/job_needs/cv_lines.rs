@@ -11,6 +11,16 @@ pub const LINES_MAX: usize = 200;
 /// Bytes of a line. A longer one is a list or a paragraph without full stops, and is divided.
 const LINE_BYTES_MAX: usize = 320;
 
+/// Bytes from which a sentence may be a list that lost its bullets.
+const RUN_ON_BYTES: usize = 140;
+
+/// Verbs with which an item about a current job begins.
+const VERBS: &str = "analyse analyze answer arrange assist assure build check clean collect \
+    communicate complete conduct coordinate create deliver develop ensure enter follow greet handle \
+    help identify keep lead led maintain manage monitor operate organise organize oversee oversaw \
+    perform plan post prepare process provide receive record respond review schedule serve support \
+    taught teach track train update verify write wrote";
+
 /// Characters of a row that may have been wrapped, even in a narrow column.
 const WRAPPED_CHARS_MIN: usize = 35;
 
@@ -189,14 +199,19 @@ fn sentences(text: &str) -> Vec<&str> {
     all
 }
 
-/// Divides a long list that lost its bullets before each word such as "Planned" or "Planning".
+/// Divides a long list that lost its bullets before each word such as "Planned" or "Plan".
 fn run_on_items(text: &str) -> Vec<&str> {
     let (mut items, mut start) = (Vec::new(), 0);
-    for (at, _) in text.match_indices(' ').filter(|_| text.len() > LINE_BYTES_MAX) {
+    for (at, _) in text.match_indices(' ').filter(|_| text.len() > RUN_ON_BYTES) {
         let last = text[..at].rsplit(' ').next().unwrap_or_default();
-        let next = text[at + 1..].split(' ').next().unwrap_or_default();
-        let is_verb = next.ends_with("ing") || next.ends_with("ed");
+        let mut later = text[at + 1..].split(' ');
+        let next = later.next().unwrap_or_default();
+
+        let is_verb = ["ing", "ed", "ly"].iter().any(|ending| next.ends_with(ending))
+            || is_in(VERBS, &next.to_lowercase());
+        let is_name = later.next().is_some_and(|word| word.starts_with(char::is_uppercase));
         if is_verb
+            && (!is_name || text.len() > LINE_BYTES_MAX)
             && next.starts_with(char::is_uppercase)
             && last.starts_with(char::is_lowercase)
             && !is_in(UNFINISHED, last)
@@ -306,6 +321,17 @@ mod tests {
             "B.A. History, 2018",
         ];
         assert_eq!(read(cv), expected);
+    }
+
+    #[test]
+    fn a_list_that_lost_its_bullets_is_divided_before_its_verbs() {
+        let items = [
+            "Answer the telephone for the regional Planning Office and greet visitors",
+            "Post payments to accounts",
+            "Accurately enter orders",
+            "Trained two new clerks",
+        ];
+        assert_eq!(read(&format!("Experience\n{}", items.join(" "))), items);
     }
 
     #[test]

@@ -14,6 +14,7 @@ fn job() -> JobBrief {
     let need = |text: &str, evidence| BriefNeed { text: text.to_owned(), evidence };
     JobBrief {
         title: "Administrative coordinator".to_owned(),
+        ad: "Riverside Trust houses homeless families in Leeds.".to_owned(),
         employer: Some("Riverside Trust".to_owned()),
         about_employer: vec!["We house homeless families in Leeds.".to_owned()],
         needs: vec![
@@ -64,6 +65,8 @@ fn only_words_that_fit_the_ad_link_an_introduction_to_the_job() {
         (INSURANCE, "I want this job because I love to sell policies and annuities.", false),
         (INSURANCE, "I did our invoices and expenses too, and I want that to be my job.", true),
         (INSURANCE, "Riverside houses homeless families, and mine was once one of them.", true),
+        (INSURANCE, "Riverside opened a hostel in my street, and I walk past it daily.", true),
+        (INSURANCE, "I want to join Riverside Trust, because it is a great place to grow.", false),
     ] {
         let answer = format!("{background} {ending}");
         assert_eq!(is_linked(&answer, Some(job())), expected, "{answer}");
