@@ -90,6 +90,9 @@ pub(crate) const fn summary(fault: Fault) -> &'static str {
 /// The same for a complete answer with a point that is too faint for Strong.
 pub(crate) const FAINT_POINT: &str = "Every point is there, one only just";
 
+/// The same for a story that may not show its need.
+pub(crate) const FAR_FROM_NEED: &str = "As a story, but does it fit this job?";
+
 /// The same for an answer whose link to the job was withheld.
 pub(crate) const fn job_summary(job: &JobDetail) -> &'static str {
     if job.is_general { "It would fit any job" } else { "Not linked to this job yet" }

@@ -88,7 +88,7 @@ struct Checker<'a> {
     /// Whether it opens with something like "I don't know". It may still go on to a wrong fact.
     is_non_answer: bool,
     has_job: bool,
-    /// `None` without a job or a key point about one, and in a live interview.
+    /// `None` unless a key point or the question is about the job, and in a live interview.
     job_fit: Option<JobFit>,
 }
 
@@ -176,9 +176,12 @@ impl<'a> Checker<'a> {
             return Ok(None);
         };
 
-        if notes::has_job_point(checker.task.without_model()) {
-            checker.has_job = job.is_some();
-            checker.job_fit = Some(JobFit::of(models, job, &input.answer, &checker.passages)?);
+        // Word overlap cannot tell what a story is about.
+        let question = input.question.as_deref().filter(|_| models.encoder.is_some());
+        let need = job.zip(question).and_then(|(job, question)| job.need_in(question));
+        if need.is_some() || notes::has_job_point(checker.task.without_model()) {
+            let fit = JobFit::of(models, job, need, &input.answer, &checker.passages)?;
+            (checker.has_job, checker.job_fit) = (job.is_some(), Some(fit));
         }
         Ok(Some(checker))
     }

@@ -3,6 +3,8 @@
 use greenroom_insight::Engine;
 use greenroom_insight::coach::needs;
 
+use crate::{particular, wording};
+
 /// A job, with the person's evidence for what it asks for.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct JobBrief {
@@ -39,6 +41,15 @@ pub enum NeedEvidence {
 }
 
 impl JobBrief {
+    /// The index of the need that a question quotes, if a story can be compared with it.
+    pub(crate) fn need_in(&self, question: &str) -> Option<usize> {
+        self.needs.iter().position(|need| {
+            question.contains(&format!("“{}", wording::without_stop(&need.text)))
+                && need.evidence != Some(NeedEvidence::NoExperience)
+                && !particular::stems(&need.text).is_empty()
+        })
+    }
+
     /// A job as its ad describes it, without evidence.
     pub fn of_ad(engine: &Engine, title: String, ad: &str) -> JobBrief {
         let needs::AdSummary { needs, employer, about_employer } = needs::read(engine, ad);

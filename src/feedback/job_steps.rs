@@ -29,7 +29,11 @@ impl StepWriter<'_> {
         } else if let Some(asked) = &self.context.asked_need {
             let need = job.needs.iter().find(|need| need.text == *asked);
             // The first point asks for an example. A later one belongs to the story that was told.
-            let is_helpful = wants_details || step.kind == NextKind::Point && step.point == Some(0);
+            let is_helpful = match step.kind {
+                NextKind::Point => step.point == Some(0),
+                NextKind::Relevance => true,
+                _ => wants_details,
+            };
             step.quotes.extend(need.filter(|_| is_helpful).and_then(|it| self.unused_evidence(it)));
         } else if wants_details && is_about_self {
             step.quotes = self.need_to_offer(job).map(|it| self.quotes(it)).unwrap_or_default();

@@ -83,9 +83,12 @@ pub(crate) fn judge(analysis: &Analysis, context: &AnswerContext) -> Judgement {
     let is_about_link =
         next.kind == NextKind::Point && next.point.is_some_and(|at| context.is_withheld(at));
     let link = context.job_detail().filter(|_| is_about_link).map(advice::job_summary);
-    let is_faint = step == Step::Stretch && band == Some(Band::Good);
-    let faint = is_faint.then_some(advice::FAINT_POINT);
-    let summary = named.map(|fault| advice::summary(*fault)).or(link).or(faint);
+    let doubt = match step {
+        Step::ShowNeed => Some(advice::FAR_FROM_NEED),
+        Step::Stretch if band == Some(Band::Good) => Some(advice::FAINT_POINT),
+        _ => None,
+    };
+    let summary = named.map(|fault| advice::summary(*fault)).or(link).or(doubt);
     let has_claims = !context.claims.is_empty() && !next.kind.is_warning();
     let mut feedback = Feedback {
         band,

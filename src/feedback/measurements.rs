@@ -39,6 +39,9 @@ pub struct Measurements {
     pub(crate) admits_gap: bool,
     /// The sentence encoder's verdict.
     pub(crate) off_topic: Option<bool>,
+    /// Whether it has little in common with the need that its question quotes.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) far_from_need: bool,
     /// The engine's signal, from 0 to 100.
     pub(crate) relevance: Option<Milli>,
     /// The model's log-odds that it blames someone.
@@ -89,6 +92,7 @@ impl Measurements {
             too_short: analysis.status == ScoreStatus::Insufficient || has_hint("answered.more"),
             admits_gap: admissions.iter().any(|(from, _)| *from < OPENING_CHARS),
             off_topic: detail.and_then(|detail| detail.off_topic),
+            far_from_need: context.job_detail().is_some_and(|job| job.is_far_from_need),
             relevance: analysis.signals.get("relevance").and_then(|signal| signal.value),
             blame: detail.and_then(|detail| Some(detail.blame.as_ref()?.log_odds)),
             wording_hint: steps::wording_hint(analysis).is_some(),

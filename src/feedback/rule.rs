@@ -39,6 +39,8 @@ pub(crate) enum Step {
     Fix(Fault),
     MissingPoint(usize),
     UnsurePoint(usize),
+    /// The doubt that a story shows its need. It is too unsure to lower the band.
+    ShowNeed,
     Wording,
     SelfCheck,
     Stretch,
@@ -158,6 +160,7 @@ impl Rule<'_> {
             fault_up_to(Fault::Criticism),
             point(NotHeard).filter(|at| answer.points[*at].misses_job).map(Step::MissingPoint),
             missing.filter(|_| !self.has_enough_points()),
+            self.unless_dismissed(RELEVANCE, Step::ShowNeed).filter(|_| answer.far_from_need),
             fault_up_to(Fault::Long),
             missing,
             fault_up_to(Fault::General),

@@ -23,6 +23,8 @@ const LANGUAGE: &str = "Feedback is for answers in English. Compare your answer 
     points and the example yourself.";
 const OFF_TOPIC: &str = "Does this answer what was asked? Read the question again, and answer it \
     in your first sentence.";
+const SHOW_NEED: &str = "Does this story show what the ad asks for? Say what the two have in \
+    common, or choose an example that comes closer.";
 const SAY_MORE: &str = "Take your time, and say a little more: a few sentences in your own words.";
 const FAILING_TESTS: &str =
     "Get the tests to pass first. Take a failing case and follow it through your code.";
@@ -56,6 +58,9 @@ impl StepWriter<'_> {
             Step::Fix(fault) => self.advise(fault),
             Step::MissingPoint(at) => self.missing_point(at),
             Step::UnsurePoint(at) => self.unsure_point(at),
+            Step::ShowNeed => {
+                dismissible(RELEVANCE, Some(NextStep::new(NextKind::Relevance, SHOW_NEED)))
+            }
             Step::Wording => dismissible(HINT, wording_hint(analysis)),
             Step::SelfCheck => self_check(content, context),
             Step::Stretch => stretch(analysis, content),
@@ -72,7 +77,7 @@ impl StepWriter<'_> {
             !self.content.has_reference && self.analysis.asks != Some(QuestionType::Intro);
         let before = self.content.points[..at].last().filter(|it| is_confirmed(it));
         let before = before.and_then(own_words).filter(|_| is_in_order);
-        let text = match (general, before.map(|span| wording::quote(answer, span))) {
+        let text = match (general, before.map(|span| wording::quote_ends(answer, span))) {
             (Some(AnswerSpan { from, to }), _) => {
                 format!("{} would fit any job. {advice}", wording::quote(answer, (from, to)))
             }
@@ -94,7 +99,7 @@ impl StepWriter<'_> {
         let words = maybe.map(|it| (it.from, it.to));
 
         let advice = "Say it outright, with one concrete detail.";
-        let text = match words.map(|span| wording::quote(&self.context.answer, span)) {
+        let text = match words.map(|span| wording::quote_ends(&self.context.answer, span)) {
             Some(said) => format!("Make more of {said} for the key point “{label}”. {advice}"),
             None => format!("An interviewer could miss the key point “{label}”. {advice}"),
         };

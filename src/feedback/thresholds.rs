@@ -113,6 +113,9 @@ pub(crate) const FITS_JOB: f32 = 0.42;
 /// and all of it has this one. Any passage of such an answer fits from here on.
 pub(crate) const NEAR_JOB: f32 = 0.33;
 
+/// Below this cosine with its need, a story from another line of work gets a hint.
+pub(crate) const NEAR_NEED: f32 = 0.2;
+
 /// An answer with this cosine with the ad's opening is about the employer.
 pub(crate) const FITS_EMPLOYER: f32 = 0.5;
 

@@ -19,7 +19,7 @@ pub struct ContentDetail {
     /// `None` if no LLM took part. Stored from schema version 33.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub coaching: Option<Box<LlmCoaching>>,
-    /// `None` without a job or a key point about one. Stored from schema version 33.
+    /// `None` unless a key point or the question is about the job. Stored from schema 33.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub job: Option<JobDetail>,
 }
@@ -35,6 +35,8 @@ pub struct JobDetail {
     pub is_general: bool,
     /// Where it turns to the job in words that would fit any.
     pub general_words: Option<AnswerSpan>,
+    /// Whether its question quotes a need, and it has little in common with that need or the job.
+    pub is_far_from_need: bool,
     /// The needs that it comes nearest to, from the nearest.
     pub nearest_needs: Vec<String>,
 }

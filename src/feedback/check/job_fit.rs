@@ -15,7 +15,9 @@ use crate::clauses::Span;
 use crate::job::JobBrief;
 use crate::models::ContentModels;
 use crate::notes::JobLink;
-use crate::thresholds::{PARTICULAR_IN_ANSWER, PARTICULAR_IN_PASSAGE, WORDS_PER_PARTICULAR};
+use crate::thresholds::{
+    NEAR_NEED, PARTICULAR_IN_ANSWER, PARTICULAR_IN_PASSAGE, WORDS_PER_PARTICULAR,
+};
 use crate::words::{self, Phrases};
 use crate::{particular, wording};
 
@@ -56,6 +58,7 @@ pub(super) struct JobFit {
     /// The last one that turns to the job in words that fit any.
     empty_link: Option<Span>,
     is_general: bool,
+    is_far_from_need: bool,
     nearest_needs: Vec<String>,
 }
 
@@ -63,6 +66,7 @@ impl JobFit {
     pub(super) fn of(
         models: &ContentModels,
         job: Option<&JobBrief>,
+        asked_need: Option<usize>,
         answer: &str,
         passages: &[Span],
     ) -> Result<JobFit, ModelError> {
@@ -109,6 +113,8 @@ impl JobFit {
             links: links.into_iter().map(|at| passages[at]).collect(),
             empty_link: empty_link.map(|at| passages[at]),
             is_general,
+            is_far_from_need: !near.is_about
+                && asked_need.is_some_and(|at| near.needs[at] < NEAR_NEED),
             nearest_needs: job.map(|job| nearest(job, &near.needs)).unwrap_or_default(),
         })
     }
@@ -127,6 +133,7 @@ impl JobFit {
             has_job,
             withheld,
             is_general: self.is_general,
+            is_far_from_need: self.is_far_from_need,
             general_words: general_words.map(|(from, to)| AnswerSpan { from, to }),
             nearest_needs: self.nearest_needs.clone(),
         }

@@ -61,7 +61,7 @@ impl Row {
         match step {
             Step::MissingPoint(at) | Step::UnsurePoint(at) => self.made[at] != "yes",
             Step::Warning => self.has("negativity") || self.has("unwise"),
-            Step::OffTopic | Step::Declined => self.has("relevance"),
+            Step::OffTopic | Step::Declined | Step::ShowNeed => self.has("relevance"),
             Step::SayMore | Step::NearestExperience => self.kind != "sound",
             Step::Fix(fault) => self.has(match fault.topic() {
                 Topic::Copied => "copied",

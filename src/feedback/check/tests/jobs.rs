@@ -107,3 +107,31 @@ fn a_line_of_the_cv_that_was_said_is_not_asked_for() {
     let [owner, _] = feedback("about-you", &answer, Some(job()));
     assert_eq!(Vec::from_iter(owner.next.quotes.iter().map(|it| it.source)), [QuoteSource::Ad]);
 }
+
+#[test]
+fn a_story_that_is_far_from_its_need_gets_a_hint_and_keeps_its_band() {
+    let (engine, job) = (Engine::built_in(), job());
+    let mut models = models(Vec::from_iter((0..4).map(|at| ("", point(at), 5))), &LARGE);
+    models.encoder = Some(Box::new(InvoiceEncoder));
+
+    let [far, near] = [ANSWER.to_owned(), ANSWER.replace("order", "invoice")].map(|answer| {
+        let question = "Our ad says: “Process invoices and expenses”. Tell me about a time.";
+        let input = AnswerInput { question: Some(question.to_owned()), ..input(&answer) };
+        let checked = check(&models, &engine, &input, Some(&job), &|_, _| ()).unwrap().unwrap();
+
+        let analysis = engine.calibration().rescore(&engine.analyse(&input), checked.content);
+        let detail = Some(checked.detail);
+        decide(&analysis, &AnswerContext { answer, detail, ..AnswerContext::default() })
+    });
+    assert_eq!((far.next.kind, far.band), (NextKind::Relevance, near.band));
+    assert_ne!(near.next.kind, NextKind::Relevance);
+}
+
+/// Texts on invoices are alike, and any other is like nothing.
+struct InvoiceEncoder;
+
+impl Encoder for InvoiceEncoder {
+    fn encode(&self, texts: &[&str]) -> Result<Vec<Vec<f32>>, ModelError> {
+        Ok(texts.iter().map(|text| vec![f32::from(text.contains("invoice"))]).collect())
+    }
+}

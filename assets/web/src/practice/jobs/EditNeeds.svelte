@@ -63,9 +63,16 @@
   }
 
   function bodies({ items, in_ad }: JobNeedList): NeedBody[] {
-    return rows.map(({ id, text }) => {
-      const known = [...items.map(bodyOf), ...in_ad].find((need) => need.text === id);
-      return { ...known, text };
+    const stored = items.map(bodyOf);
+    const isReworded = ({ text }: NeedBody): boolean =>
+      in_ad.every((need) => need.text !== text) && rows.every(({ id }) => id !== text);
+
+    return rows.map(({ id, text }, at) => {
+      // A reset gives a reworded need the ad's words again, and it keeps its evidence.
+      const here = stored.length === in_ad.length ? stored[at] : undefined;
+      const evidence = isAsInAd && here && isReworded(here) ? here.evidence : undefined;
+      const known = [...stored, ...in_ad].find((need) => need.text === id);
+      return { ...(evidence ? { evidence } : {}), ...known, text };
     });
   }
 

@@ -1,11 +1,11 @@
 //! A job's needs, as responses show them.
 
 use greenroom_domain::practice::job_ad::Reason;
-use greenroom_domain::practice::needs::{JobNeed, NEEDS_MAX};
+use greenroom_domain::practice::needs::{EvidenceChoice, JobNeed, NEEDS_MAX};
 use greenroom_services::app::App;
 use greenroom_services::job_needs::{self, CvLine, Evidence, JobNeeds, matching};
 use greenroom_services::question_index::library::Entry;
-use greenroom_services::question_index::wording::Wording;
+use greenroom_services::question_index::wording::{Wording, key_of};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -109,8 +109,17 @@ impl JobNeedView {
         let unknown = Entry::new(wording.id, wording);
         let entry = scope.library.current(unknown.id).map_or(&unknown, |entry| scope.view(entry));
 
+        // An answer about having no experience is no story of having it, and the reverse.
+        let choice = (!need.has_no_experience()).then_some(EvidenceChoice::NoExperience);
+        let opposite = job_needs::question(&app.engine, &JobNeed { choice, ..need.clone() });
+        let opposite = key_of(&opposite.question.text);
+
         let on_need = scope.job.as_ref().map(|job| scope.library.on_line(job.id, &need.text));
-        let tried = on_need.into_iter().flatten().chain([entry]).filter(|it| it.is_tried());
+        let tried = on_need
+            .into_iter()
+            .flatten()
+            .chain([entry])
+            .filter(|it| it.is_tried() && it.id != opposite);
         let story = tried.max_by_key(|it| it.summary.best.map(|grade| grade.rank()));
 
         let line: (String, Reason) = (need.text.clone(), need.reason);
