@@ -14,7 +14,7 @@ use crate::faults::{Fault, Topic};
 use crate::feedback::Dismissed;
 use crate::measurements::{MeasuredPoint, Measurements};
 use crate::thresholds::{
-    FULL_CREDIT, GOOD_CREDIT, GOOD_CREDIT_IF_LONG, LIKELY, NO_CREDIT, OFF_TOPIC_BELOW,
+    FULL_CREDIT, GOOD_CREDIT, GOOD_CREDIT_IF_LONG, LIKELY, NO_CREDIT, OFF_TOPIC_BELOW, OFTEN_MADE,
     POINTS_TO_SPARE_ONE, SHORT_WORDS_MAX,
 };
 
@@ -143,7 +143,10 @@ impl Rule<'_> {
         let answer = self.answer;
         let point = |verdict| point_to_ask(&answer.points, verdict).filter(|_| answer.checked);
         let missing = point(NotHeard).map(Step::MissingPoint);
-        let unsure = point(Unsure).map(Step::UnsurePoint);
+        let is_doubtful =
+            |point: &MeasuredPoint| point.verdict == Unsure && point.log_odds < Some(OFTEN_MADE);
+        let has_doubt = answer.points.iter().any(is_doubtful) || !self.has_enough_points();
+        let unsure = point(Unsure).filter(|_| has_doubt).map(Step::UnsurePoint);
         let essential = |verdict| point(verdict).filter(|at| answer.points[*at].essential);
         let fault_up_to =
             |last| self.faults.first().filter(|it| **it <= last).copied().map(Step::Fix);

@@ -122,6 +122,9 @@ pub(crate) const FITS_EMPLOYER: f32 = 0.5;
 /// The log-odds that stand for a point about the job that was withheld. They earn no credit.
 pub(crate) const WITHHELD: Milli = Milli::whole(-6);
 
+/// An unsure point of a Good answer is not asked for from here on: it was made more often than not.
+pub(crate) const OFTEN_MADE: Milli = Milli(-2_250);
+
 /// A probability of 0.5. Strong needs it for every point, and so does a tick without a quote.
 pub(crate) const LIKELY: Milli = Milli::ZERO;
 
