@@ -120,12 +120,32 @@ fn word_overlap_gives_no_low_grade() {
 }
 
 #[test]
-fn advice_asks_for_the_first_missing_point_and_strong_needs_all() {
+fn a_doubtful_point_is_built_on_with_its_words() {
+    let (analysis, mut context) = with_log_odds([3, 3, 0]);
+    context.detail.as_mut().unwrap().points[2].log_odds = Milli::whole(-3);
+
+    let next = super::decide(&analysis, &context).next;
+    assert!(next.text.starts_with("Make more of “"), "{}", next.text);
+    assert_eq!((next.kind, next.point, next.underlined.len()), (NextKind::Form, None, 1));
+}
+
+#[test]
+fn strong_needs_every_point_to_be_more_likely_than_not() {
+    let (analysis, mut context) = with_log_odds([3; 3]);
+    assert_eq!(outcome(&analysis, &context).0, Band::Strong);
+
+    context.detail.as_mut().unwrap().points[1].log_odds = Milli(-100);
+    assert_eq!(outcome(&analysis, &context), (Band::Good, NextKind::Stretch, None));
+}
+
+#[test]
+fn advice_asks_for_a_missing_point_and_strong_needs_all() {
     for (log_odds, expected) in [
         ([0, -6, -8], (Band::Developing, NextKind::Point, Some(1))),
         ([0, 0, 0], (Band::Developing, NextKind::Form, None)),
-        ([3, 0, 0], (Band::Good, NextKind::Form, None)),
-        ([3, 3, 0], (Band::Good, NextKind::Form, None)),
+        ([3, 0, 0], (Band::Good, NextKind::Stretch, None)),
+        ([3, 3, 0], (Band::Good, NextKind::Stretch, None)),
+        ([3, -6, -8], (Band::Developing, NextKind::Point, Some(2))),
     ] {
         let (analysis, context) = with_log_odds(log_odds);
         assert_eq!(outcome(&analysis, &context), expected, "{log_odds:?}");

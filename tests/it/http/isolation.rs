@@ -19,6 +19,7 @@ fn body(path: &str, question: &str) -> serde_json::Value {
         "runs" => crate::rooms::code_pad::run(0, ""),
         "{question_id}" => json!({"text": "N", "base_revision": 0}),
         "answers" => json!({"question_id": question, "text": "Because."}),
+        "ask" => json!({"question": "Why?"}),
         "skip" => json!({"question_id": question}),
         "members" => json!({"email": "ada@example.org", "part": "observer"}),
         "feedback" => json!({"accurate": true}),

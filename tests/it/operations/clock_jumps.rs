@@ -272,7 +272,9 @@ async fn a_jump_before_the_upgrade_is_finalized_stays_unconfirmed_after_it() {
     let clock = ShiftedClock::build();
     let Org { mut node, admin } = Org::start().await;
     let candidate = closed_position(&admin.api, 180).await;
-    admin.api.post("/api/v1/admin/upgrade/undo", json!({"accept_loss": true})).await.ok(200);
+    for _ in greenroom_domain::schema_version::DELETION_DATES..=greenroom_store::schema::NEWEST {
+        admin.api.post("/api/v1/admin/upgrade/undo", json!({"accept_loss": true})).await.ok(200);
+    }
 
     restart_at(&clock, &mut node, 365).await;
     let admin = restart_at(&clock, &mut node, 365).await;

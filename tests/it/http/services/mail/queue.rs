@@ -204,8 +204,10 @@ async fn delayed_link_survives_a_crash_and_a_change_of_leader() {
 #[tokio::test]
 async fn link_that_cannot_be_stored_is_not_promised() {
     let employer = Employer::start().await;
-    let undo = json!({"accept_loss": true});
-    employer.org.admin.api.post("/api/v1/admin/upgrade/undo", undo).await.ok(200);
+    for _ in greenroom_domain::schema_version::DELETION_DATES..=greenroom_store::schema::NEWEST {
+        let undo = json!({"accept_loss": true});
+        employer.org.admin.api.post("/api/v1/admin/upgrade/undo", undo).await.ok(200);
+    }
     assert_eq!(employer.apply("ann@example.net").await.get("delayed"), None);
 
     employer.server.state().body_refusal = Some(DAILY_LIMIT);
