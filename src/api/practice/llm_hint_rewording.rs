@@ -1,5 +1,5 @@
-//! The released routes for an LLM's wording of hints and follow-ups. They return Greenroom's own: an
-//! LLM now writes the next step and the follow-up itself.
+//! The released routes for an LLM's wording of hints and follow-ups. A hint keeps Greenroom's own,
+//! because the LLM writes the next step. A follow-up is worded by the request that writes one.
 
 use axum::Json;
 use axum::extract::{Path, State};
@@ -8,12 +8,14 @@ use greenroom_domain::permission::RoomPermission;
 use greenroom_domain::refusal::Refusal;
 use greenroom_http::error::ApiError;
 use greenroom_http::write::{EmptyBody, WriteRequest};
+use greenroom_insight::coach::rephrasing_check::OriginalWording;
 use greenroom_services::app::SharedApp;
 use greenroom_store::query;
+use greenroom_store::query::interviews::interview::StoredAnswer;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::answer_in;
+use super::{answer_in, llm_follow_up};
 use crate::interviews::interview_context::{interview_id, room_for};
 
 /// A follow-up question.
@@ -60,12 +62,11 @@ pub(crate) struct Wording {
     reason: Option<&'static str>,
 }
 
-/// Who wrote a text. It is always `local`.
+/// Who wrote a text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum WordingSource {
     Local,
-    #[allow(dead_code, reason = "released clients know this value")]
     Model,
 }
 
@@ -80,11 +81,31 @@ pub(crate) async fn question(
     let asked = room.question(id).filter(|question| question.asked_seq.is_some());
     let asked = asked.ok_or_else(|| Refusal::not_found("question"))?;
 
-    let chosen =
-        app.replica.read(move |db| query::interviews::event::chosen(db, interview)).await?;
-    let is_follow_up = chosen.get(&id).is_some_and(|because| because.about.is_some());
-    let reason = if is_follow_up { "off" } else { "not_a_follow_up" };
-    Ok(Json(RephrasedQuestionResponse { question_id: id, wording: local(&asked.text, reason) }))
+    let read = move |db: &query::Connection| {
+        let because = query::interviews::event::chosen(db, interview)?.remove(&id);
+        let Some(about) = because.and_then(|because| because.about) else { return Ok(None) };
+        let answers = query::interviews::interview::answers(db, interview)?;
+        Ok(answers.into_iter().find(|answer| answer.question_id == about))
+    };
+    let wording = match app.replica.read(read).await? {
+        Some(answer) => follow_up(&app, &asked.text, &answer).await,
+        None => local(&asked.text, "not_a_follow_up"),
+    };
+    Ok(Json(RephrasedQuestionResponse { question_id: id, wording }))
+}
+
+async fn follow_up(app: &SharedApp, text: &str, answer: &StoredAnswer) -> Wording {
+    if !greenroom_services::llm::current(app).is_some_and(|llm| llm.rephrases) {
+        return local(text, "off");
+    }
+
+    let original = OriginalWording { text, answer: &answer.text, question: &answer.question };
+    match llm_follow_up::write(app, &original).await {
+        Some((text, model)) => {
+            Wording { text, source: WordingSource::Model, model: Some(model), reason: None }
+        }
+        None => local(text, "unreadable"),
+    }
 }
 
 pub(crate) async fn hints(

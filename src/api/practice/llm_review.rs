@@ -27,8 +27,8 @@ use utoipa::ToSchema;
 use super::answer_in;
 use crate::interviews::interview_context::{interview_id, room_for};
 
-/// Stands in for the key points of a question that has none.
-const ANY_ANSWER: &str = "I answer what was asked, with specifics.";
+/// The key points of a question that has none. With two, an answer can be partial.
+const ANY_ANSWER: [&str; 2] = ["I answer what was asked.", "I give specific details."];
 
 /// An LLM's review of an answer.
 #[derive(Serialize, ToSchema)]
@@ -108,7 +108,7 @@ pub async fn ask(
 ) -> Result<LlmReview, &'static str> {
     let mut points = Vec::from_iter(content.iter().flat_map(|it| &it.points).map(|it| &*it.text));
     if points.is_empty() {
-        points.push(ANY_ANSWER);
+        points.extend(ANY_ANSWER);
     }
     let unknown = |text: &&str| RubricPoint::new(text, PointStatus::Unknown, None);
     let unchecked = Content { points: points.iter().map(unknown).collect(), ..Content::default() };

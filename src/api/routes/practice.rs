@@ -143,7 +143,7 @@ fn feedback() -> Vec<Route> {
             Visit,
             llm_hint_rewording::question,
         )
-        .summary("Get a follow-up question in Greenroom's own wording")
+        .summary("Get a follow-up question in an LLM's wording")
         .unkeyed("it writes nothing")
         .access(Tokens::Allowed, Audit::None),
         get("/api/v1/interviews/{id}/review", Visit, review::show)

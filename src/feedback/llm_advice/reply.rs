@@ -7,7 +7,7 @@ use greenroom_domain::interviews::content_check::{Content, PointStatus};
 use greenroom_domain::interviews::content_detail::AnswerSpan;
 use greenroom_domain::interviews::llm_coaching::{LlmPraise, LlmStep};
 use greenroom_insight::coach::rephrasing_check::is_supported_advice;
-use serde::{Deserialize, Deserializer};
+use serde::Deserialize;
 
 use super::material::CoachMaterial;
 use super::overlap;
@@ -22,12 +22,11 @@ const LACKS: [&str; 9] =
     ["no", "not", "t", "nothing", "lack", "lacks", "lacking", "missing", "without"];
 const CV: [&str; 3] = ["cv", "resume", "résumé"];
 
-/// What an LLM says about one answer. Nothing in it is verified yet. The aliases are the names
-/// that releases up to 0.5.0 asked for, which a server that was written for them still sends.
+/// What an LLM says about one answer. Nothing in it is verified yet.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
 pub struct CoachReply {
-    #[serde(rename = "checklist", alias = "points")]
+    #[serde(rename = "checklist")]
     pub(super) points: Vec<ReplyTick>,
     praise: ReplyPraise,
     step: ReplyStep,
@@ -36,10 +35,10 @@ pub struct CoachReply {
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
 pub(super) struct ReplyTick {
-    #[serde(rename = "answer_quote", alias = "quote")]
+    #[serde(rename = "answer_quote")]
     pub(super) quote: String,
     /// `None` if the model left it out, which is no verdict.
-    #[serde(rename = "shown", alias = "status", deserialize_with = "verdict")]
+    #[serde(rename = "shown")]
     pub(super) made: Option<bool>,
 }
 
@@ -117,20 +116,6 @@ impl PointNumber {
             PointNumber::Text(text) => text.trim().parse::<usize>().ok()?.checked_sub(1),
         }
     }
-}
-
-fn verdict<'de, D: Deserializer<'de>>(given: D) -> Result<Option<bool>, D::Error> {
-    #[derive(Deserialize)]
-    #[serde(untagged)]
-    enum Given {
-        Shown(bool),
-        Status(PointStatus),
-    }
-
-    Ok(Option::deserialize(given)?.map(|given| match given {
-        Given::Shown(is_shown) => is_shown,
-        Given::Status(status) => status == PointStatus::Covered,
-    }))
 }
 
 /// The text on one line, if it is whole sentences that keep to the sources.

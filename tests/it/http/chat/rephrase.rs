@@ -80,13 +80,20 @@ async fn concurrent_llm_requests_are_limited_per_person() {
 }
 
 #[tokio::test]
-async fn rephrasing_returns_the_built_in_wording_and_sends_nothing() {
+async fn only_a_follow_up_is_rephrased() {
     let model = Model::start().await;
     let org = with(&model, &["GREENROOM_CHAT_REPHRASE=true".to_owned()]).await;
     let fixture = Fixture::begin(&org).await;
-    let rephrased = fixture.rephrase(&fixture.probe_path()).await;
-    let is = (&rephrased["text"], &rephrased["source"], &rephrased["reason"]);
-    assert_eq!(is, (&fixture.probe["text"], &json!("local"), &json!("off")));
+    let written = "Which part of that work did you do yourself?";
+    for (reply, expected) in [
+        (json!({"question": written}), json!([written, "model", null])),
+        (json!({}), json!([fixture.probe["text"], "local", "unreadable"])),
+    ] {
+        model.respond_with(&reply.to_string());
+        let got = fixture.rephrase(&fixture.probe_path()).await;
+        assert_eq!(json!([got["text"], got["source"], got["reason"]]), expected);
+    }
+
     let hints = fixture.rephrase(&fixture.hints_path()).await;
     assert_eq!(hints["hints"][0]["text"], fixture.answer["analysis"]["hints"][0]["text"]);
     assert_eq!(hints["hints"][0]["source"], "local");
@@ -97,7 +104,7 @@ async fn rephrasing_returns_the_built_in_wording_and_sends_nothing() {
         (&rephrased["source"], &rephrased["reason"]),
         (&json!("local"), &json!("not_a_follow_up"))
     );
-    assert_eq!(model.request_count(), 0);
+    assert_eq!(model.request_count(), 2);
 }
 
 #[tokio::test]

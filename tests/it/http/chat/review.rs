@@ -15,8 +15,8 @@ const GROUP: &str = "The company had a problem with late orders. The team worked
 
 fn reply() -> String {
     let praise = json!({"answer_quote": "On time again.", "text": "You say what came of it."});
-    json!({"checklist": [{"answer_quote": "a problem with late orders", "shown": true}], "praise": praise})
-        .to_string()
+    let ticks = json!([{"answer_quote": "a problem with late orders", "shown": true}, {}]);
+    json!({"checklist": ticks, "praise": praise}).to_string()
 }
 
 async fn org_with_llm(model: &Model) -> Org {
@@ -38,8 +38,8 @@ async fn llm_review_is_verified_stored_and_changes_no_score() {
     let read = person.api.post(&path, json!({})).await.ok(200);
     let strong = json!({"text": "on time again", "from": 131, "to": 144,
         "why": "You say what came of it."});
-    let expected = json!({"model": "tiny", "answered": "clear", "open": [], "strong": [strong],
-        "taken_back": []});
+    let expected = json!({"model": "tiny", "answered": "partial", "strong": [strong],
+        "open": ["I give specific details."], "taken_back": []});
     assert_eq!(read["reading"], expected);
     let (_, request) = model.last();
     assert!(!request.to_string().contains(&person.id), "the model learns no id of ours");
