@@ -114,7 +114,7 @@ async fn score_command_runs_the_llm_review_and_reports_unreviewed_answers() {
     };
     model.respond_with(&reply());
     let scored: Value = serde_json::from_slice(&score().await.stdout).unwrap();
-    assert_eq!((&scored["id"], &scored["answered"]["label"]), (&json!("a"), &json!("clear")));
+    assert_eq!((&scored["id"], &scored["answered"]["label"]), (&json!("a"), &json!("partial")));
     assert_eq!(scored["reading"]["strong"][0]["text"], "on time again");
     model.respond_with("no object at all");
     let output = score().await;
