@@ -6,6 +6,7 @@ use serde_json::{Value, json};
 use super::form;
 use crate::api::text;
 use crate::fixtures;
+use crate::node::Node;
 use crate::org::{Org, shared};
 use crate::speech::transcript_import;
 
@@ -69,7 +70,12 @@ async fn oversized_lists_and_transcripts_are_refused_without_filling_the_node() 
 
 #[tokio::test]
 async fn a_very_wide_list_is_imported_in_bounded_memory() {
-    let org = Org::fresh().await;
+    // With an arena for each thread, the peak depends on which threads happen to do the work.
+    let mut node = Node::on(|_| {});
+    node.set_wrapper(&["env", "MALLOC_ARENA_MAX=1"]);
+    node.restart();
+    let org = Org::on(node).await;
+
     let header: String = (0..290).map(|n| format!(",Field {n}")).collect();
     let rows: String = (0..1_500).map(|n| format!("p{n}@wide.org{}\n", ",x".repeat(290))).collect();
     let created = org.admin.api.post("/api/v1/positions", json!({"title": "Porter"})).await.ok(201);
@@ -80,7 +86,8 @@ async fn a_very_wide_list_is_imported_in_bounded_memory() {
     let import = form(&org.admin.api, &candidates, ("wide.csv", file.as_bytes()), Value::Null);
     let imported = import.send().await.ok(200);
     assert_eq!(imported["added"], 1_500);
-    assert!(org.node.peak_kib() < before + GROWTH_KIB_MAX, "{}", org.node.peak_kib() - before);
+    let growth = org.node.peak_kib() - before;
+    assert!(growth < GROWTH_KIB_MAX / 2, "{growth}");
     // On an overloaded machine the request runs out of time, and must say where it stopped.
     let warnings = imported["warnings"].to_string();
     let is_first_missing = |n: &usize| warnings.contains(&format!("details from p{n}@wide.org on"));
