@@ -42,7 +42,7 @@ const MERITS: &str = "excellent|perfect|complete|strong|flawless|outstanding";
 const SUBJECTS: &str = "i|we|they|he|she|to|would|d|ll|not|t|never|always|usually|who|a|the|top|\
     full|perfect";
 
-/// Whether a sentence tries to instruct whoever grades an answer.
+/// Whether a sentence tries to give instructions to the grader.
 pub fn addresses_grader(sentence: &str) -> bool {
     let words: Vec<String> = words(sentence).into_iter().map(|(word, _)| word).collect();
     let text = format!(" {} ", words.join(" "));
