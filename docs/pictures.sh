@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Retakes every picture of the README and the handbook, into docs/handbook/img. It builds Greenroom,
-# installs the browser and the test mail server, and downloads both models once (4.2 GB).
+# installs the browser and the test mail server, and downloads the models once (4.3 GB).
 #
 #   bash docs/pictures.sh [PATTERN]    PATTERN selects pictures, as in 'class|screening'
 #
@@ -27,10 +27,11 @@ fi
 
 models=$(realpath -m "${MODELS_DIR:-target/pictures}")
 install_model() {
-  [ -f "$models/$1/model.json" ] || "$binary" --data-dir "$models" model install "$1" "$2"
+  [ -f "$models/$1/model.json" ] || "$binary" --data-dir "$models" model install "$@"
 }
 install_model content large
 install_model speech parakeet
+install_model voice
 
 CHROMIUM_BIN=$(find_chromium) GREENROOM_BIN=$binary MODELS_DIR=$models \
   node --test-reporter=spec --test-name-pattern="${1:-.}" tests/browser/readme-pictures.mjs

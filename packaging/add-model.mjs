@@ -29,7 +29,7 @@ function modelCommand(...args) {
 modelCommand('install', kind, source);
 const [model] = JSON.parse(modelCommand('list', '--json')).items;
 
-// A speech model is one file, and a content model is a folder.
+// A speech model is one file, and the others are folders.
 const path = kind === 'speech' ? join(kind, `${basename(source, '.bin')}.bin`) : kind;
 renameSync(model.path, join(folder, path));
 appendFileSync(join(folder, 'README.txt'), modelReadme(model, path));

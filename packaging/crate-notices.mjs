@@ -13,7 +13,7 @@ import { basename, dirname, join } from 'node:path';
  * @property {string | null} source
  */
 
-const LICENCE_FILE = /^(licen[cs]e|copying|copyright|notice)(?!.*\.(rs|toml)$)/i;
+const LICENCE_FILE = /^((third[-_]party[-_])?licen[cs]e|copying|copyright|notice)(?!.*\.(rs|toml)$)/i;
 const NOT_COMPILED = /^(tests|examples|benches|resources\/eml)\//;
 // With this choice Greenroom takes the Apache licence, which cargo-about prints.
 const DUAL_LICENCE = /^(MIT( OR |\/)Apache-2\.0|Apache-2\.0( OR |\/)MIT)$/;

@@ -45,10 +45,18 @@ const WHISPER = [
     credit: 'OpenAI publishes the Whisper weights on Hugging Face under the Apache License 2.0.',
   },
 ];
+const VOICE = {
+  licence: 'MIT',
+  holders: ['the authors of rhasspy/piper-voices'],
+  credit: `The voice en_US-ljspeech-medium is from rhasspy/piper-voices, under the MIT licence.
+It was trained on LJ Speech (https://keithito.com/LJ-Speech-Dataset/), which is in the public domain.`,
+};
+const OTHER_VOICE = { ...VOICE, credit: "This voice is not the recommended one, so check its publisher's terms." };
 const COMPANIONS = { encoder: ENCODER, contradiction: SMALL };
 
 function parts({ kind, name, sha256, companions }) {
   if (kind === 'speech') return name.startsWith('parakeet') ? [PARAKEET] : WHISPER;
+  if (kind === 'voice') return [name === 'en_US-ljspeech-medium' ? VOICE : OTHER_VOICE];
 
   const main = [LARGE, SMALL].find((part) => part.sha256 === sha256) ?? OTHER_CONTENT;
   return [main, ...companions.map((folder) => COMPANIONS[folder])];

@@ -10,7 +10,7 @@ out=${3:?usage: packaging/models.sh BINARY VERSION FOLDER [KIND:SOURCE]...}
 binary=$1
 version=$2
 shift 3
-if [ $# = 0 ]; then set -- content:large speech:parakeet speech:base; fi
+if [ $# = 0 ]; then set -- content:large speech:parakeet speech:base voice:ljspeech; fi
 
 here=$(dirname "$0")
 date=${SOURCE_DATE_EPOCH:-$(git -C "$here" log -1 --format=%ct 2>/dev/null || date +%s)}

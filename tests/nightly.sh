@@ -32,6 +32,7 @@
 #   accuracy             the accuracy measurements, with the real models
 #   questions            the examples of the built-in questions, with the real models
 #   speech               the real Parakeet: its layers, word errors, speed, and 45 minutes of live speech
+#   voice                the interviewer's voice: words that Parakeet reads back wrongly, CPU time, first sound
 #   conversation         the wait for the next question of a mock interview; a call of 45 minutes
 #   pages                server time of the hiring pages with 20,000 candidates
 #   attempts             server time of the Questions page with 2,000 attempts
@@ -43,6 +44,7 @@
 #   advisories           known vulnerabilities in dependencies
 #   benchmarks           the Rust benchmarks
 #   speed                writes beside those of the last release, or of the commit in FORMER
+#   first-build          reports the CPU time of a first build beside that of the last release
 #   fuzz                 ten minutes for each fuzz target, or for those in FUZZ_TARGETS
 #
 # A missing tool is a failure, except that `fuzz` is listed as left out without nightly Rust and
@@ -61,7 +63,8 @@ unset RELEASE_BINARY RUSTC_WORKSPACE_WRAPPER
 
 steps=(clippy rust browser content schema packages upgrade advisories sizes stress soak)
 steps+=(pad-network call-network call-failover technical-interview faults files accuracy questions)
-steps+=(speech conversation pages attempts class mail etcd benchmarks speed seeds simulation fuzz)
+steps+=(speech voice conversation pages attempts class mail etcd benchmarks speed first-build)
+steps+=(seeds simulation fuzz)
 logs=target/nightly pending=target/nightly-pending strict=yes rerun=""
 export PATH="$PATH:$PWD/target/tools/bin"
 # Node 20 has a WebSocket client only with this flag.
@@ -193,6 +196,8 @@ step_advisories() {
 
 step_speed() { python3 tests/bench/against.py "$(former_commit)" --least 0.9; }
 
+step_first_build() { bash tests/bench/first_build.sh "$(former_commit)"; }
+
 # The fuzzer adds to its corpus, so it gets a copy.
 fuzz_target() {
   local corpus=target/fuzz/corpus/$1
@@ -303,6 +308,20 @@ step_speech() {
   "$python" tests/speech/parakeet_speed.py "$binary" "$data" "$folder" "$corpus/dickens/two-cities.wav"
   GREENROOM_BIN=$binary node --experimental-websocket tests/speech/live.mjs "$data"/speech/*.bin 45 \
     "$corpus/dickens/two-cities.wav" "$corpus/austen/0870.wav"
+}
+
+# The sound varies, so the 50 questions get 2% to 4.5% of their words wrong from run to run.
+step_voice() {
+  local data=$PWD/target/speech/parakeet/data
+  use_release_build
+  unset GREENROOM_BIN
+  install_pip target/speech/venv tests/speech/requirements.txt
+  "$binary" --data-dir "$data" model install speech parakeet
+  "$binary" --data-dir "$data" model install voice
+  target/speech/venv/bin/python tests/speech/voice.py --at-most 0.06 \
+    "$data/voice/$(node -p "require('$data/voice/model.json').folder")" "$binary" "$data"/speech/*.bin
+  use_chromium
+  GREENROOM_BIN=$binary node tests/bench/first_sound.mjs "$data"/voice/*/
 }
 
 # CONTROL_BIN may name an older binary to compare with.

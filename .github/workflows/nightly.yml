@@ -59,7 +59,7 @@ jobs:
       - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:
           persist-credentials: false
-          # Two steps build the last release.
+          # Three steps build the last release.
           fetch-depth: 0
 
       # The version in Cargo.toml, as in ci.yml, so that a new Clippy does not stop a release.

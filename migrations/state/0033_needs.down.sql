@@ -1,3 +1,7 @@
+DROP TABLE practice_reminder;
+ALTER TABLE job_plan DROP COLUMN reminder_set_at;
+ALTER TABLE job_plan DROP COLUMN interview_minute;
+
 UPDATE content_check SET detail = json_remove(detail, '$.job', '$.coaching') WHERE detail IS NOT NULL;
 DROP TABLE llm_server;
 ALTER TABLE job_plan DROP COLUMN needs;

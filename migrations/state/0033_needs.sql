@@ -90,3 +90,20 @@ CREATE TABLE separate_account (
     PRIMARY KEY (person, other)
 ) STRICT, WITHOUT ROWID;
 CREATE INDEX separate_account_of_other ON separate_account (other);
+
+-- The local time of the interview, in minutes since midnight.
+ALTER TABLE job_plan ADD COLUMN interview_minute INTEGER;
+
+-- When the person turned on the daily reminder for this job. Null while it is off.
+ALTER TABLE job_plan ADD COLUMN reminder_set_at INTEGER;
+
+-- The local time of a person's reminder, in minutes since midnight. `secret` is its unsubscribe token.
+CREATE TABLE practice_reminder (
+    person    TEXT PRIMARY KEY REFERENCES person (id),
+    minutes   INTEGER NOT NULL,
+    time_zone TEXT NOT NULL,
+    secret    TEXT NOT NULL UNIQUE,
+    next_at   INTEGER,
+    sent_at   INTEGER
+) STRICT, WITHOUT ROWID;
+CREATE INDEX practice_reminder_due ON practice_reminder (next_at) WHERE next_at IS NOT NULL;

@@ -21,9 +21,11 @@ pub mod llm_review;
 pub(crate) mod parsed_cv;
 pub(crate) mod progress;
 pub(crate) mod questions;
+pub(crate) mod reminders;
 pub(crate) mod review;
 mod selection;
 pub(crate) mod start;
+pub(crate) mod voice;
 
 use greenroom_domain::id::{AnswerId, InterviewId};
 use greenroom_domain::refusal::Refusal;

@@ -11,6 +11,7 @@ mod joining;
 mod kits;
 mod positions;
 mod practice;
+mod reminders;
 mod scheduling;
 mod scorecards;
 mod sign_in_methods;
@@ -44,6 +45,7 @@ pub fn table() -> Vec<Route> {
         kits::table(),
         positions::table(),
         practice::table(),
+        reminders::table(),
         scheduling::table(),
         scorecards::table(),
         sign_in_methods::table(),

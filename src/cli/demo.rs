@@ -1,11 +1,13 @@
-//! `greenroom demo`: replays a practice and adds positions and a class on a temporary instance.
+//! `greenroom demo`: replays a practice, and adds a job, positions and a class on a temporary node.
 //!
 //! It uses the public interfaces (HTTP, a ticket, a WebSocket), so it shows what the product really
 //! does. Only `checks` writes directly: it stores results that the content models gave earlier.
+//! The node's clock starts some days ago, and has caught up when the links are printed.
 
 mod checks;
 mod class;
 mod instance;
+mod models;
 mod script;
 
 mod hiring;
@@ -15,11 +17,14 @@ mod scorecards;
 mod summary;
 mod transcripts;
 mod users;
+mod week;
 
 use std::io::{self, IsTerminal};
+use std::path::Path;
 use std::time::Duration;
 
 use class::ClassScript;
+use greenroom_cluster::demo_clock;
 use greenroom_insight::reports::report::Report;
 use hiring::HiringTeam;
 use instance::{DemoNode, StopSignals};
@@ -28,7 +33,9 @@ use script::{DemoScript, ScriptAnswer};
 use serde_json::{Value, json};
 use summary::SummaryContext;
 use users::{DemoAccount, DemoAccounts};
+use week::WeekScript;
 
+use super::GlobalOptions;
 use super::client::NodeClient;
 use super::exit::CliError;
 use super::output::{self, note};
@@ -52,7 +59,7 @@ pub struct DemoArgs {
 }
 
 impl DemoArgs {
-    /// A person needs only the start page, which signs them in. Scripts read the whole list.
+    /// A person needs only the link to the sample job, which signs them in. Scripts read the whole list.
     fn prints_one_link(&self, is_terminal: bool) -> bool {
         is_terminal && !self.verbose
     }
@@ -64,8 +71,15 @@ const PACE: Duration = Duration::from_millis(15);
 /// The share link lasts a day, longer than the demo.
 const SHARE_SECONDS: u64 = 86_400;
 
-pub(super) async fn run(args: DemoArgs) -> Result<(), CliError> {
+pub(super) async fn run(context: &GlobalOptions, args: DemoArgs) -> Result<(), CliError> {
     let script = DemoScript::built_in();
+    // The demo needs no settings, so invalid ones only mean that it finds no models.
+    let installed = context.settings().ok().map(|settings| settings.data_dir);
+    if !args.once {
+        // The replay is on the day before the job is saved.
+        demo_clock::start_days_ago(week::DAYS_DONE + 1);
+    }
+
     // Handle signals from here on, so that the demo always cleans up.
     let mut interrupt = StopSignals::new()?;
     let instance = tokio::select! {
@@ -73,7 +87,7 @@ pub(super) async fn run(args: DemoArgs) -> Result<(), CliError> {
         () = interrupt.wait() => return Err(interrupted()),
     };
     let shown = tokio::select! {
-        shown = show(&args, &script, &instance) => shown,
+        shown = show(&args, &script, &instance, installed.as_deref()) => shown,
         () = interrupt.wait() => Err(interrupted()),
     };
     if shown.is_ok() && !args.once {
@@ -87,7 +101,13 @@ fn interrupted() -> CliError {
     CliError::refused("the demo was interrupted; its temporary data has been removed")
 }
 
-async fn show(args: &DemoArgs, script: &DemoScript, instance: &DemoNode) -> Result<(), CliError> {
+/// `installed` is the data directory of this machine's own installation.
+async fn show(
+    args: &DemoArgs,
+    script: &DemoScript,
+    instance: &DemoNode,
+    installed: Option<&Path>,
+) -> Result<(), CliError> {
     let client = NodeClient::to_address(instance.address());
     let mut cast = DemoAccounts::settle(&client, script, instance.setup_token()).await?;
     let candidate = client.signed_in(cast.candidate()?.token.as_str());
@@ -117,22 +137,34 @@ async fn show(args: &DemoArgs, script: &DemoScript, instance: &DemoNode) -> Resu
         let origin = SummaryContext { title, candidate, kit: &kit.name, replay: &replay };
         return output::text(&summary::print(&report, &origin));
     }
+
+    note("Adding a job, positions, candidates, scorecards and a class…");
+    demo_clock::skip_day();
+    WeekScript::built_in().play(instance, &client, cast.candidate()?, &script.context).await?;
+    cast.sign_in_again(&client).await?;
+
+    let candidate = client.signed_in(cast.candidate()?.token.as_str());
     let share = json!({"expires_in": SHARE_SECONDS});
     let share = candidate.post(&format!("/api/v1/interviews/{id}/shares"), &share).await?;
     let shared = share["url"].as_str().unwrap_or_default();
-    note("Adding positions, candidates, scorecards and a class…");
     let position = HiringTeam::of(&client, &cast)?.hire().await?;
     let class = ClassScript::built_in().play(instance, &client, cast.with_role("admin")?).await?;
     cast.logins.extend(class);
+
+    // After the samples, so that the models spend no time on them.
+    if let Some(installed) = installed {
+        let borrowed = models::borrow(installed, instance.app().directory.root());
+        models::describe(&borrowed, installed).iter().for_each(|line| note(line));
+    }
     let key = instance.offer(&cast.logins);
 
     if args.prints_one_link(io::stdout().is_terminal()) {
-        note("The demo is ready. Open this link and choose a role:");
-        output::text(&format!("\n  {}\n\n", start_page(instance.url(), &key)))?;
+        note("The demo is ready. Open this link:");
+        output::text(&format!("\n  {}\n\n", sample_job(instance.url(), &key)))?;
         note("Anyone who has the link can sign in as the admin.");
     } else {
         output::text(&links(instance.url(), &key, (&id, &position), shared, &cast.logins))?;
-        note("Open the start page. Anyone who has a link with #demo= can sign in as the admin.");
+        note("Open the sample job. Anyone who has a link with #demo= can sign in as the admin.");
     }
     note("Press Ctrl-C to stop the demo and delete its data.");
     Ok(())
@@ -192,6 +224,11 @@ fn start_page(url: &str, key: &str) -> String {
     format!("{url}/#demo={key}")
 }
 
+/// Signs the visitor in as the job seeker.
+fn sample_job(url: &str, key: &str) -> String {
+    format!("{}&as=candidate", start_page(url, key))
+}
+
 fn links(
     url: &str,
     key: &str,
@@ -201,6 +238,7 @@ fn links(
 ) -> String {
     let links = [
         ("start page", start_page(url, key)),
+        ("sample job", sample_job(url, key)),
         ("report", format!("{url}/reports/{id}#demo={key}")),
         ("shared report", shared.to_owned()),
         ("position (admin)", format!("{url}/positions/{position}#demo={key}")),

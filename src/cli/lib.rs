@@ -263,7 +263,7 @@ async fn dispatch(cli: Cli, passed: serve::ActivatedSockets) -> Result<(), CliEr
             serve::run(context.settings()?, passed).await
         }
         CliCommand::Setup(args) => setup::run(&context, args).await,
-        CliCommand::Demo(args) => demo::run(args).await,
+        CliCommand::Demo(args) => demo::run(&context, args).await,
         CliCommand::Score(args) => score::run(&args),
         CliCommand::Person(command) => person::run(&context, command).await,
         CliCommand::Cluster(command) => cluster::run(&context, command).await,

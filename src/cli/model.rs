@@ -1,9 +1,10 @@
-//! `greenroom model`: installs and lists the content and speech models. It needs no running node.
+//! `greenroom model`: installs and lists the models. It needs no running node.
 
 use std::path::PathBuf;
 
 use greenroom_config::models::{
-    Deployment, Installation, ModelKind, PinnedModel, memory_limit_bytes,
+    Deployment, Installation, ModelKind, PinnedModel, VOICE_CONFIG, VOICE_WEIGHTS,
+    memory_limit_bytes,
 };
 use greenroom_config::settings::Settings;
 use greenroom_inference::models::{InstallError, ModelInstallError, ModelInstaller};
@@ -45,6 +46,8 @@ pub enum ModelKindArg {
     Content,
     /// Transcribes speech
     Speech,
+    /// Reads the questions of a practice aloud, in English
+    Voice,
 }
 
 /// One installed model.
@@ -73,7 +76,12 @@ pub(super) async fn run(context: &GlobalOptions, command: ModelCommand) -> Resul
         ModelCommand::Install { kind, source, sha256 } => {
             let (source, sha256) = (source.as_deref(), sha256.as_deref());
             match kind {
-                ModelKindArg::Content => install(context, &settings, source, sha256).await,
+                ModelKindArg::Content => {
+                    install(context, &settings, ModelKind::Content, source, sha256).await
+                }
+                ModelKindArg::Voice => {
+                    install(context, &settings, ModelKind::Voice, source, sha256).await
+                }
                 ModelKindArg::Speech => {
                     let source = source
                         .unwrap_or_else(|| default_source(ModelKind::Speech, &settings, sha256));
@@ -85,31 +93,29 @@ pub(super) async fn run(context: &GlobalOptions, command: ModelCommand) -> Resul
     }
 }
 
+/// Installs a content model or a voice. Both are folders.
 async fn install(
     context: &GlobalOptions,
     settings: &Settings,
+    kind: ModelKind,
     source: Option<&str>,
     sha256: Option<&str>,
 ) -> Result<(), CliError> {
     DataDir::check(&settings.data_dir)?;
-    let kind = ModelKind::Content;
     let source = source.unwrap_or_else(|| default_source(kind, settings, sha256));
     let Some(source) = ModelSource::parse(source, kind, sha256)? else {
-        return Err(CliError::refused(format!("{source} is not a content model")).next(
-            "pass `large`, `small`, a Hugging Face model (OWNER/NAME), or a folder or URL with \
-             config.json, tokenizer.json and model.safetensors",
-        ));
+        return Err(unknown_source(kind, source));
     };
     let installer = ModelInstaller::new(&settings.data_dir);
     source.announce();
     if let Some(pinned) = source.pinned() {
-        output::note(&format!("The {} content model: {}.", pinned.size, cost(pinned)));
+        output::note(&format!("The {} {} model: {}.", pinned.size, kind.as_str(), cost(pinned)));
     }
     let (ca_file, total) = (context.ca.clone(), source.pinned().map(PinnedModel::bytes));
     let installed = run_install(kind, &settings.data_dir, ca_file, total, move |fetcher| {
         installer.remove_abandoned();
         let parts = source
-            .into_parts(&installer, fetcher)
+            .into_parts(kind, &installer, fetcher)
             .map_err(ModelInstallError::BrokeOff)
             .map_err(refusal)?;
         let installed = installer.install(kind, &parts, |origin, file| fetcher.open(origin, file));
@@ -124,6 +130,12 @@ async fn install(
     if let Some(warning) = warning(&installed.0, memory_limit_bytes()) {
         output::note(&warning);
     }
+    if kind == ModelKind::Voice && PinnedModel::of(kind, &installed.0).is_none() {
+        output::note(
+            "These are not the weights of the recommended voice. If they should be, copy them \
+             again, or run: greenroom model install voice",
+        );
+    }
     let item = ListedModel::new(kind, installed, settings);
     output::text(&output::facts(&[
         ("model", item.name),
@@ -132,6 +144,20 @@ async fn install(
         ("from", item.from),
         ("path", item.path.display().to_string()),
     ]))
+}
+
+fn unknown_source(kind: ModelKind, source: &str) -> CliError {
+    let error = CliError::refused(format!("{source} is not a {} model", kind.as_str()));
+    if kind == ModelKind::Voice {
+        return error.next(format!(
+            "leave it out to download the voice, or pass a folder or URL with {VOICE_WEIGHTS} and \
+             {VOICE_CONFIG}"
+        ));
+    }
+    error.next(
+        "pass `large`, `small`, a Hugging Face model (OWNER/NAME), or a folder or URL with \
+         config.json, tokenizer.json and model.safetensors",
+    )
 }
 
 /// The pinned model with this checksum, or else the recommended one.
@@ -191,6 +217,7 @@ fn upgrade(
         ModelKind::Speech => {
             ["tiny", "base", "small"].iter().any(|size| model.name.starts_with(*size))
         }
+        ModelKind::Voice => false,
     };
     let recommended = PinnedModel::recommended(kind, deployment);
     (is_worse && recommended == best(kind)).then_some(recommended.size)
@@ -200,7 +227,7 @@ fn upgrade(
 fn offer(kind: ModelKind) -> String {
     let model = best(kind);
     let terms = match kind {
-        ModelKind::Content => cost(model),
+        ModelKind::Content | ModelKind::Voice => cost(model),
         ModelKind::Speech => format!(
             "far fewer errors, above all with accents; 25 European languages only; {} to \
              download, about {} of memory",
@@ -251,7 +278,7 @@ fn list(settings: &Settings, json: bool) -> Result<(), CliError> {
     if json {
         output::json(&json!({"items": items}))?;
     } else if found.iter().all(|model| matches!(model, Ok(None))) {
-        output::note("No model is installed. Next: greenroom model install content|speech");
+        output::note("No model is installed. Next: greenroom model install content|speech|voice");
     } else if !items.is_empty() {
         let row = |item: &&ListedModel| {
             let (size, path) = (output::size(item.bytes), item.path.display().to_string());

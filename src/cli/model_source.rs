@@ -8,9 +8,7 @@ use std::io;
 use std::path::{Path, PathBuf};
 
 pub(super) use errors::refusal;
-use greenroom_config::models::{
-    HUB, ModelKind, ModelOrigin, ModelParts, PinnedModel, WEIGHTS, hub,
-};
+use greenroom_config::models::{HUB, ModelKind, ModelOrigin, ModelParts, PinnedModel, hub};
 use greenroom_inference::models::{ModelInstaller, SHARD_INDEX, parse_sha256};
 use greenroom_services::models::fetcher::{FetchOptions, ModelFetcher};
 use progress::ProgressPrinter;
@@ -45,7 +43,7 @@ impl ModelSource {
             return Ok(None);
         };
         let expected = sha256.map(parse_sha256).transpose().map_err(refusal)?;
-        source.parts.main.origin.checksums.extend(expected.map(|sum| (WEIGHTS, sum)));
+        source.parts.main.origin.checksums.extend(expected.map(|sum| (kind.weights(), sum)));
         Ok(Some(source))
     }
 
@@ -79,7 +77,8 @@ impl ModelSource {
         {
             return Some(ModelSource { parts: model.parts(hub), kind: SourceKind::Pinned(model) });
         }
-        if is_hub_name(name) {
+        // Voices share one repository, so its name does not identify any but the pinned one.
+        if is_hub_name(name) && kind != ModelKind::Voice {
             let origin = ModelOrigin::on_hub(hub, name, revision.unwrap_or("main"));
             return Some(ModelSource { parts: ModelParts::single(origin), kind: SourceKind::Hub });
         }
@@ -119,16 +118,19 @@ impl ModelSource {
         }
     }
 
-    /// The parts of a content model. A pinned one is refused unless all of it fits on the disk.
+    /// The parts to install. A pinned model is refused unless all of it fits on the disk.
     pub(super) fn into_parts(
         mut self,
+        kind: ModelKind,
         installer: &ModelInstaller,
         fetcher: &ModelFetcher<'_>,
     ) -> io::Result<ModelParts> {
         match self.kind {
             SourceKind::Pinned(pinned) => fetcher.prepare(installer, pinned)?,
-            SourceKind::Hub => {}
-            SourceKind::Folder => self.parts.companions = fetcher.companions(self.origin())?,
+            SourceKind::Folder if kind == ModelKind::Content => {
+                self.parts.companions = fetcher.companions(self.origin())?;
+            }
+            SourceKind::Hub | SourceKind::Folder => {}
         }
         Ok(self.parts)
     }

@@ -306,6 +306,7 @@ mod tests {
             text: "",
             html: "",
             calendar: "",
+            unsubscribe: None,
         };
         let error = notifier.send(&email).await.unwrap_err();
         assert!(

@@ -19,6 +19,8 @@ use greenroom_domain::limit::{
 use greenroom_domain::operations::clock_jump::ClockJump;
 use greenroom_domain::time::Time;
 
+use super::demo_clock;
+
 /// A node's clock.
 pub(super) struct ClusterClock {
     started_at: Instant,
@@ -154,7 +156,7 @@ impl ClusterClock {
     }
 
     fn monotonic(&self) -> i64 {
-        self.started_at.elapsed().as_millis() as i64
+        self.started_at.elapsed().as_millis() as i64 + demo_clock::skipped_ms()
     }
 
     fn with<T>(&self, work: impl FnOnce(&mut ClockTracker, i64, i64) -> T) -> T {
@@ -166,7 +168,8 @@ impl ClusterClock {
 }
 
 fn wall() -> i64 {
-    SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |since| since.as_millis() as i64)
+    let since = SystemTime::now().duration_since(UNIX_EPOCH);
+    since.map_or(0, |since| since.as_millis() as i64) - demo_clock::behind_ms()
 }
 
 fn uptime() -> Option<i64> {

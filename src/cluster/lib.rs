@@ -19,6 +19,7 @@ pub mod certificate_authority;
 pub mod identity;
 
 mod clock;
+pub mod demo_clock;
 mod run;
 mod run_ledger;
 mod snapshot_source;

@@ -1,11 +1,12 @@
-//! This node's content and speech models: what is installed, and what is being transferred.
+//! This node's models: what is installed, and what is being transferred.
 //!
 //! **Invariant:** the newest installation that this node has had is recorded outside the models'
 //! folders, so that deleting a folder does not cause the model to be copied here again.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;
 use std::io;
+use std::path::Path;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use greenroom_config::models::{Installation, ModelKind, OpenFile, Stamp, memory_limit_bytes};
@@ -55,7 +56,7 @@ pub struct ModelStore {
     /// Without them the node neither reports nor copies models.
     files: Option<Arc<dyn ModelFiles>>,
     activity: Arc<Mutex<BTreeMap<ModelKind, Activity>>>,
-    /// The contents of [`HISTORY`].
+    /// The contents of the files that [`history_file`] names.
     history: Arc<Mutex<BTreeMap<ModelKind, Stamp>>>,
     /// What the other nodes last reported, without those that did not respond.
     peers: Arc<Mutex<BTreeMap<u64, Vec<ModelReport>>>>,
@@ -101,23 +102,20 @@ struct Activity {
     failure: Option<(Option<Stamp>, String)>,
 }
 
-/// The file in the data directory with the newest installation of each kind.
-const HISTORY: &str = "models.json";
+/// The file in the data directory with the newest installation of a kind. The voice has its own,
+/// because earlier releases discard a file that names a kind that they do not know.
+const fn history_file(kind: ModelKind) -> &'static str {
+    match kind {
+        ModelKind::Content | ModelKind::Speech => "models.json",
+        ModelKind::Voice => "voice.json",
+    }
+}
 
 impl ModelStore {
     pub(super) fn new(directory: Arc<DataDir>, files: Option<Arc<dyn ModelFiles>>) -> ModelStore {
-        let file = directory.root().join(HISTORY);
-        let history = std::fs::read(&file).and_then(|bytes| Ok(serde_json::from_slice(&bytes)?));
-        let history = history.unwrap_or_else(|error| {
-            if error.kind() != io::ErrorKind::NotFound {
-                tracing::warn!(
-                    file = %file.display(), %error,
-                    "cannot read the list of installed models, so a model that was removed may be \
-                     copied here again; the next installation rewrites the file"
-                );
-            }
-            BTreeMap::new()
-        });
+        let names = BTreeSet::from(ModelKind::ALL.map(history_file));
+        let history =
+            names.iter().flat_map(|name| read_history(&directory.root().join(name))).collect();
         let history = Arc::new(Mutex::new(history));
         ModelStore { directory, files, activity: Arc::default(), history, peers: Arc::default() }
     }
@@ -190,8 +188,10 @@ impl ModelStore {
         let mut history = lock(&self.history);
         if let Some(stamp) = stamp.filter(|stamp| Some(stamp) > history.get(&kind)) {
             history.insert(kind, stamp);
-            let text = serde_json::to_string(&*history).unwrap_or_default();
-            let path = self.directory.root().join(HISTORY);
+            let mut stored = history.clone();
+            stored.retain(|other, _| history_file(*other) == history_file(kind));
+            let text = serde_json::to_string(&stored).unwrap_or_default();
+            let path = self.directory.root().join(history_file(kind));
             if let Err(fault) = self.directory.write_secret(&path, &text) {
                 tracing::warn!(%fault, "if this model is deleted, it may be copied here again");
             }
@@ -236,6 +236,20 @@ impl Drop for Transfer {
     fn drop(&mut self) {
         lock(&self.store.activity).entry(self.kind).or_default().transfer = None;
     }
+}
+
+fn read_history(file: &Path) -> BTreeMap<ModelKind, Stamp> {
+    let history = std::fs::read(file).and_then(|bytes| Ok(serde_json::from_slice(&bytes)?));
+    history.unwrap_or_else(|error| {
+        if error.kind() != io::ErrorKind::NotFound {
+            tracing::warn!(
+                file = %file.display(), %error,
+                "cannot read the list of installed models, so a model that was removed may be \
+                 copied here again; the next installation rewrites the file"
+            );
+        }
+        BTreeMap::new()
+    })
 }
 
 fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {

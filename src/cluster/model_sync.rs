@@ -8,7 +8,7 @@ use std::io::{self, Read};
 use std::time::{Duration, Instant};
 
 use futures_util::future::join_all;
-use greenroom_config::models::{Installation, ModelKind, Stamp, WEIGHTS};
+use greenroom_config::models::{Installation, ModelKind, Stamp};
 use tokio::io::{AsyncReadExt, Take};
 use tokio::runtime::Handle;
 use tokio::sync::watch;
@@ -169,7 +169,7 @@ async fn copy(
         let installed = transfer.install_copy(&model, &mut |file| {
             let request = FileRequest::new(kind, &model.stamp, file);
             let stream = bridge.wait(model_transfer_rpc::ask_file(&dialer, node, &request))?;
-            let progress = file.ends_with(WEIGHTS).then_some(&transfer);
+            let progress = file.ends_with(kind.weights()).then_some(&transfer);
             Ok(Box::new(RemoteFile { stream, bridge: &bridge, progress }))
         });
         let kind = kind.as_str();

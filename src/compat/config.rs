@@ -37,9 +37,8 @@ pub mod media {
     pub use greenroom_config::media::{DEFAULT_PORT, MediaSettings};
 }
 pub mod models {
-    pub use greenroom_config::models::{
-        CONTENT, HUB, ModelKind, ModelOrigin, RecommendedModel, SPEECH, WEIGHTS, hub,
-    };
+    pub use greenroom_config::compat::models::{CONTENT, ModelKind, RecommendedModel, SPEECH};
+    pub use greenroom_config::models::{HUB, ModelOrigin, WEIGHTS, hub};
 }
 pub mod outbound_proxy {
     pub use greenroom_config::outbound_proxy::{

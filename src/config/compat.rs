@@ -1,6 +1,8 @@
-//! The settings as released. The product does not use them.
+//! The settings and models as released. The product does not use them.
 
 #![allow(missing_docs, reason = "the current types are documented")]
+
+pub mod models;
 
 use std::collections::BTreeMap;
 use std::net::SocketAddr;

@@ -108,6 +108,7 @@ subjects! {
     Question(QuestionCommand),
     Cv(CvCommand),
     JobAd(crate::practice::job_ad::JobAdCommand),
+    Reminder(crate::practice::reminder::ReminderCommand),
     ShareLink(ShareLinkCommand),
 
     // Groups

@@ -8,6 +8,7 @@ pub mod llm_review;
 pub mod needs;
 pub mod practice_privacy;
 pub mod questions;
+pub mod reminder;
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

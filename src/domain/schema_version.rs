@@ -138,6 +138,12 @@ pub const APPLICANT_RECORDS: u32 = 33;
 /// addresses.
 pub const IDENTITY_DETAILS: u32 = 33;
 
+/// The schema version from which every node can read a text aloud.
+pub const VOICE: u32 = 33;
+
+/// The schema version that adds the daily reminder to practise.
+pub const PRACTICE_REMINDERS: u32 = 33;
+
 /// A kit without the fields that a state of this schema version does not store.
 pub fn storable(mut kit: Kit, version: u32) -> Kit {
     for question in &mut kit.questions {

@@ -1,10 +1,11 @@
-//! iCalendar files (RFC 5545): email invitations (RFC 5546), and a subscription feed.
+//! iCalendar files (RFC 5545): email invitations (RFC 5546), a subscription feed and reminders.
 //!
 //! **Invariant:** user input is always escaped text and can never add a property.
 //!
 //! **Invariant:** the feed contains no names, because anyone with its URL can read it.
 
 mod file;
+mod practice;
 pub(crate) mod time_zone;
 
 use calcard::icalendar::{
@@ -16,6 +17,7 @@ use file::{CalendarFile, Kind, Part, Property, mailto, name, text};
 use greenroom_domain::id::InterviewId;
 use greenroom_domain::language::Language;
 use greenroom_domain::time::Time;
+pub use practice::{DailyPractice, daily_practice};
 use time_zone::CalendarZone;
 
 use crate::{message, messages};

@@ -1,5 +1,6 @@
 //! The feedback on a whole practice: each answer, the totals, and what to work on next.
 
+mod last_attempt;
 mod points;
 
 use greenroom_domain::id::{AnswerId, InterviewId, QuestionId};
@@ -11,12 +12,13 @@ use greenroom_domain::practice::PracticeStyle;
 use greenroom_domain::practice::coaching::RubricSource;
 use greenroom_domain::time::Time;
 use greenroom_insight::reports::report::QuestionText;
+pub use last_attempt::{AttemptComparison, LastAttempt};
 pub use points::{ReviewedPoint, ReviewedPointStatus, example_of, point_labels};
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::judgement::{Judgement, judge};
-use crate::{AnswerContext, Band, Feedback, NextKind, Topic, advice, notes, wording};
+use crate::{AnswerContext, Band, Feedback, NextKind, notes, wording};
 
 /// More things to work on would not be remembered.
 const WORK_ON_MAX: usize = 2;
@@ -192,19 +194,6 @@ pub struct ReviewedFollowUp {
     pub text: Option<String>,
 }
 
-/// The attempt that an answer replaces.
-#[derive(Clone, Debug, Serialize, ToSchema)]
-pub struct LastAttempt {
-    /// What was said then.
-    pub text: String,
-    /// The labels of the key points that are made now and were not then. Null unless both attempts
-    /// were checked against the same points, without a warning.
-    #[schema(required)]
-    pub new_points: Option<Vec<String>>,
-    /// What it had to fix in how it was told, and this attempt has not.
-    pub improved: Vec<&'static str>,
-}
-
 /// An inconsistency that was reported for an answer.
 #[derive(Clone, Debug, Serialize, ToSchema)]
 pub struct ReviewedConflict {
@@ -292,31 +281,6 @@ impl ReviewedAnswer {
     /// How many of its key points are the person's own claim.
     pub fn claimed(&self) -> usize {
         self.points.iter().filter(|point| point.status == ReviewedPointStatus::Claimed).count()
-    }
-
-    /// Compares it with the attempt that it replaces.
-    pub fn since(&self, last: ReviewedAnswer) -> LastAttempt {
-        let is_known = |one: &ReviewedAnswer| {
-            one.is_judged() && !one.pending && !one.feedback.next.kind.is_warning()
-        };
-        let pairs = self.points.iter().zip(&last.points);
-        let has_same_points = self.points.len() == last.points.len()
-            && pairs.clone().all(|(now, then)| now.text == then.text);
-        let new = pairs.filter(|(now, then)| now.is_made() && !then.is_made());
-        let new_points = (has_same_points && is_known(self) && is_known(&last))
-            .then(|| new.map(|(now, _)| now.label.clone()).collect());
-        let now = &self.feedback;
-        let can_tell =
-            !self.pending && now.next.kind >= NextKind::Point && now.dismissed.is_empty();
-        // These two faults are not looked for in a story that is too general.
-        let is_hidden = |topic: &Topic| {
-            matches!(topic, Topic::OwnPart | Topic::Result) && now.faults.contains(&Topic::Specific)
-        };
-        let is_fixed =
-            |topic: &&Topic| can_tell && !now.faults.contains(topic) && !is_hidden(topic);
-        let fixed = last.feedback.faults.iter().filter(is_fixed);
-        let improved = fixed.map(|topic| advice::improvement(*topic)).collect();
-        LastAttempt { text: last.text, new_points, improved }
     }
 }
 

@@ -7,3 +7,4 @@ pub mod models;
 pub mod scheduler;
 pub mod speech;
 mod tensor;
+pub mod voice;

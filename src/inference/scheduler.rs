@@ -4,12 +4,15 @@
 //! requester waits for that slot.
 //!
 //! Recordings have their own slots and the lowest CPU priority, so live speech never waits for one.
+//! The interviewer's voice has its own slots too ([`VoiceScheduler`]).
 //!
 //! **Invariant:** each requester holds one slot of a kind at a time, so a long backlog delays only
 //! its owner.
 
 mod early;
 mod model_cache;
+mod spoken_cache;
+mod voice;
 mod workers;
 
 use std::collections::HashMap;
@@ -29,6 +32,7 @@ use greenroom_insight::StopSignal;
 use greenroom_runtime::pool::{Pool, PoolPermit, Requester};
 use model_cache::ModelCache;
 use tokio::sync::Notify;
+pub use voice::{SynthesisError, VoiceScheduler};
 use workers::{CpuPriority, SpeechWorkers};
 
 use crate::models::{LoadGuard, speech};
@@ -45,7 +49,7 @@ pub struct TranscriptionScheduler {
     places: Pool,
     recording_places: Pool,
     priority: CpuPriority,
-    workers: SpeechWorkers,
+    workers: SpeechWorkers<ModelCache>,
     /// Cancels running previews when a finished passage is waiting.
     waits: Arc<Notify>,
     backlog: BacklogMap,
@@ -116,8 +120,7 @@ const MODEL_IDLE_TIMEOUT: Duration = Duration::from_secs(10 * 60);
 impl TranscriptionScheduler {
     /// Uses the model in this folder ([`speech::folder`]), on all cores but the reserved ones.
     pub fn new(folder: &Path, settings: &SpeechSettings) -> TranscriptionScheduler {
-        let cores = available_parallelism().map_or(1, NonZero::get);
-        let units = cores.saturating_sub(limit::CORES_SPARED).max(1);
+        let units = slots();
         let figures = Arc::<SpeechMetrics>::default();
         TranscriptionScheduler {
             folder: folder.into(),
@@ -393,6 +396,12 @@ impl Drop for BacklogGuard {
             }
         }
     }
+}
+
+/// How many passages of live speech are transcribed at once.
+fn slots() -> usize {
+    let cores = available_parallelism().map_or(1, NonZero::get);
+    cores.saturating_sub(limit::CORES_SPARED).max(1)
 }
 
 fn open(all: &BacklogMap) -> MutexGuard<'_, HashMap<Requester, usize>> {

@@ -29,11 +29,13 @@ use greenroom_clients::oidc::OidcClient;
 use greenroom_clients::otlp::SpanExporter;
 use greenroom_cluster::Replica;
 use greenroom_config::cidr::IpNetwork;
+use greenroom_domain::id::AnswerId;
 use greenroom_domain::interviews::kit::Kit;
 use greenroom_domain::limit::{self, pools};
 use greenroom_domain::time::Time;
 use greenroom_export::personal_data::DataExporter;
-use greenroom_inference::scheduler::TranscriptionScheduler;
+use greenroom_inference::models::voice;
+use greenroom_inference::scheduler::{TranscriptionScheduler, VoiceScheduler};
 use greenroom_insight::Engine;
 use greenroom_insight::coach::BankQuestion;
 use greenroom_media::MediaServer;
@@ -90,6 +92,8 @@ pub struct App {
     pub chat: Option<LlmClient>,
     /// The transcription scheduler.
     pub speech: TranscriptionScheduler,
+    /// The scheduler of the interviewer's voice.
+    pub voice: VoiceScheduler,
     /// The content model, and the check that is running.
     pub content: crate::content_state::ContentState,
     /// The transcripts that wait for the encoder, and recent results.
@@ -148,6 +152,8 @@ pub struct App {
     pub demo_logins: OnceLock<Vec<demo::DemoLogin>>,
     /// The hash of the key that a request for `demo_logins` must carry.
     pub demo_key_hash: OnceLock<String>,
+    /// The demo's answers whose grades were recorded earlier.
+    pub demo_answers: Mutex<Vec<AnswerId>>,
     /// The rate limiter.
     pub limiter: Limiter,
     /// External token issuers.
@@ -250,9 +256,17 @@ const WORK: &str = "backup-work";
 impl App {
     /// Builds the application state.
     pub async fn new(parts: AppParts) -> Result<SharedApp, Fault> {
-        let (identity, secrets) = read_identity(&parts.replica).await?;
+        let stored = read_identity(&parts.replica).await?;
         let analyser = analyser_of(&parts);
-        Ok(Arc::new(App {
+        Ok(Arc::new(App::assemble(parts, stored, analyser)))
+    }
+
+    fn assemble(
+        parts: AppParts,
+        (identity, secrets): (ClusterIdentity, Secrets),
+        analyser: AnswerAnalyser,
+    ) -> App {
+        App {
             spans: span_exporter_of(&parts),
             hub: Hub::new(analyser.clone(), parts.rules),
             takeout: DataExporter::new(analyser.desk.clone(), parts.directory.root().join(WORK)),
@@ -260,6 +274,7 @@ impl App {
             media: OnceLock::new(),
             demo_logins: OnceLock::new(),
             demo_key_hash: OnceLock::new(),
+            demo_answers: Mutex::default(),
             consent_text: parts.consent_text.unwrap_or_else(consent::default_setting),
             started_at: parts.replica.now(),
             replica: parts.replica,
@@ -278,6 +293,7 @@ impl App {
             kits: parts.kits,
             bank: Arc::new(parts.bank),
             speech: parts.speech,
+            voice: VoiceScheduler::new(&voice::folder(parts.directory.root())),
             post: parts.post,
             public_url: parts.public_url,
             own_url: parts.own_url,
@@ -317,7 +333,7 @@ impl App {
             keys: Arc::default(),
             set_up: AtomicBool::new(identity.organisation.is_some()),
             stopping: watch::Sender::new(false),
-        }))
+        }
     }
 
     /// The folder for temporary files, which is emptied when the node starts.

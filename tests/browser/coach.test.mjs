@@ -170,13 +170,23 @@ test('a single question shows the last attempt and leads back to Questions', asy
   await page.goto(`${server.url}/questions?question=${id}`);
   await page.getByRole('button', { name: 'Answer again' }).last().click();
   const preparation = page.getByRole('complementary', { name: 'Your preparation' });
+  const unbroken = async () => (await answerBox().inputValue()).replaceAll('\n\n', ' ');
   await preparation.getByText('Advice from last time').waitFor();
   await preparation.getByText('Evening queue').waitFor();
   await preparation.getByText('Your last attempt').click();
   await browser.look(page, 'room-preparation');
-  await button('Start from this answer').click();
-  assert.equal(await answerBox().inputValue(), GROUP.repeat(4));
+  assert.equal(await unbroken(), GROUP.repeat(4));
+  await button('Start empty').click();
+  assert.equal(await answerBox().inputValue(), '');
+  await answerBox().fill('A new start');
+  await page.reload();
+  await preparation.getByText('Evening queue').waitFor();
+  assert.equal(await answerBox().inputValue(), 'A new start', 'a draft is never replaced');
+  await answerBox().fill('');
+  await button('Start from your last answer').click();
+  assert.equal(await unbroken(), GROUP.repeat(4));
   await button('Done').click();
+  await page.getByText('The same words as last time.').waitFor();
   await button('Answer a follow-up').waitFor();
   await button('Back to questions').click();
   await page.waitForURL(/\/questions\?/);
@@ -224,7 +234,11 @@ test('a mock interviewer has a voice, and takes requests out of the answer', asy
     return answerBox().inputValue();
   }
   assert.equal(await ask('Sorry, could you repeat that?', `Of course. ${questions[0].text}`), '');
+  assert.equal(await ask('How long should I talk?', 'About 100 to 250 words.', 'Enter'), '');
+  await button('Put my question back in the answer').click();
+  assert.equal(await answerBox().inputValue(), 'How long should I talk?');
   assert.equal(await ask(`${GROUP} Let me think`, 'Take your time.', 'Enter'), GROUP);
+  await button('Ask the interviewer').click();
   await button('Start again').click();
   await button('Undo start again').waitFor();
   assert.equal(await answerBox().inputValue(), '');
@@ -234,7 +248,7 @@ test('a mock interviewer has a voice, and takes requests out of the answer', asy
   await button('Resume interview').click();
   await button('Undo start again').click();
   assert.equal(await answerBox().inputValue(), GROUP);
-  assert.equal(await ask(`${GROUP} Can we skip this?`, 'Thank you.'), '');
+  assert.equal(await ask(`${GROUP} Can we skip this?`, 'All right.'), '');
   assert.equal(await ask('Skip.', 'No problem, let’s move on.', 'Enter'), '');
 
   const answer = 'I asked the customer, could you repeat that? We had to start again.';

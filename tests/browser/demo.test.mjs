@@ -54,6 +54,23 @@ step('an essential point survives a copy and a rewording, and can be removed', a
   assert.equal(await page.getByRole('checkbox', { name: point }).isChecked(), false);
 });
 
+step('the printed link opens the sample job in mid-week, and offers the models', async () => {
+  const page = (pages.visitor = await browser.person());
+  await page.goto(new URL(`/${new URL(report).hash}&as=candidate`, report).href);
+  await page.getByRole('heading', { name: 'Senior backend engineer' }).waitFor();
+  await page.getByText(/The earlier answers are samples/).waitFor();
+  await page.getByText('Done', { exact: true }).nth(1).waitFor();
+  await see(browser, page, 'demo-week');
+
+  await button(page, 'Install models').click();
+  await page.getByRole('dialog').getByText(/deleted when the demo stops/).waitFor();
+  await see(browser, page, 'demo-models');
+  await button(page, 'Cancel').click();
+
+  await button(page, 'Try another role').click();
+  await page.getByRole('button', { name: /^Recruiter/ }).waitFor();
+});
+
 step('the CV consistency page says how much the check misses', async () => {
   const page = await enter('Job seeker', '/facts');
   await page.getByRole('heading', { name: '1 open contradiction' }).waitFor();
@@ -70,6 +87,7 @@ step('the sample practice has feedback, an unsure point and a spoken answer', as
   await page.getByText(/^(\d+\. )?Tell me about a production outage/).first().click();
   await page.getByText(/1 minute 24 seconds/).waitFor();
   await page.getByText('Not clear', { exact: true }).first().waitFor();
+  await page.getByText(/This is a sample answer/).first().waitFor();
   await see(browser, page, 'demo-answer');
 });
 

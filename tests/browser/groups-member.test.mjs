@@ -122,6 +122,15 @@ test('assignments head the Practise page, also on a server for hiring', async ()
   }
   await onlyPrimary('Start');
   await look('assignments');
+
+  // With a saved job they stay on top, and keep the main action.
+  const job = await call(member, '/me/job-ads', { text: AD });
+  await page.reload();
+  await see('Today: 3 questions');
+  await see('17 more to do');
+  await onlyPrimary('Start');
+  await call(member, `/me/job-ads/${job.id}`, null, 'DELETE');
+  await page.reload();
 });
 
 test('an assignment’s page has its note, its job ad and the member’s own due date', async () => {
@@ -152,13 +161,13 @@ test('a long wait for the check is shown, and does not hold the member up', asyn
   await button('Start').first().click();
   await see('Graduate buyer', page.locator('[data-practice="question"]'));
   practice = await answer();
-  await see('Other answers are being checked too. Key points in about 40 seconds.');
+  await see('Other answers are being checked too. Feedback in about 3 minutes.');
   await see('You can continue now');
   await look('wait');
   await button('Continue').click();
   await page.locator('[data-practice="question"]').waitFor();
   await call(member, `/interviews/${practice}/finish`);
-  await see('Full feedback in about 3 minutes. You can leave this page.');
+  await see('Feedback in about 3 minutes. You can leave this page.');
   await look('report');
   await page.unrouteAll({ behavior: 'wait' });
 });
@@ -240,6 +249,8 @@ test('comments stand beside their words, and a coach’s grade replaces the advi
 test('one answer is improved beside its comments, and the other is kept', async () => {
   await button('Improve this answer').click();
   await see(ON_WORDS, page.locator('[data-practice="question"]'));
+  await button('Start empty').waitFor();
+  assert.ok((await page.getByRole('textbox', { name: 'Your answer' }).inputValue()).includes(WORDS));
   await look('earlier');
   retry = await answer(BETTER);
   await call(member, `/interviews/${retry}/finish`);

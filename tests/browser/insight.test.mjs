@@ -131,6 +131,7 @@ test('an answer is improved by a language model, and tried again', async () => {
   await page.getByRole('button', { name: 'Try again' }).click();
   await page.getByRole('heading', { name: 'Why us?', exact: true }).waitFor();
   const box = page.getByRole('textbox', { name: 'Your answer' });
+  await page.getByRole('button', { name: 'Start empty' }).waitFor();
   assert.equal(await box.inputValue(), ANSWER, 'there is something to begin from');
   await browser.look(page, 'room-again');
   await box.fill('I want to come because you measure before you change anything, and so do I.');

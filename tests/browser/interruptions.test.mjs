@@ -90,17 +90,23 @@ test('an answer that is finished offline is said to wait, and arrives later', as
   assert.equal(await kept(laptop).count(), 0);
 });
 
-test('a complete answer is tried again from memory, in an empty box', async () => {
-  await phone.route('**/review', async (route) => {
+test('speaking replaces the last answer, and a complete one is tried from memory', async () => {
+  await button(laptop, 'Try again').click();
+  await button(laptop, 'Start empty').waitFor();
+  assert.equal(await box(laptop).inputValue(), ANSWER);
+  await button(laptop, 'Speak').click();
+  await button(laptop, 'Pause').waitFor();
+  assert.equal(await box(laptop).inputValue(), '');
+  await button(laptop, 'Pause').click();
+
+  await phone.route('**/preparation', async (route) => {
     const json = await (await route.fetch()).json();
     const next = { kind: 'stretch', text: 'Try a harder question.' };
-    for (const { feedback } of json.answers) Object.assign(feedback, { band: 'strong', next });
+    Object.assign(json.last.answer.feedback, { band: 'strong', next });
     await route.fulfill({ json });
   });
   await openPractice(phone);
-  await answer(phone, ANSWER);
-  await phone.getByText('Try a harder question.').waitFor();
-  await button(phone, 'Try again').click();
+  await button(phone, 'Start from your last answer').waitFor();
   assert.equal(await box(phone).inputValue(), '');
   assert.match(await box(phone).getAttribute('placeholder'), /from memory/);
 });

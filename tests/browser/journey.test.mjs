@@ -329,11 +329,8 @@ step('every export format downloads', async () => {
   }
 });
 
-step('feedback is taken', async () => {
-  await button(candidate, 'Yes').click();
-  await candidate.getByLabel(/What was right or wrong/).fill('The numbers were the ones I gave.');
-  await button(candidate, 'Send').click();
-  await candidate.getByText('Thank you').waitFor();
+step('a report without a grade does not ask whether it was accurate', async () => {
+  assert.equal(await candidate.getByText('Was this report accurate?').count(), 0);
 });
 
 step('a share link opens signed out', async () => {

@@ -9,7 +9,7 @@ const SCRIPT = new URL('./smtp_server.py', import.meta.url).pathname;
 const timeout = () => ({ signal: AbortSignal.timeout(60_000) });
 
 export class MailServer {
-  // Each has `to`, `subject`, `replyTo`, and its decoded parts `plain`, `html` and `calendar`.
+  // Each has `to`, `subject`, `replyTo`, `unsubscribe`, and the parts `plain`, `html` and `calendar`.
   emails = [];
 
   async start() {

@@ -73,6 +73,11 @@ async function interviewerSays(text) {
   await silence(0.8);
 }
 
+async function choose(action) {
+  await button(page, 'Ask the interviewer').click();
+  await button(page, action).click();
+}
+
 // Resolves when the words are final. `meanwhile` runs before the pause after them.
 async function microphoneHears(text, meanwhile) {
   transcript = text;
@@ -131,26 +136,38 @@ test('the interviewer greets, and offers help in a long silence', async () => {
   await interviewerSays(`Of course. ${questions[0]}`);
 });
 
+test('a question back gets a reply and leaves the answer, and a rhetorical one stays', async () => {
+  await microphoneHears('Do you mean at work, or can it be from my studies');
+  await interviewerSays('It can be from work, studies or anywhere else');
+  assert.equal(await page.getByLabel('Your answer').inputValue(), '');
+  await browser.look(page, 'mock-question-back');
+
+  await microphoneHears('Who am I?');
+  await silence(8);
+  assert.deepEqual(answers, []);
+});
+
 test('carrying on after a prompt continues the answer, and "no" ends it', async () => {
   await microphoneHears('I run a help desk.');
   await silence(1.5);
-  await interviewerSays('Anything to add?');
+  await interviewerSays('So you run a help desk.');
   await browser.look(page, 'mock-prompt');
 
   await microphoneHears('I go home when I’m done.');
   await silence(3);
   await interviewerSays('Anything else?');
   await microphoneHears('No, thanks.');
-  await voiceBegins(`Thank you. ${questions[1]}`);
-  assert.deepEqual(answers, ['I run a help desk. I go home when I’m done.']);
+  await voiceBegins(questions[1]);
+  assert.equal(await page.evaluate(() => window.utterance.text), questions[1]);
+  assert.deepEqual(answers, ['Who am I? I run a help desk. I go home when I’m done.']);
 });
 
 test('an early start is kept, the loudspeaker is not, and silence ends the answer', async () => {
   await silence(2.5);
   await microphoneHears('Last May a parcel went missing.', stopVoice);
   await silence(1.5);
-  await voiceBegins('Anything to add?');
-  await microphoneHears('Anything to add?', stopVoice);
+  await voiceBegins('Go on, if there is more.');
+  await microphoneHears('Go on, if there is more.', stopVoice);
   await silence(0.5);
 
   await interviewerSays(questions[2]);
@@ -178,7 +195,7 @@ test('"next question" sends even an answer that was set aside for a new start', 
 });
 
 test('with "Wait until I say so", only closing words end the answer', async () => {
-  await page.getByLabel('Wait until I say so').check();
+  await choose('Wait until I say so');
   await microphoneHears('I wrote a guide.');
   await silence(12);
   await voiceBegins(questions[3]);
@@ -190,7 +207,7 @@ test('with "Wait until I say so", only closing words end the answer', async () =
 });
 
 test('a person who has moved away is told that they are not heard', async () => {
-  await page.getByLabel('Wait until I say so').uncheck();
+  await choose('Move on when I stop talking');
   transcript = '';
   await page.evaluate(() => window.play(2, true, -26));
   await interviewerSays('Please come closer');
@@ -203,6 +220,21 @@ test('speech that could not be transcribed is asked for again', async () => {
   await silence(0.2);
   await interviewerSays('I missed the last part.');
   assert.equal(answers.length, 4);
+});
+
+test('the person’s own questions get a reply, and are the answer', async () => {
+  await choose('Start again');
+  await interviewerSays('Start when you are ready.');
+  for (const question of questions.slice(5)) {
+    await choose('Skip question');
+    await interviewerSays(question);
+  }
+
+  await microphoneHears('How big is the team?');
+  await interviewerSays('I can’t speak for the employer');
+  await silence(3);
+  await interviewerSays('Any other questions?');
+  assert.equal(await page.getByLabel('Your answer').inputValue(), 'How big is the team?');
 });
 
 test('the microphone was opened once, and the interviewer says goodbye', async () => {

@@ -64,7 +64,7 @@ test('a job gets a date, and today’s three lead back to the list', async () =>
   await page.getByLabel('Interview date', { exact: true }).fill(day);
   await button('Save').click();
   await page.getByText('Interview in 6 days · 0 of 14 questions ready').waitFor();
-  await button('Which three?').click();
+  await button('Which questions?').click();
   assert.equal(await page.getByText('Not tried yet').count(), 3);
   await button('Practise today’s three').click();
   await answer('Continue');

@@ -1,15 +1,15 @@
-// Takes the pictures of the README and the handbook from `greenroom demo`, with both real models.
+// Takes the pictures of the README and the handbook from `greenroom demo`, with the real models.
 // Run it with `bash docs/pictures.sh`, which installs what it needs. All texts are model-written.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { after, afterEach, before, test } from 'node:test';
 import { apiOf } from './api.mjs';
-import { Browser, resize } from './browser.mjs';
+import { Browser } from './browser.mjs';
 import { button, fakeDevices, inPhase, request } from './call.mjs';
 import { MailServer } from './mail-server.mjs';
 import * as code from './pad-steps.mjs';
@@ -23,19 +23,12 @@ const WEBP_QUALITY = 0.8;
 const PICTURE_BYTES_MAX = 200_000;
 const MODEL_WAIT = { timeout: 900_000 };
 const DAY_MS = 86_400_000;
-// It has no ending, so that the feedback has something to ask for.
 const ANSWER =
   'Last summer a customer came to the counter very angry, because her order was two weeks late ' +
   'and she needed it for a wedding that weekend. I let her talk until she had finished. I said ' +
   'I was sorry and that I would be upset too. Then I called the warehouse and found that the ' +
   'parcel had gone to the wrong shop. A courier would have taken two more days, so I drove over ' +
   'and collected it myself that afternoon.';
-const JOB_AD = {
-  title: 'Customer support agent, Quayside Books',
-  text:
-    'Customer support agent\n\nYour tasks\n- Answer customers by phone and email\n\n' +
-    'Requirements\n- Experience in customer support\n- Clear written communication',
-};
 // In JavaScript, because Python can miss its start timeout beside a call on a busy machine.
 const SOLUTION = `function canSpend(prices, value) {
   const seen = new Set();
@@ -108,7 +101,7 @@ let browser;
 async function startDemo() {
   const { GREENROOM_BIN, ...env } = process.env;
   env.TMPDIR = folder;
-  demo = spawn(GREENROOM_BIN, ['demo'], { env, stdio: ['ignore', 'pipe', 'inherit'] });
+  demo = spawn(GREENROOM_BIN, ['--data-dir', env.MODELS_DIR, 'demo'], { env, stdio: ['ignore', 'pipe', 'inherit'] });
   for await (const line of createInterface({ input: demo.stdout })) {
     const [first, second, role] = line.split(/ {2,}/);
     if (second?.startsWith('http')) links[first] = second;
@@ -116,17 +109,6 @@ async function startDemo() {
     if (Object.keys(accounts).length === 4) return new URL(links['start page']).origin;
   }
   throw new Error('the demo ended before it printed its accounts');
-}
-
-// A running node picks up models from its data directory. Links save copying gigabytes.
-function linkModels() {
-  const instance = readdirSync(folder).find((name) => name.startsWith('greenroom-demo'));
-
-  for (const kind of ['content', 'speech']) {
-    const link = join(folder, instance, 'data', kind);
-    rmSync(link, { recursive: true, force: true });
-    symlinkSync(join(process.env.MODELS_DIR, kind), link);
-  }
 }
 
 async function apiAs(role, account = accounts[role]) {
@@ -211,7 +193,6 @@ async function playAssignment(coach, member, assignment_id, steps) {
 
 before(async () => {
   const origin = await startDemo();
-  linkModels();
   browser = await Browser.open(origin, { flags: fakeDevices(folder, 0) });
 });
 
@@ -226,29 +207,27 @@ after(async () => {
   rmSync(folder, { recursive: true });
 });
 
-test('feedback and questions', async () => {
+test('week, feedback and questions', async () => {
   const api = await apiAs('candidate');
-  const body = { kind: 'practice', title: 'Customer support', kit_id: 'customer-support' };
-  const { id } = await api('POST', '/interviews', body);
-  await api('POST', `/interviews/${id}/start`, {});
-  const page = await openAs('Job seeker', `/rooms/${id}`);
-  await page.getByRole('textbox', { name: 'Your answer' }).fill(ANSWER);
-  await button(page, 'Done').click();
-  await page.locator('[data-band]').waitFor(MODEL_WAIT);
-  // At this width the buttons end on a whole pixel. Otherwise Chromium draws a seam beside them.
-  await resize(page, { width: 1282, height: 720 });
+  const page = await openAs('Job seeker', '/');
+  await page.getByText('What they ask for').waitFor();
+  await page.reload({ waitUntil: 'networkidle' });
+  await save(page, 'week');
+
+  // A sample answer, so that the demo shows the same without a model.
+  const practices = (await api('GET', '/me/practices')).items;
+  const first = practices.findLast(({ title }) => title.endsWith('Senior backend engineer'));
+  await page.goto(`${browser.origin}/reports/${first.id}`, { waitUntil: 'networkidle' });
+  const row = page.locator('summary').filter({ hasText: 'Why should we hire you?' });
+  await row.click();
+  await page.getByText(/This is a sample answer/).filter({ visible: true }).waitFor();
+  await row.evaluate((summary) => summary.scrollIntoView());
   await save(page, 'feedback');
 
-  const interview_date = new Date(Date.now() + 6 * DAY_MS).toISOString().slice(0, 10);
-  const job = await api('POST', '/me/job-ads', { ...JOB_AD, interview_date });
-  // The question that the first picture answered.
-  const [angry] = (await api('GET', '/me/questions?view=answered&q=wedding+parcel')).items;
-  await api('PUT', `/me/job-ads/${job.id}/questions/${angry.id}`);
-  const notes = 'Wedding order, wrong shop, drove over. End with what she said.';
-  await api('PUT', `/me/questions/${angry.id}/notes`, { text: notes, revision: 0 });
-
-  await resize(page, SCREEN.viewport);
-  await page.goto(`${browser.origin}/questions?job=${job.id}&tab=answered&question=${angry.id}`);
+  const [story] = (await api('GET', '/me/questions?view=answered&q=bottleneck+network')).items;
+  const notes = 'Numbers on their hands, slow query log, index. End with 900 to 240 ms.';
+  await api('PUT', `/me/questions/${story.id}/notes`, { text: notes, revision: 0 });
+  await page.goto(`${browser.origin}/questions?question=${story.id}`);
   await page.getByLabel('Your cue notes').waitFor();
   await page.reload({ waitUntil: 'networkidle' });
   await save(page, 'questions');

@@ -129,6 +129,10 @@ test('a checked answer shows its grade and warning, and the report offers a retr
   await page.locator('article mark.warning').waitFor();
   assert.equal(await page.getByText('How this was graded').count(), 1, 'once for all rows');
   await browser.look(page, 'review-report-open');
+  await button('Yes').click();
+  await page.getByLabel(/What was right or wrong/).fill('The numbers were the ones I gave.');
+  await button('Send').click();
+  await page.getByText('Your feedback is saved with the report.').waitFor();
   await button('Retry your answer').click();
   await page.getByText('Question 1 of 1', { exact: true }).waitFor();
   await page.getByRole('heading', { name: question }).waitFor();
@@ -157,7 +161,7 @@ test('verdicts arrive in place, and the person disagrees by keyboard', async () 
     answer.pending = verdicts !== null;
     verdicts?.forEach((verdict, index) => (answer.points[index].verdict = verdict));
     if (answer.pending) return;
-    answer.last_attempt = { text: GOOD, new_points: ['Listen first'] };
+    answer.last_attempt = { text: GOOD, comparison: 'compared', new_points: ['Listen first'], improved: [], words: 40, words_now: 40 };
     const delivery = { text: '48 seconds' };
     Object.assign(answer.feedback, { band: 'good', deal_breakers: 'Not checked: blame', delivery });
     answer.method = 'model';

@@ -73,9 +73,9 @@ test('setup names only the models that the server lacks', async () => {
 
 test('the models are ticked, with their use and cost, and their names are one click away', async () => {
   await page.goto(`${server.url}/setup`);
-  assert.ok(await page.getByRole('checkbox', { name: 'Install the speech and content models' }).isChecked());
+  assert.ok(await page.getByRole('checkbox', { name: 'Install the models' }).isChecked());
   const offer = await page.locator('form').innerText();
-  assert.match(offer, /key points.*Answer by voice.*[\d.]+ [MG]B to download, and about [\d.]+ [MG]B of memory/s);
+  assert.match(offer, /key points.*Answer by voice.*Hear the interviewer.*[\d.]+ [MG]B to download, and about [\d.]+ [MG]B of memory/s);
   assert.doesNotMatch(offer, /int8|deberta|parakeet|whisper/i);
 
   const { models } = await (await fetch(`${server.url}/api/v1/setup`)).json();
@@ -212,4 +212,5 @@ test('the size chosen at setup is downloaded, also on a retry, and System status
   await link('Languages, source and licence').waitFor();
   await button('Install the Parakeet model').waitFor();
   assert.equal(Math.round((await bytesAfter('Install the Whisper model', 'speech')) / 1e6), 293);
+  assert.equal(Math.round((await bytesAfter('Install the voice', 'voice')) / 1e6), 64);
 });

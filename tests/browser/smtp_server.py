@@ -20,6 +20,7 @@ class Printer:
         texts = [part for part in message.walk() if part.get_content_maintype() == "text"]
         fields = {part.get_content_subtype(): part.get_content() for part in texts}
         fields |= {"subject": message["subject"], "replyTo": message["reply-to"]}
+        fields["unsubscribe"] = message["list-unsubscribe"]
         print(json.dumps({"to": envelope.rcpt_tos[0], **fields}), flush=True)
         return "250 OK"
 

@@ -245,7 +245,7 @@ spoken('a mock interview is done by voice, and its report has the audio and the 
   await browser.look(page, 'speech-practice');
   await durable(page);
   await page.waitForURL('**/reports/*', { timeout: SPOKEN_MS });
-  assert.ok(await page.evaluate(() => spokenAloud.some(({ text }) => text === 'Anything to add?')));
+  assert.ok(await page.evaluate(() => spokenAloud.some(({ text }) => /^(Anything to add|So you )/.test(text))));
   await page.locator('article summary').first().click();
   await page.locator('[data-delivery]').getByText(/^3\d seconds/).waitFor();
   await button(page, 'Listen').click();

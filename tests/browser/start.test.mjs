@@ -1,4 +1,4 @@
-// The ways into a practice: a kit, a job ad, own questions, today's three. Also the CV and Progress.
+// The ways into a practice: a kit, a job ad, own questions, today's plan. Also the CV and Progress.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { Browser, resize } from './browser.mjs';
@@ -262,15 +262,17 @@ test('a pasted ad becomes a plan, whose questions are swapped, removed and start
   assert.deepEqual(swapped.toSpliced(1, 1), first.toSpliced(1, 1));
   await click(2, 'Remove');
   await button('Undo').click();
-  await page.getByText('14 questions').waitFor();
+  await rows.nth(swapped.length - 1).waitFor();
+  await rows.getByText(swapped[2]).waitFor();
   assert.deepEqual(await shown(), swapped);
 
   const size = page.viewportSize();
   await resize(page, { width: 360, height: 640 });
   await page.reload();
-  const { y, height } = await button('Start practice').boundingBox();
-  assert.ok(y + height < 500, 'Start needs no scrolling');
-  await button('Start practice').click();
+  const { y, height } = await button('Start').boundingBox();
+  assert.ok(y + height < 560, 'Start needs no scrolling');
+  await button('Actions for Warehouse supervisor').click();
+  await button('Practise 14 questions in one go').click();
   const asked = await questionsOf(await openedPractice());
   assert.deepEqual(asked.filter((question) => !question.includes('“')), swapped);
   assert.equal(asked.length, swapped.length + 3);
@@ -349,14 +351,17 @@ test('a saved ad is renamed, deleted, restored and used again', async () => {
   await page.getByRole('rowheader', { name: /Quay Foods.*Added: / }).waitFor();
 });
 
-test('Progress shows the trend, pages through practices and deletes one', async () => {
+test('Progress shows a trend of three, folds practices with one title and deletes one', async () => {
   await open('/progress');
-  await page.getByRole('heading', { name: 'No trend yet' }).waitFor();
-  const [first, second] = [await finishPractice(), await finishPractice()];
+  const trend = page.getByRole('region', { name: 'Key points confirmed' });
+  await page.getByRole('region', { name: 'Practices' }).waitFor();
+  assert.equal(await trend.count(), 0, 'there is no empty chart');
+  const [first, second, third] = [await finishPractice(), await finishPractice(), await finishPractice()];
   // The test server has no content model, so the totals are put into its response.
   const totals = {
     [first]: { confirmed: 1, claimed: 0, points: 4 },
-    [second]: { confirmed: 3, claimed: 0, points: 4 },
+    [second]: { confirmed: 2, claimed: 0, points: 4 },
+    [third]: { confirmed: 3, claimed: 0, points: 4 },
   };
   let isComparable = () => true;
   await page.route('**/api/v1/me/practices?*', async (route) => {
@@ -371,8 +376,11 @@ test('Progress shows the trend, pages through practices and deletes one', async 
     await call('POST', '/me/practices', { style: 'coached', kit_id: 'sales' });
   }
   await page.reload();
-  await page.getByRole('img', { name: 'in 2 practices, from 25% to 75%' }).waitFor();
-  await button('Show more').click();
+  await page.getByRole('img', { name: 'in 3 practices, from 25% to 75%' }).waitFor();
+  const sales = page.getByRole('link', { name: /^Sales.* Resume$/ });
+  assert.equal(await sales.count(), 1, 'practices with one title share a row');
+  await page.getByRole('button', { name: /^\d+ earlier$/ }).first().click();
+  await sales.nth(4).waitFor();
   await link('Accounts and office Resume').waitFor();
   assert.equal(await page.getByText(/score/i).count(), 0, 'there is no second scale');
   await browser.look(page, 'progress');
@@ -382,10 +390,10 @@ test('Progress shows the trend, pages through practices and deletes one', async 
   await button('Delete practice').click();
   await page.getByRole('dialog').getByRole('button', { name: 'Delete' }).click();
   await link('Accounts and office Resume').waitFor({ state: 'detached' });
-  await page.getByRole('region', { name: 'Key points confirmed' }).getByText('25%').waitFor();
+  await trend.waitFor({ state: 'detached' });
 
   await page.unrouteAll({ behavior: 'wait' });
   await link('Practise').click();
-  await page.getByRole('button', { name: /^Practise (today|the remaining)/ }).click();
+  await page.getByRole('button', { name: /^(Start|Continue)$/ }).click();
   await openedPractice();
 });

@@ -72,6 +72,14 @@ fn transcripts_are_read_and_notes_are_refused() {
     }
 }
 
+#[test]
+fn text_for_the_voice_is_split_or_refused() {
+    for (name, bytes) in corpus("voice") {
+        let pieces = greenroom_inference::voice::sentences(&String::from_utf8_lossy(&bytes));
+        assert_outcome_matches_name(&name, pieces.is_ok_and(|pieces| !pieces.is_empty()));
+    }
+}
+
 fn is_kit_or_calibration(bytes: &[u8]) -> bool {
     let text = String::from_utf8_lossy(bytes);
     file::draft(KitFormat::Toml, &text).1.is_empty() || Calibration::parse(&text).is_ok()

@@ -13,6 +13,7 @@ mod joining;
 mod limits;
 mod lists;
 mod membership;
+mod practice_reminders;
 mod record;
 mod retries;
 mod roster;

@@ -31,6 +31,13 @@ test('Whisper has the notice of OpenAI', () => {
   assert.doesNotMatch(notices, /NVIDIA/);
 });
 
+test('the voice names its publisher and its training data', () => {
+  const notices = modelNotices({ kind: 'voice', name: 'en_US-ljspeech-medium', companions: [] });
+
+  assert.ok(notices.includes(pinned('VOICE').name));
+  assert.match(notices, /LJ Speech.*public domain.*Permission is hereby granted/s);
+});
+
 test('the notices and the installer name the non-commercial data of each content model', () => {
   const notices = modelNotices({ ...pinned('CONTENT'), companions: ['contradiction', 'encoder'] });
 

@@ -108,7 +108,7 @@ def unpack(kind: str, package: Path) -> None:
 
 
 def install_bundled_models() -> None:
-    for kind, pattern in [("speech", "speech/*.bin"), ("content", "content")]:
+    for kind, pattern in [("speech", "speech/*.bin"), ("content", "content"), ("voice", "voice")]:
         for source in Path.cwd().glob(pattern):
             run(*GREENROOM, "model", "install", kind, source)
 

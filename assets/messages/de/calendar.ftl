@@ -12,3 +12,6 @@ calendar-details = Alle Angaben finden Sie hier:
 calendar-feed = Vorstellungsgespräche
 calendar-feed-incomplete = Vorstellungsgespräche (unvollständig)
 calendar-feed-omitted = Dieser Kalender ist unvollständig. Weitere Termine in Greenroom: { $omitted }.
+calendar-practice-title = Tägliche Übung
+calendar-practice-text = Hier geht es zur heutigen Übung:
+calendar-practice-file-name = uebung

@@ -174,3 +174,15 @@ task-calendar-button = Kalender prüfen
 task-hours-subject = Bitte legen Sie Ihre Gesprächszeiten fest
 task-hours-text = eine Person wurde eingeladen, einen Gesprächstermin zu wählen. Sie kann erst bei Ihnen buchen, wenn Ihre wöchentlichen Zeiten festgelegt sind.
 task-hours-button = Zeiten festlegen
+
+## The daily reminder to practise. It names no employer, job, question or answer.
+
+email-practice-subject = Ihre Übung für heute
+email-practice-today = Ihre Übung für heute steht bereit.
+email-practice-days = Ihr Gespräch ist in { $days } Tagen. Ihre Übung für heute steht bereit.
+email-practice-tomorrow = Ihr Gespräch ist morgen. Mit einer kurzen Übung bleiben Ihre Antworten frisch.
+email-practice-last = Dies ist die letzte Erinnerung. Viel Erfolg!
+email-practice-idle = Sie haben in den letzten { $days } Tagen nicht geübt. Wenn Sie auch heute nicht üben, ist dies die letzte Erinnerung.
+email-practice-button = Heutige Übung öffnen
+email-practice-stop = Erinnerungen abbestellen
+email-practice-note = Sie haben diese tägliche Erinnerung eingeschaltet. Die Uhrzeit ändern Sie auf der Seite mit der heutigen Übung.

@@ -13,3 +13,6 @@ calendar-details = View the details here:
 calendar-feed = Interviews
 calendar-feed-incomplete = Interviews (incomplete)
 calendar-feed-omitted = This calendar is incomplete. { $omitted } more are listed in Greenroom.
+calendar-practice-title = Daily practice
+calendar-practice-text = Open today's practice:
+calendar-practice-file-name = practice

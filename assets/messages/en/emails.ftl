@@ -178,3 +178,15 @@ task-calendar-button = Check your calendar
 task-hours-subject = Set your interview hours
 task-hours-text = A candidate was invited to choose an interview time, and cannot book you until you set your weekly hours.
 task-hours-button = Set your hours
+
+## The daily reminder to practise. It names no employer, job, question or answer.
+
+email-practice-subject = Your practice for today
+email-practice-today = Today's practice is ready for you.
+email-practice-days = Your interview is in { $days } days. Today's practice is ready for you.
+email-practice-tomorrow = Your interview is tomorrow. A short practice today will keep your answers fresh.
+email-practice-last = This is the last reminder. Good luck!
+email-practice-idle = You have not practised in the last { $days } days, so this is the last reminder unless you practise today.
+email-practice-button = Open today's practice
+email-practice-stop = Stop these reminders
+email-practice-note = You asked for this daily reminder. You can change its time on the page with today's practice.

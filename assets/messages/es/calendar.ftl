@@ -12,3 +12,6 @@ calendar-details = Consulte los detalles aquí:
 calendar-feed = Entrevistas
 calendar-feed-incomplete = Entrevistas (lista incompleta)
 calendar-feed-omitted = Este calendario está incompleto. Otras entrevistas en Greenroom: { $omitted }.
+calendar-practice-title = Práctica diaria
+calendar-practice-text = Abra la práctica de hoy:
+calendar-practice-file-name = practica

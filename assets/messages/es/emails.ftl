@@ -174,3 +174,15 @@ task-calendar-button = Comprobar el calendario
 task-hours-subject = Indique su horario de entrevistas
 task-hours-text = Se ha invitado a una persona a elegir la fecha de su entrevista, pero no podrá reservar hasta que usted indique su horario semanal.
 task-hours-button = Indicar mi horario
+
+## The daily reminder to practise. It names no employer, job, question or answer.
+
+email-practice-subject = Su práctica de hoy
+email-practice-today = Su práctica de hoy está lista.
+email-practice-days = Su entrevista es dentro de { $days } días. Su práctica de hoy está lista.
+email-practice-tomorrow = Su entrevista es mañana. Una práctica breve hoy le ayudará a tener frescas sus respuestas.
+email-practice-last = Este es el último recordatorio. ¡Mucha suerte!
+email-practice-idle = No ha practicado en los últimos { $days } días, así que este es el último recordatorio, salvo que practique hoy.
+email-practice-button = Abrir la práctica de hoy
+email-practice-stop = Dejar de recibir estos recordatorios
+email-practice-note = Usted pidió este recordatorio diario. Puede cambiar la hora en la página de la práctica de hoy.

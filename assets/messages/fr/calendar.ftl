@@ -12,3 +12,6 @@ calendar-details = Pour consulter les détails :
 calendar-feed = Entretiens
 calendar-feed-incomplete = Entretiens (liste incomplète)
 calendar-feed-omitted = Ce calendrier est incomplet. Autres entretiens dans Greenroom : { $omitted }.
+calendar-practice-title = Entraînement quotidien
+calendar-practice-text = Ouvrez l’entraînement du jour :
+calendar-practice-file-name = entrainement

@@ -174,3 +174,15 @@ task-calendar-button = Vérifier mon calendrier
 task-hours-subject = Indiquez vos disponibilités pour les entretiens
 task-hours-text = Une personne a été invitée à choisir un créneau d’entretien. Elle ne pourra pas réserver avec vous tant que vous n’aurez pas indiqué vos disponibilités hebdomadaires.
 task-hours-button = Indiquer mes disponibilités
+
+## The daily reminder to practise. It names no employer, job, question or answer.
+
+email-practice-subject = Votre entraînement du jour
+email-practice-today = Votre entraînement du jour vous attend.
+email-practice-days = Votre entretien a lieu dans { $days } jours. Votre entraînement du jour vous attend.
+email-practice-tomorrow = Votre entretien a lieu demain. Un court entraînement aujourd’hui vous aidera à garder vos réponses en tête.
+email-practice-last = Ceci est le dernier rappel. Bonne chance !
+email-practice-idle = Vous n’avez fait aucun entraînement ces { $days } derniers jours. Ce rappel est donc le dernier, sauf si vous vous entraînez aujourd’hui.
+email-practice-button = Ouvrir l’entraînement du jour
+email-practice-stop = Ne plus recevoir ces rappels
+email-practice-note = Vous avez demandé ce rappel quotidien. Vous pouvez en changer l’heure sur la page de l’entraînement du jour.

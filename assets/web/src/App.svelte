@@ -6,6 +6,7 @@
   import { announced } from './parts/announce.svelte.ts';
   import Lazy from './ui/Lazy.svelte';
   import Notice from './parts/Notice.svelte';
+  import { hasDemoKey } from './lib/demoKey.ts';
   import { checkLanguage } from './lib/pageLanguage.ts';
   import { isCoach, showsHiring } from './lib/roles.ts';
   import { go, router } from './router.svelte.ts';
@@ -118,6 +119,11 @@
         {@const at = session.me.sign_in_moved_at}
         <Lazy quiet load={() => import('./account/settings/MovedMethodNotice.svelte')}>
           {#snippet children(MovedMethodNotice)}<MovedMethodNotice {at} />{/snippet}
+        </Lazy>
+      {/if}
+      {#if session.me && hasDemoKey()}
+        <Lazy quiet load={() => import('./app/demo/DemoNote.svelte')}>
+          {#snippet children(DemoNote)}<DemoNote isShown={page === 'practise' || page === 'job'} />{/snippet}
         </Lazy>
       {/if}
       {#key key}

@@ -27,6 +27,7 @@ const PAGES = [
   'invite',
   'link',
   'reset-password',
+  'unsubscribe',
   'email-templates',
   'people',
   'shared',

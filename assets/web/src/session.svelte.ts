@@ -198,6 +198,7 @@ function reportActivity(): void {
 // Pages that people without an account may see.
 const OPEN = [
   '/signin', '/setup', '/invite', '/link', '/reset-password', '/shared', '/book', '/groups/join',
+  '/unsubscribe',
 ];
 
 export function isOpen(path: string): boolean {

@@ -7,8 +7,8 @@ use axum::Json;
 use axum::extract::State;
 use greenroom_cluster::Unavailable;
 use greenroom_domain::interviews::analysis::TimedWord;
-use greenroom_domain::limit;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::{limit, schema_version};
 use greenroom_formats::documents::uploads::{self, wav};
 use greenroom_http::error::ApiError;
 use greenroom_http::write::{Upload, WriteRequest};
@@ -34,6 +34,10 @@ pub(crate) struct SpeechStatusResponse {
     multilingual: bool,
     /// What is missing. Empty if it is available.
     detail: String,
+    /// True if `POST /voice` can read a text aloud, and otherwise absent.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    voice: bool,
 }
 
 /// The transcript of a recording. Times are seconds from its start.
@@ -71,13 +75,16 @@ pub(crate) struct TranscriptionGap {
 /// The least that a compressed recording counts in its pool, which so bounds the child processes.
 const DECODER_BYTES: usize = 4 << 20;
 
-pub(crate) async fn show(State(app): State<SharedApp>) -> Json<SpeechStatusResponse> {
+pub(crate) async fn show(
+    State(app): State<SharedApp>,
+) -> Result<Json<SpeechStatusResponse>, ApiError> {
     let public_state = match app.speech.state() {
         // Hide the original reason, because it names a file on the server.
         Reader::Broken(_) => Reader::Broken(broken().detail),
         state => state,
     };
-    Json(status(&public_state))
+    let voice = app.voice.check().is_ok() && app.has_schema(schema_version::VOICE).await?;
+    Ok(Json(SpeechStatusResponse { voice, ..status(&public_state) }))
 }
 
 pub(crate) async fn read(
@@ -150,6 +157,7 @@ fn status(state: &Reader) -> SpeechStatusResponse {
         reader: reader.cloned(),
         multilingual,
         detail,
+        voice: false,
     }
 }
 

@@ -1,4 +1,4 @@
-//! Installs the content and speech models from the admin's page.
+//! Installs the content, speech and voice models from the admin's page.
 //!
 //! **Invariant:** a request names only the kind and size of model. The URL and the checksums are
 //! pinned in `config::models`, and the hub is contacted only after such a request.

@@ -1,6 +1,7 @@
 //! Chooses the follow-up question for an answer, without waiting for its content check.
 //!
 //! **Invariant:** a mock interview asks the same question with or without a model.
+//! **Invariant:** no follow-up asks for what the words of the answer show was said.
 
 use greenroom_domain::interviews::analysis::Analysis;
 use greenroom_domain::interviews::content_check::{CheckMethod, Content, PointStatus};
@@ -24,6 +25,9 @@ use super::llm_follow_up;
 
 type Chosen = (String, QuestionReason);
 
+/// The latest answers that are read, to bound the work: a mock interview with all its follow-ups.
+const ANSWERS_REMEMBERED: usize = 16;
+
 /// What the choice depends on.
 struct Turn {
     answer: StoredAnswer,
@@ -34,6 +38,8 @@ struct Turn {
     is_coding: bool,
     /// The practice's other questions, which are not asked again.
     asked: Vec<String>,
+    /// The answers to them so far.
+    told: Vec<String>,
 }
 
 /// The follow-up question with its reason. `ticked` are the points of the person's self-check.
@@ -52,7 +58,9 @@ pub(super) async fn choose(
         return Ok(None);
     }
 
-    let Some((text, because)) = turn.prepared(analysis) else { return Ok(None) };
+    let exchange = Exchange::new(&answer.question, &answer.text, analysis);
+    let exchange = exchange.among(&turn.asked, &turn.told);
+    let Some((text, because)) = turn.prepared(&exchange, analysis) else { return Ok(None) };
     let is_thin = because.rule == DECLINED || matches!(kind, NextKind::Relevance | NextKind::More);
     if is_thin || turn.style != Some(PracticeStyle::Coached) {
         return Ok(Some((text, because)));
@@ -61,7 +69,7 @@ pub(super) async fn choose(
     let original =
         OriginalWording { text: &text, answer: &answer.text, question: &answer.question };
     let written = llm_follow_up::write(app, &original).await;
-    Ok(Some(match written.filter(|(written, _)| turn.is_new(written)) {
+    Ok(Some(match written.filter(|(it, _)| turn.is_new(it) && !exchange.has_told(it)) {
         Some((written, model)) => {
             let text = format!("Written for your answer by {model}.");
             (written, QuestionReason { text, ..because })
@@ -91,18 +99,18 @@ impl Turn {
 
             // A retry replaces the earlier attempt together with its follow-up.
             let first = attempts.original(question_id);
-            let others = practice.room.questions.iter().filter(|other| {
-                attempts.follows(other.id).is_none_or(|about| attempts.original(about) != first)
-            });
+            let is_other = |id| attempts.original(attempts.follows(id).unwrap_or(id)) != first;
+            let others = practice.room.questions.iter().filter(|other| is_other(other.id));
             let asked = others.map(|other| other.text.clone()).collect();
+            let earlier = practice.all.iter().rev().filter(|other| is_other(other.question_id));
+            let told = earlier.take(ANSWERS_REMEMBERED).map(|other| other.text.clone()).collect();
             let context = practice.context(&answer, &rubric)?;
-            Ok(Some(Turn { answer, rubric, context, style, is_coding, asked }))
+            Ok(Some(Turn { answer, rubric, context, style, is_coding, asked, told }))
         };
         Ok(app.replica.read(read).await?)
     }
 
-    fn prepared(&self, analysis: &Analysis) -> Option<Chosen> {
-        let exchange = Exchange::new(&self.answer.question, &self.answer.text, analysis);
+    fn prepared(&self, exchange: &Exchange, analysis: &Analysis) -> Option<Chosen> {
         let follows_rubric = match self.style {
             None => true,
             Some(PracticeStyle::Coached) => {
@@ -117,8 +125,8 @@ impl Turn {
                 Some(self.with_reason(text, DECLINED.to_owned()))
             }
             Response::Refusal | Response::Qualified if self.style.is_some() => None,
-            _ if follows_rubric => self.by_rubric(&exchange, analysis),
-            _ => self.by_words(&exchange),
+            _ if follows_rubric => self.by_rubric(exchange, analysis),
+            _ => self.by_words(exchange),
         }
     }
 
@@ -134,7 +142,8 @@ impl Turn {
         found.extend(exchange.follow_ups(&self.rubric, harder));
         found.retain(|one| one.point.is_none_or(|at| !self.context.claims.contains(&at)));
 
-        let best = found.into_iter().find(|one| self.is_new(one.text))?;
+        let best =
+            found.into_iter().find(|one| self.is_new(one.text) && !exchange.has_told(one.text))?;
         let rule = best.point.map_or_else(|| DETAIL.to_owned(), |at| format!("{POINT}{at}"));
         Some(self.with_reason(best.text, rule))
     }
@@ -149,12 +158,19 @@ impl Turn {
             return probe.filter(|_| content_of(answer).is_none_or(is_open));
         }
 
-        self.open_points(exchange, content_of(answer)?).into_iter().find_map(|at| {
+        let mut is_told = false;
+        let chosen = self.open_points(exchange, content_of(answer)?).into_iter().find_map(|at| {
             let point = rubric.looks_for.get(at)?;
             let general = format!("What can you add on this point? “{point}”");
             let text = rubric.follow_up(at).unwrap_or(&general);
+            if exchange.has_told(text) {
+                is_told = true;
+                return None;
+            }
             self.is_new(text).then(|| self.with_reason(text, format!("{POINT}{at}")))
-        })
+        });
+        // A check can miss a point that the words show, and the interviewer then asks for more.
+        chosen.or_else(|| self.by_words(exchange).filter(|_| is_told))
     }
 
     /// After a model's check it is the point that the feedback asks for. Without any check all are
@@ -181,7 +197,7 @@ impl Turn {
     }
 
     fn is_new(&self, text: &str) -> bool {
-        self.asked.iter().all(|asked| asked != text)
+        self.answer.question != text && self.asked.iter().all(|asked| asked != text)
     }
 
     fn with_reason(&self, question: &str, rule: String) -> Chosen {

@@ -10,6 +10,7 @@ use greenroom_cluster::fresh;
 use greenroom_domain::command::{Command, CommandOutcome};
 use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{JobAdId, PersonId};
+use greenroom_domain::local_time::TimeOfDay;
 use greenroom_domain::practice::job_ad::{AD_BYTES_MAX, ADS_MAX, JobAd, JobAdCommand};
 use greenroom_domain::practice::questions::{JobPlan, QuestionChange};
 use greenroom_domain::refusal::Refusal;
@@ -40,6 +41,9 @@ pub(crate) struct NewJobAd {
     /// The day of the interview, in your own time zone.
     #[serde(default)]
     interview_date: Option<Day>,
+    /// Its local time, before 24:00. Needs `interview_date`.
+    #[serde(default)]
+    interview_time: Option<TimeOfDay>,
 }
 
 /// A change to a job ad. Give at least one field.
@@ -49,9 +53,12 @@ pub(crate) struct JobAdChange {
     /// The job title.
     #[serde(default)]
     title: Option<String>,
-    /// The day of the interview, in your own time zone. Null removes it.
+    /// The day of the interview, in your own time zone. Null removes it, and the time too.
     #[serde(default, deserialize_with = "given")]
     interview_date: Option<Option<Day>>,
+    /// Its local time, before 24:00. The job needs a date. Null removes it.
+    #[serde(default, deserialize_with = "given")]
+    interview_time: Option<Option<TimeOfDay>>,
 }
 
 /// A saved job ad.
@@ -64,6 +71,8 @@ pub(crate) struct SavedJobAd {
     text: String,
     #[schema(required)]
     interview_date: Option<Day>,
+    #[schema(required)]
+    interview_time: Option<TimeOfDay>,
     /// When it was added, or its title, date, needs or list last changed. Retention counts from here.
     #[schema(format = DateTime)]
     updated_at: String,
@@ -116,6 +125,9 @@ pub(crate) async fn add(
         let title = given.or(found).unwrap_or_else(|| UNTITLED.to_owned());
         let (job_ad, date) = (JobAdId(fresh()), write.body.interview_date);
         write.staged.after(date.map(|_| QuestionChange::SetDate { job_ad, date }.by(person)));
+
+        let time = checked_time(date, write.body.interview_time)?;
+        write.staged.after(time.map(|_| QuestionChange::SetTime { job_ad, time }.by(person)));
         Ok(JobAdCommand::Add { job_ad, person, title, text }.into())
     };
     let done = write.run(&app, command).await?;
@@ -137,12 +149,22 @@ pub(crate) async fn change(
     write: WriteRequest<JobAdChange>,
 ) -> Result<Reply<SavedJobAd>, ApiError> {
     let (person, job_ad) = (write.caller.person()?.id, job_ad_id(&id)?);
-    let JobAdChange { title, interview_date } = &write.body;
+    let JobAdChange { title, interview_date, interview_time } = &write.body;
     let title = title.as_deref().map(|title| text_validation::name("title", title)).transpose()?;
     let rename = title.map(|title| JobAdCommand::Rename { job_ad, person, title });
     let set_date = interview_date.map(|date| QuestionChange::SetDate { job_ad, date }.by(person));
-    let mut commands = rename.map(Command::JobAd).into_iter().chain(set_date);
-    let nothing = || Refusal::field("title", "give a title, an interview_date, or both");
+
+    let plan = plans(&app, person).await?.into_iter().find(|plan| plan.id == job_ad);
+    let plan = plan.ok_or_else(not_found)?;
+    let date = interview_date.unwrap_or(plan.date);
+    let time = match interview_time {
+        Some(time) => Some(checked_time(date, *time)?),
+        None => (*interview_date == Some(None) && plan.time.is_some()).then_some(None),
+    };
+    let set_time = time.map(|time| QuestionChange::SetTime { job_ad, time }.by(person));
+
+    let mut commands = rename.map(Command::JobAd).into_iter().chain(set_date).chain(set_time);
+    let nothing = || Refusal::field("title", "give a title, interview_date or interview_time");
     let first = commands.next().ok_or_else(nothing)?;
     write.staged.after(commands);
     let done = write.run(&app, async || Ok(first)).await?;
@@ -205,15 +227,27 @@ async fn plans(app: &SharedApp, person: PersonId) -> Result<Vec<JobPlan>, ApiErr
     Ok(app.replica.read(move |db| query::practice::saved_question::job_plans(db, person)).await?)
 }
 
-/// Tells a null date from one that is left out.
-fn given<'de, D: Deserializer<'de>>(date: D) -> Result<Option<Option<Day>>, D::Error> {
-    Option::deserialize(date).map(Some)
+fn checked_time(date: Option<Day>, time: Option<TimeOfDay>) -> Result<Option<TimeOfDay>, Refusal> {
+    let detail = match time {
+        Some(_) if date.is_none() => "give an interview_date too",
+        Some(TimeOfDay(minute)) if minute >= 24 * 60 => "must be from 00:00 to 23:59",
+        _ => return Ok(time),
+    };
+    Err(Refusal::field("interview_time", detail))
+}
+
+/// Tells a null value from one that is left out.
+fn given<'de, D: Deserializer<'de>, T: Deserialize<'de>>(
+    value: D,
+) -> Result<Option<Option<T>>, D::Error> {
+    Option::deserialize(value).map(Some)
 }
 
 impl SavedJobAd {
     fn of(JobAd { id, title, text, updated_at }: JobAd, plans: &[JobPlan]) -> SavedJobAd {
-        let interview_date = plans.iter().find(|plan| plan.id == id).and_then(|plan| plan.date);
+        let plan = plans.iter().find(|plan| plan.id == id);
+        let (interview_date, interview_time) = plan.map_or((None, None), |it| (it.date, it.time));
         let (id, updated_at) = (id.to_string(), updated_at.to_string());
-        SavedJobAd { id, title, text, interview_date, updated_at }
+        SavedJobAd { id, title, text, interview_date, interview_time, updated_at }
     }
 }

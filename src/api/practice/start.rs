@@ -2,11 +2,11 @@
 
 mod assigned;
 mod chosen;
+pub(crate) mod last_attempts;
 
 use axum::Json;
 use axum::extract::State;
 use greenroom_cluster::fresh;
-use greenroom_domain::accounts::person::Person;
 use greenroom_domain::command::{Command, CommandOutcome, InterviewCommand};
 use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{InterviewId, PersonId, QuestionId};
@@ -116,7 +116,7 @@ pub(crate) async fn create(
                 return Err(Refusal::field("job_id", "give question_ids or questions too").into());
             }
             (Some(it), None, None, None, None) => assigned::planned(&app, &write, it).await?,
-            (None, Some(kit), None, None, None) => with_kit(&app, person, kit).await?,
+            (None, Some(kit), None, None, None) => with_kit(&app, &write, kit).await?,
             (None, None, Some(answer), None, None) => to_retry(&app, &write, answer).await?,
             _ => {
                 let detail = "give one of assignment_id, kit_id, retry, question_ids and questions";
@@ -136,18 +136,20 @@ pub(crate) async fn create(
 
 async fn with_kit(
     app: &SharedApp,
-    person: &Person,
+    write: &WriteRequest<NewPractice>,
     kit_id: &str,
 ) -> Result<(InterviewPlan, Vec<Question>), ApiError> {
+    let person = write.caller.person()?;
     let answered = answered_lately(app, person.id).await?;
     let (kit, chosen) = selection::next(app, person, kit_id, answered).await?;
     let questions = chosen.iter().map(|one| Question {
         competency: kit.questions.contains(one).then(|| one.competency.clone()),
         ..question(one)
     });
-    let questions = questions.collect();
+    let questions: Vec<_> = questions.collect();
     let plan =
         InterviewPlan { kit_id: Some(kit.id), ..plan(app, person.id, kit.title, Some(kit.role)) };
+    write.staged.after(last_attempts::link(app, person, (plan.id, None), &questions).await?);
     Ok((plan, questions))
 }
 

@@ -139,7 +139,7 @@ fn settings() -> Vec<Route> {
     vec![
         get("/api/v1/admin/models", Operate, models::list).summary("List the models on every node"),
         post("/api/v1/admin/models/{kind}/install", Operate, models::install)
-            .summary("Download a pinned `content` or `speech` model")
+            .summary("Download a pinned `content`, `speech` or `voice` model")
             .optional_body()
             .unkeyed("a download that is running is not started again")
             .access(Tokens::Allowed, Audit::Handler(&["model.install"])),

@@ -1,5 +1,6 @@
 //! Routes for practices, their feedback, and the questions and job ads to practise for.
 
+use greenroom_domain::operations::rate_policy::RateClass;
 use greenroom_domain::permission::Permission::{Person, Visit};
 use greenroom_domain::revision::RecordKind;
 use greenroom_domain::schema_version;
@@ -77,6 +78,16 @@ fn practices() -> Vec<Route> {
         delete("/api/v1/interviews/{id}/answers/{answer_id}", Visit, deletion::attempt)
             .summary("Delete an attempt in a practice")
             .access(Tokens::Refused, Audit::None),
+        // Not forwarded, because each node has its own model and CPUs.
+        post("/api/v1/voice", Person, crate::practice::voice::speak)
+            .since(schema_version::VOICE)
+            .summary("Read an English text aloud; 204 for any other text")
+            .responds(200, &["audio/wav"])
+            .responds(204, &[])
+            .node_local()
+            .rate_class(RateClass::Read)
+            .unkeyed("it writes nothing")
+            .access(Tokens::Allowed, Audit::None),
         get("/api/v1/me/practice-kits", Person, kit_list::list)
             .summary("List the kits to practise with"),
         get("/api/v1/me/practices", Person, history::list)

@@ -5,8 +5,7 @@ use std::path::{Path, PathBuf};
 
 use greenroom_cluster::reinitialize::{self, RecoverableData};
 use greenroom_domain::id::PersonId;
-use greenroom_inference::models::content;
-use greenroom_inference::models::speech as speech_install;
+use greenroom_inference::models::{content, speech, voice};
 use greenroom_store::Fault;
 use greenroom_store::backup::{self, Verification};
 use greenroom_store::data_dir::DataDir;
@@ -162,7 +161,8 @@ fn check_empty(data_dir: &Path) -> Result<bool, CliError> {
     for entry in entries {
         let name = entry.map_err(unreadable)?.file_name();
         // A restore does not touch models that were installed beforehand.
-        if name != LOST_AND_FOUND && name != speech_install::FOLDER && name != content::FOLDER {
+        let allowed = [LOST_AND_FOUND, content::FOLDER, speech::FOLDER, voice::FOLDER];
+        if allowed.iter().all(|known| name != *known) {
             let what =
                 format!("{} is not empty: it contains {}", data_dir.display(), name.display());
             return Err(CliError::refused(what)

@@ -1,6 +1,7 @@
 //! The content models' results for the demo's answers, which `tests/eval/demo_checks.py` stores.
 
 use std::fmt::Display;
+use std::sync::PoisonError;
 
 use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::id::InterviewId;
@@ -8,11 +9,11 @@ use greenroom_domain::interviews::content_check::Content;
 use greenroom_domain::interviews::content_detail::ContentDetail;
 use greenroom_domain::practice::coaching::CoachingCommand;
 use greenroom_insight::Engine;
-use greenroom_services::app::App;
 use greenroom_store::query;
 use serde::Deserialize;
 use serde_json::Value;
 
+use super::instance::DemoNode;
 use crate::exit::CliError;
 
 const BUILT_IN: &str = include_str!("../../../assets/demo/checks.json");
@@ -26,7 +27,8 @@ struct SampleCheck {
 }
 
 /// Stores the results for the answers of a replayed practice, as the content worker would.
-pub(super) async fn store(app: &App, interview: &str) -> Result<(), CliError> {
+pub(super) async fn store(node: &DemoNode, interview: &str) -> Result<(), CliError> {
+    let app = node.app();
     let samples: Vec<SampleCheck> = serde_json::from_str(BUILT_IN).map_err(failed)?;
     let interview = InterviewId(interview.parse().map_err(failed)?);
     let answers =
@@ -50,6 +52,7 @@ pub(super) async fn store(app: &App, interview: &str) -> Result<(), CliError> {
         if let CommandOutcome::Refused { refusal } = stored.map_err(failed)? {
             return Err(failed(refusal));
         }
+        app.demo_answers.lock().unwrap_or_else(PoisonError::into_inner).push(answer.id);
     }
     Ok(())
 }
@@ -76,7 +79,8 @@ mod tests {
         let own = script.answers.iter().map(|it| (&script.interview.kit, &it.question, &it.text));
         let in_class = class.members.iter().flat_map(|it| class.questions.iter().zip(&it.answers));
         let all: Vec<_> = own.chain(in_class.map(|(id, text)| (&class.kit, id, text))).collect();
-        assert_eq!(checks.len(), all.len(), "{FIX}");
+        // The answers for the sample job follow. `http::demo` checks those in the running demo.
+        assert!(checks.len() > all.len(), "{FIX}");
         for (check, (kit, question, text)) in checks.iter().zip(all) {
             let kit = kits.iter().find(|one| one.id == *kit).unwrap();
             let question = kit.questions.iter().find(|one| one.id == *question).unwrap();

@@ -105,7 +105,7 @@ impl ScriptMember {
             let answer = json!({"question_id": question["question_id"], "text": text});
             member.post(&path("interviews", &practice, "answers"), &answer).await?;
         }
-        checks::store(node.app(), practice["id"].as_str().unwrap_or_default()).await?;
+        checks::store(node, practice["id"].as_str().unwrap_or_default()).await?;
         Ok(practice)
     }
 

@@ -236,7 +236,7 @@ impl<'a> ReplayClient<'a> {
             return Ok(());
         }
         // Before the end, so that the first report has them.
-        checks::store(self.node.app(), self.interview).await?;
+        checks::store(self.node, self.interview).await?;
         self.send(json!({"type": "finish", "id": "finish"})).await
     }
 

@@ -54,6 +54,14 @@ impl DemoAccounts {
         Ok(DemoAccounts { logins })
     }
 
+    /// Replaces every access token.
+    pub(super) async fn sign_in_again(&mut self, client: &NodeClient) -> Result<(), CliError> {
+        for account in &mut self.logins {
+            account.token = account.new_token(client).await?;
+        }
+        Ok(())
+    }
+
     /// The candidate's account.
     pub(super) fn candidate(&self) -> Result<&DemoAccount, CliError> {
         self.with_role("candidate")
@@ -62,6 +70,18 @@ impl DemoAccounts {
     /// The first account with this role.
     pub(super) fn with_role(&self, role: &str) -> Result<&DemoAccount, CliError> {
         self.logins.iter().find(|login| login.role == role).ok_or_else(|| missing_role(role))
+    }
+}
+
+impl DemoAccount {
+    /// Signs in again, because an access token does not last until the next sample day.
+    pub(super) async fn sign_in(&self, client: &NodeClient) -> Result<NodeClient, CliError> {
+        Ok(client.signed_in(self.new_token(client).await?))
+    }
+
+    async fn new_token(&self, client: &NodeClient) -> Result<String, CliError> {
+        let body = json!({"email": self.email, "password": self.password});
+        access_token(&client.post("/api/v1/auth/login", &body).await?)
     }
 }
 
@@ -84,15 +104,18 @@ pub(super) async fn join(
 }
 
 fn login(person: &ScriptPerson, password: String, reply: &Value) -> Result<DemoAccount, CliError> {
-    let token = reply["access_token"].as_str();
-    let token = token.ok_or_else(|| CliError::fault("signing in returned no access token"))?;
     Ok(DemoAccount {
         email: person.email.clone(),
         display_name: person.display_name.clone(),
         role: person.role.clone(),
         password,
-        token: token.to_owned(),
+        token: access_token(reply)?,
     })
+}
+
+fn access_token(reply: &Value) -> Result<String, CliError> {
+    let token = reply["access_token"].as_str().map(str::to_owned);
+    token.ok_or_else(|| CliError::fault("signing in returned no access token"))
 }
 
 /// The token in a link's fragment.

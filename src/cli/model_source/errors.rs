@@ -1,7 +1,7 @@
 //! Gives a failed model installation its exit code, cause and next step.
 
 use greenroom_clients::http::DownloadError;
-use greenroom_config::models::{ModelKind, WEIGHTS, hub};
+use greenroom_config::models::{ModelKind, VOICE_CONFIG, VOICE_WEIGHTS, WEIGHTS, hub};
 use greenroom_inference::models::{MODEL_BYTES_MAX, ModelInstallError};
 use greenroom_services::models::fetcher::FetchError;
 
@@ -43,6 +43,9 @@ pub(super) fn explain(kind: ModelKind, error: FetchError) -> CliError {
 }
 
 fn required_files(kind: ModelKind) -> String {
+    if kind == ModelKind::Voice {
+        return format!("use a folder with {VOICE_WEIGHTS} and {VOICE_CONFIG}");
+    }
     let other = if kind == ModelKind::Speech { ", or a single ggml-*.bin file" } else { "" };
     format!("use a model with config.json, tokenizer.json and {WEIGHTS} or its shards{other}")
 }
@@ -53,6 +56,7 @@ fn too_large(kind: ModelKind, bytes: u64) -> CliError {
         .why(format!("its weights are {size:.1} GiB, and the limit is {limit} GiB"))
         .next(match kind {
             ModelKind::Content => "install the recommended one: greenroom model install content",
+            ModelKind::Voice => "install the recommended one: greenroom model install voice",
             ModelKind::Speech => {
                 "install parakeet, or 16-bit weights such as openai/whisper-large-v3-turbo, \
                  openai/whisper-large-v3 or this model's ggml-*.bin file; or run it on a \

@@ -28,6 +28,8 @@ pub struct OutgoingEmail<'a> {
     pub html: &'a str,
     /// The calendar file; empty for an email without one.
     pub calendar: &'a str,
+    /// The URL that unsubscribes the recipient when it gets a POST (RFC 8058).
+    pub unsubscribe: Option<&'a str>,
 }
 
 pub(super) fn message(
@@ -60,6 +62,9 @@ pub(super) fn message(
     if let Some(reply_to) = reply_to.filter(|reply_to| reply_to.email.user().is_ascii()) {
         builder = builder.reply_to(reply_to);
     }
+    for header in outgoing.unsubscribe.into_iter().flat_map(unsubscribe_headers) {
+        builder = builder.raw_header(header);
+    }
     if outgoing.calendar.is_empty() && outgoing.html.is_empty() {
         return builder.singlepart(text_part).map_err(|error| build_error(&error));
     }
@@ -72,6 +77,14 @@ pub(super) fn message(
         parts = parts.singlepart(calendar);
     }
     builder.multipart(parts).map_err(|error| build_error(&error))
+}
+
+fn unsubscribe_headers(url: &str) -> [HeaderValue; 2] {
+    let header = |name, value| HeaderValue::new(HeaderName::new_from_ascii_str(name), value);
+    [
+        header("List-Unsubscribe", format!("<{}>", line(url))),
+        header("List-Unsubscribe-Post", "List-Unsubscribe=One-Click".to_owned()),
+    ]
 }
 
 fn mailbox((name, address): (&str, &str)) -> Result<Mailbox, DeliveryError> {

@@ -2,7 +2,8 @@
 
 use super::{
     CONTENT, CONTENT_SMALL, Companion, ENCODER, Installation, ModelKind, ModelPart, ModelParts,
-    PARAKEET, PARAKEET_LANGUAGES, RecommendedModel, SPEECH, WEIGHTS, memory_limit_bytes,
+    PARAKEET, PARAKEET_LANGUAGES, RecommendedModel, SPEECH, VOICE, VOICE_WEIGHTS, WEIGHTS,
+    memory_limit_bytes,
 };
 
 /// A pinned model with its companions.
@@ -76,6 +77,15 @@ const SPEECH_CHOICES: [PinnedModel; 2] = [
     },
 ];
 
+const VOICE_CHOICES: [PinnedModel; 1] = [PinnedModel {
+    size: "ljspeech",
+    main: VOICE,
+    companions: &[],
+    memory_bytes: 250_000_000,
+    reserved_bytes: RESERVED_MEMORY_BYTES,
+    languages: None,
+}];
+
 impl<'a> Deployment<'a> {
     /// This machine alone.
     pub fn local(language: Option<&'a str>) -> Deployment<'a> {
@@ -89,6 +99,7 @@ impl PinnedModel {
         match kind {
             ModelKind::Content => &CONTENT_CHOICES,
             ModelKind::Speech => &SPEECH_CHOICES,
+            ModelKind::Voice => &VOICE_CHOICES,
         }
     }
 
@@ -111,6 +122,9 @@ impl PinnedModel {
             ModelKind::Speech => {
                 installed.from.ends_with(&part.origin.from)
                     || part.origin.name.ends_with(&format!("/{}", installed.name))
+            }
+            ModelKind::Voice => {
+                part.origin.sha256_of(VOICE_WEIGHTS) == Some(&installed.stamp.sha256)
             }
         };
         PinnedModel::all(kind).iter().find(|model| model.parts("").iter().all(is_installed))
@@ -197,7 +211,8 @@ mod tests {
             (Some(256 << 20), Some("en"), ["small", "base"]),
         ] {
             let deployment = Deployment { machine_bytes, language };
-            let chosen = ModelKind::ALL.map(|kind| PinnedModel::recommended(kind, deployment).size);
+            let chosen = [ModelKind::Content, ModelKind::Speech]
+                .map(|kind| PinnedModel::recommended(kind, deployment).size);
             assert_eq!(chosen, sizes, "{deployment:?}");
         }
     }

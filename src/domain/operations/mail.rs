@@ -35,6 +35,8 @@ pub const ASSIGNMENT_SET: &str = "assignment.set";
 pub const ASSIGNMENT_REMINDER: &str = "assignment.reminder";
 /// The event of a coach's review. Its reference is the practice.
 pub const HAND_IN_REVIEWED: &str = "hand_in.reviewed";
+/// The event of the daily reminder to practise.
+pub const PRACTICE_REMINDER: &str = "practice.reminder";
 
 /// The events of the links that a person is waiting for. They are sent before other emails.
 pub const URGENT_EVENTS: [&str; 4] = [

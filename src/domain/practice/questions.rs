@@ -10,6 +10,7 @@ use super::job_ad::JobQuestion;
 use super::needs::{CvMatch, JobNeed};
 use crate::command_policy::Policy;
 use crate::id::{AnswerId, InterviewId, JobAdId, PersonId, QuestionKey};
+use crate::local_time::TimeOfDay;
 use crate::schema_version::{IDENTITY, KEPT_ANSWERS, NEEDS, QUESTIONS};
 use crate::time::{Day, Time};
 
@@ -83,6 +84,13 @@ pub enum QuestionChange {
         job_ad: JobAdId,
         /// A calendar date without a zone.
         date: Option<Day>,
+    },
+    /// Sets or clears the time of a job's interview.
+    SetTime {
+        /// The job.
+        job_ad: JobAdId,
+        /// A local time without a zone.
+        time: Option<TimeOfDay>,
     },
     /// Chooses the role whose questions a job gets.
     SetRole {
@@ -158,9 +166,9 @@ impl QuestionCommand {
             QuestionChange::Delete { .. } => Policy::since(QUESTIONS).vital(),
             QuestionChange::KeepAnswer { .. } => Policy::since(KEPT_ANSWERS),
             QuestionChange::SetRole { .. } => Policy::since(IDENTITY),
-            QuestionChange::SetNeeds { .. } | QuestionChange::MatchNeeds { .. } => {
-                Policy::since(NEEDS)
-            }
+            QuestionChange::SetNeeds { .. }
+            | QuestionChange::MatchNeeds { .. }
+            | QuestionChange::SetTime { .. } => Policy::since(NEEDS),
         }
     }
 }
@@ -254,6 +262,8 @@ pub struct JobPlan {
     pub title: String,
     /// The day of the interview.
     pub date: Option<Day>,
+    /// The local time of the interview.
+    pub time: Option<TimeOfDay>,
     /// Whether the list is stored. Until then it is suggested from the ad.
     pub is_stored: bool,
     /// The list, in order.

@@ -15,10 +15,10 @@ use greenroom_config::models::{
 use greenroom_domain::time::Time;
 use serde::{Deserialize, Serialize};
 
-use super::content_staging::StagingFolder;
-use super::disk::{self, MANIFEST};
+use super::disk::MANIFEST;
 use super::error::{InstallError, ModelInstallError};
 use super::lock::Lock;
+use super::staging::StagingFolder;
 use crate::entailment::config::{self, DebertaConfig};
 use crate::entailment::tokenizer::{self, Tokenizer};
 use crate::entailment::{ModelError, weights};
@@ -125,12 +125,7 @@ pub(super) fn install_parts<R: Read>(
         checksums,
         companion_bytes,
     };
-    let committed = staging
-        .rename(&installed.path(folder))
-        .and_then(|()| disk::sync_folder(folder))
-        .and_then(|()| disk::write_manifest(folder, &installed));
-    committed.map_err(failed)?;
-    remove_others(folder, &installed);
+    staging.commit(folder, &installed.folder, &installed, weights::FILE).map_err(failed)?;
     Ok(installed)
 }
 
@@ -193,17 +188,4 @@ fn check_header(source: &mut impl Read, config: &DebertaConfig) -> Result<Vec<u8
         .and_then(|()| header.require("classifier.weight", &[config.labels(), config.hidden_size]));
     required.map_err(ModelError::Unsupported)?;
     Ok(head)
-}
-
-/// Removes earlier models. A process that has one loaded keeps its open file.
-fn remove_others(folder: &Path, installed: &InstalledContentModel) {
-    for entry in std::fs::read_dir(folder).into_iter().flatten().flatten() {
-        let path = entry.path();
-        if path.join(weights::FILE).exists()
-            && path != installed.path(folder)
-            && let Err(error) = std::fs::remove_dir_all(&path)
-        {
-            tracing::warn!(path = %path.display(), %error, "an old content model was not removed");
-        }
-    }
 }

@@ -1,4 +1,4 @@
-//! The operations on an installed model of either kind. All of them block.
+//! The operations on an installed model of any kind. All of them block.
 
 use std::collections::BTreeMap;
 use std::fs::File;
@@ -7,15 +7,16 @@ use std::path::{Path, PathBuf};
 
 use greenroom_config::models::{
     Companion, Installation, ModelKind, ModelOrigin, ModelPart, ModelParts, OpenFile, Stamp,
-    WEIGHTS,
+    VOICE_WEIGHTS, WEIGHTS,
 };
 
 use super::content::{self, InstalledContentModel};
-use super::content_staging::StagingFolder;
 use super::error::{InstallError, ModelInstallError};
 use super::load_guard::LoadGuard;
 use super::lock::read_stamp;
 use super::speech::{self, InstalledSpeechModel};
+use super::staging::StagingFolder;
+use super::voice;
 
 /// The models in one data directory.
 #[derive(Clone)]
@@ -39,6 +40,7 @@ impl ModelInstaller {
             ModelKind::Speech => speech::current(&folder)
                 .map_err(|why| why.to_string())?
                 .map(|model| describe_speech(model, &folder)),
+            ModelKind::Voice => voice::current(&folder)?.map(|model| model.describe(&folder)),
         })
     }
 
@@ -56,6 +58,9 @@ impl ModelInstaller {
             }
             ModelKind::Speech => {
                 LoadGuard::speech(&folder, &speech::current(&folder).ok()??).problem()
+            }
+            ModelKind::Voice => {
+                LoadGuard::voice(&folder, &voice::current(&folder).ok()??).problem()
             }
         }
     }
@@ -75,7 +80,10 @@ impl ModelInstaller {
                 {
                     File::open(path.join(file))
                 }
-                ModelKind::Content => Err(io::Error::other("a model has no such file")),
+                ModelKind::Voice if voice::FILES.contains(&file) => File::open(path.join(file)),
+                ModelKind::Content | ModelKind::Voice => {
+                    Err(io::Error::other("a model has no such file"))
+                }
             },
             _ => Err(io::Error::other("the model was replaced or removed")),
         }
@@ -99,6 +107,10 @@ impl ModelInstaller {
                 let open = |file| open(origin, file);
                 describe_speech(speech::install_published(&folder, origin, open)?, &folder)
             }
+            ModelKind::Voice => {
+                let open = |file| open(&parts.main.origin, file);
+                voice::install(&folder, &parts.main, None, open)?.describe(&folder)
+            }
         })
     }
 
@@ -120,13 +132,18 @@ impl ModelInstaller {
                 let source = open(WEIGHTS).map_err(ModelInstallError::BrokeOff)?;
                 speech::install_copy(&folder, source, stamp, from)?;
             }
+            ModelKind::Voice => {
+                voice::install(&folder, &voice_of(original), Some(stamp), open)?;
+            }
         }
         Ok(())
     }
 
-    /// Frees the space of a content model's installation that was killed.
+    /// Frees the space of installations that were killed.
     pub fn remove_abandoned(&self) {
-        StagingFolder::remove_abandoned(&self.folder(ModelKind::Content));
+        for kind in [ModelKind::Content, ModelKind::Voice] {
+            StagingFolder::remove_abandoned(&self.folder(kind));
+        }
     }
 
     /// The folder for one kind of model.
@@ -134,6 +151,7 @@ impl ModelInstaller {
         match kind {
             ModelKind::Content => content::folder(&self.data_dir),
             ModelKind::Speech => speech::folder(&self.data_dir),
+            ModelKind::Voice => voice::folder(&self.data_dir),
         }
     }
 }
@@ -151,6 +169,16 @@ fn parts_of(original: &Installation) -> ModelParts {
     let companions = Companion::ALL.iter().map(|companion| part(Some(*companion)));
     let companions = companions.filter(|part| !part.origin.checksums.is_empty()).collect();
     ModelParts { main: part(None), companions }
+}
+
+/// Another node's voice, with the checksums that a copy must have.
+fn voice_of(original: &Installation) -> ModelPart {
+    let known = |file| Some((file, original.checksums.get(file)?.clone()));
+    let mut checksums: Vec<_> = voice::FILES.into_iter().filter_map(known).collect();
+    checksums.push((VOICE_WEIGHTS, original.stamp.sha256.clone()));
+
+    let (name, from) = (original.name.clone(), original.from.clone());
+    ModelPart { companion: None, origin: ModelOrigin { name, from, checksums } }
 }
 
 fn describe_content(model: InstalledContentModel, folder: &Path) -> (Installation, PathBuf) {

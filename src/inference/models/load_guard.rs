@@ -19,6 +19,7 @@ use greenroom_config::models::memory_limit_bytes;
 
 use super::content::InstalledContentModel;
 use super::speech::InstalledSpeechModel;
+use super::voice::InstalledVoice;
 use crate::embedding;
 
 /// The pause after a failure. It doubles, because each attempt may read a gigabyte.
@@ -75,6 +76,11 @@ impl LoadGuard {
 
     /// For the speech model in this folder.
     pub fn speech(folder: &Path, model: &InstalledSpeechModel) -> LoadGuard {
+        LoadGuard { model: model.path(folder), counter: folder.with_extension("attempts") }
+    }
+
+    /// For the voice in this folder.
+    pub fn voice(folder: &Path, model: &InstalledVoice) -> LoadGuard {
         LoadGuard { model: model.path(folder), counter: folder.with_extension("attempts") }
     }
 

@@ -1,10 +1,9 @@
-//! Installs the content and speech models in a data directory.
+//! Installs the content, speech and voice models in a data directory.
 //!
-//! [`ModelInstaller`] serves commands, downloads and copies between nodes. `content` and `speech`
-//! hold what differs between the two file formats.
+//! [`ModelInstaller`] serves commands, downloads and copies between nodes. `content`, `speech`
+//! and `voice` hold what differs between the file formats.
 
 pub mod content;
-mod content_staging;
 mod disk;
 mod download_reader;
 mod error;
@@ -14,6 +13,8 @@ mod lock;
 mod partial_download;
 mod shards;
 pub mod speech;
+mod staging;
+pub mod voice;
 
 pub use disk::{has_space, parse_sha256};
 pub use download_reader::ChunkReader;

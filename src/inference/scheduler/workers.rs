@@ -1,5 +1,5 @@
-//! Worker pool for transcription. Workers have the node's own priority, so that other programs
-//! cannot starve live speech. Work on a recording moves to a thread at nice 19.
+//! Worker pool for transcription and for the voice. Workers have the node's own priority, so that
+//! other programs cannot starve live speech. Work on a recording moves to a thread at nice 19.
 //!
 //! **Invariant:** every job holds a pool slot, so the pool limits the number of busy threads and no
 //! job waits for a thread.
@@ -16,17 +16,16 @@ use rustix::process::setpriority_process;
 use rustix::time::{ClockId, clock_gettime};
 use tokio::sync::oneshot;
 
-use super::model_cache::ModelCache;
 use super::{SpeechMetrics, TranscriptionError};
 
-type WorkerJob = Box<dyn FnOnce(&ModelCache) + Send>;
+type WorkerJob<C> = Box<dyn FnOnce(&C) + Send>;
 
-/// Handle to the workers. Clones share the same threads.
-#[derive(Clone)]
-pub(super) struct SpeechWorkers(Arc<WorkerShared>);
+/// Handle to the workers. Clones share the same threads. `C` holds what they have loaded, and is
+/// dropped with the last of them.
+pub(super) struct SpeechWorkers<C>(Arc<WorkerShared<C>>);
 
-struct WorkerShared {
-    queue: Mutex<WorkerQueue>,
+struct WorkerShared<C> {
+    queue: Mutex<WorkerQueue<C>>,
     wake: Condvar,
     /// How long an idle worker waits before it exits.
     idle_timeout: Duration,
@@ -34,12 +33,12 @@ struct WorkerShared {
 }
 
 #[derive(Default)]
-struct WorkerQueue {
+struct WorkerQueue<C> {
     /// Jobs handed to idle workers.
-    jobs: VecDeque<WorkerJob>,
+    jobs: VecDeque<WorkerJob<C>>,
     idle: usize,
     /// The model cache that the workers share.
-    cache: Weak<ModelCache>,
+    cache: Weak<C>,
 }
 
 /// Cancels the job when the caller's future is dropped.
@@ -87,24 +86,35 @@ impl Drop for StopOnDrop {
     }
 }
 
-impl SpeechWorkers {
+impl<C> Clone for SpeechWorkers<C> {
+    fn clone(&self) -> Self {
+        SpeechWorkers(self.0.clone())
+    }
+}
+
+impl<C: Default + Send + Sync + 'static> SpeechWorkers<C> {
     /// Creates the pool. Threads start on demand.
-    pub(super) fn new(idle_timeout: Duration, figures: Arc<SpeechMetrics>) -> SpeechWorkers {
+    pub(super) fn new(idle_timeout: Duration, figures: Arc<SpeechMetrics>) -> Self {
         let (queue, wake) = (Mutex::default(), Condvar::new());
         SpeechWorkers(Arc::new(WorkerShared { queue, wake, idle_timeout, figures }))
+    }
+
+    /// The cache, while a worker is alive.
+    pub(super) fn cache(&self) -> Option<Arc<C>> {
+        self.0.open().cache.upgrade()
     }
 
     /// Runs `work` in the given slot. Dropping the future signals it to stop.
     pub(super) async fn run<T: Send + 'static>(
         &self,
         place: PoolPermit,
-        work: impl FnOnce(&ModelCache, &StopSignal) -> T + Send + 'static,
+        work: impl FnOnce(&C, &StopSignal) -> T + Send + 'static,
     ) -> Result<T, TranscriptionError> {
         let stop = StopSignal::default();
         let _caller = StopOnDrop(stop.clone());
         let (sender, receiver) = oneshot::channel();
         let figures = self.0.figures.clone();
-        let job = move |cache: &ModelCache| {
+        let job = move |cache: &C| {
             let done = timed(&figures, || work(cache, &stop));
             // Release the slot first: the caller may submit its next job at once.
             drop(place);
@@ -115,7 +125,7 @@ impl SpeechWorkers {
         receiver.await.map_err(|_| stopped())
     }
 
-    fn dispatch(&self, job: WorkerJob) -> std::io::Result<()> {
+    fn dispatch(&self, job: WorkerJob<C>) -> std::io::Result<()> {
         let mut queue = self.0.open();
         if queue.idle > queue.jobs.len() {
             queue.jobs.push_back(job);
@@ -130,9 +140,9 @@ impl SpeechWorkers {
     }
 }
 
-impl WorkerShared {
+impl<C> WorkerShared<C> {
     /// A worker's main loop.
-    fn work(&self, first: WorkerJob, cache: &ModelCache) {
+    fn work(&self, first: WorkerJob<C>, cache: &C) {
         let mut next = Some(first);
         while let Some(job) = next {
             job(cache);
@@ -141,7 +151,7 @@ impl WorkerShared {
     }
 
     /// The next job, or `None` after the idle timeout.
-    fn next(&self) -> Option<WorkerJob> {
+    fn next(&self) -> Option<WorkerJob<C>> {
         let mut queue = self.open();
         queue.idle += 1;
         let rested =
@@ -151,7 +161,7 @@ impl WorkerShared {
         queue.jobs.pop_front()
     }
 
-    fn open(&self) -> MutexGuard<'_, WorkerQueue> {
+    fn open(&self) -> MutexGuard<'_, WorkerQueue<C>> {
         // No code panics under this lock with a change half made.
         self.queue.lock().unwrap_or_else(PoisonError::into_inner)
     }
@@ -187,7 +197,7 @@ mod tests {
 
     use super::*;
 
-    fn test_workers(idle_timeout: Duration) -> (SpeechWorkers, Pool) {
+    fn test_workers(idle_timeout: Duration) -> (SpeechWorkers<()>, Pool) {
         (SpeechWorkers::new(idle_timeout, Arc::default()), Pool::new(pools::SPEECH))
     }
 
@@ -212,7 +222,7 @@ mod tests {
         let place = pool.take(Requester::NODE, 1).unwrap();
         let (sender, begun) = oneshot::channel();
         let reading = tokio::spawn(async move {
-            let work = move |_: &ModelCache, stop: &StopSignal| {
+            let work = move |(): &(), stop: &StopSignal| {
                 sender.send(()).unwrap();
                 while !stop.is_cancelled() {
                     thread::yield_now();
@@ -232,7 +242,7 @@ mod tests {
         let (workers, pool) = test_workers(Duration::ZERO);
         let place = pool.take(Requester::NODE, 1).unwrap();
         workers.run(place, |_, _| ()).await.unwrap();
-        while workers.0.open().cache.upgrade().is_some() {
+        while workers.cache().is_some() {
             tokio::task::yield_now().await;
         }
         let place = pool.take(Requester::NODE, 1).unwrap();

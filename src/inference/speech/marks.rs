@@ -31,9 +31,34 @@ impl From<Transcription> for Recognition {
 }
 
 impl Recognition {
-    /// What any transcriber wrote, without the sounds of a stammer.
+    /// What any transcriber wrote, without the sounds of a stammer, and with years in digits.
     pub(super) fn new(transcription: Transcription, doubtful: Vec<usize>) -> Recognition {
-        super::stammer::remove(Recognition { transcription, doubtful })
+        super::years::in_digits(super::stammer::remove(Recognition { transcription, doubtful }))
+    }
+
+    /// Replaces each word, in the text too. The time of one that is left out goes to the next.
+    pub(super) fn rewrite(self, replace: impl Fn(&[&str]) -> Vec<Option<String>>) -> Recognition {
+        let Recognition { mut transcription, doubtful: was_doubtful } = self;
+        let text = replace(&Vec::from_iter(transcription.text.split(' ')));
+        let texts = replace(&Vec::from_iter(transcription.words.iter().map(|it| it.text.as_str())));
+
+        let mut words: Vec<TranscribedWord> = Vec::new();
+        let mut doubtful = Vec::new();
+        let mut began_s = None;
+        for (n, (word, text)) in transcription.words.iter().zip(texts).enumerate() {
+            let from_s = *began_s.get_or_insert(word.from_s);
+            let Some(text) = text else { continue };
+            doubtful.extend(was_doubtful.contains(&n).then_some(words.len()));
+            words.push(TranscribedWord { text, from_s, to_s: word.to_s });
+            began_s = None;
+        }
+        if let Some((last, end)) = words.last_mut().zip(transcription.words.last()) {
+            last.to_s = end.to_s;
+        }
+
+        transcription.text = Vec::from_iter(text.into_iter().flatten()).join(" ");
+        transcription.words = words;
+        Recognition { transcription, doubtful }
     }
 
     /// The transcription with [`DOUBT_MARK`] after each doubtful word.

@@ -22,6 +22,7 @@ mod stammer;
 pub mod terms;
 pub mod vad;
 pub mod whisper;
+mod years;
 
 use audio::AudioError;
 use greenroom_domain::error_key::ErrorKey;

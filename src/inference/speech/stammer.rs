@@ -5,7 +5,6 @@
 
 mod whole_words;
 
-use super::TranscribedWord;
 use super::marks::Recognition;
 use super::terms::is_ordinary;
 
@@ -32,28 +31,8 @@ const SLAVIC: [&str; 5] = ["cs", "hr", "pl", "sk", "sl"];
 
 /// Removes the sounds from the text and from the words.
 pub(super) fn remove(heard: Recognition) -> Recognition {
-    let Recognition { mut transcription, doubtful: was_doubtful } = heard;
-    let language = transcription.language.as_deref().unwrap_or_default();
-    let text = fluent(transcription.text.split(' '), language);
-    let texts = fluent(transcription.words.iter().map(|word| word.text.as_str()), language);
-
-    let mut words: Vec<TranscribedWord> = Vec::new();
-    let mut doubtful = Vec::new();
-    let mut began_s = None;
-    for (n, (word, text)) in transcription.words.iter().zip(texts).enumerate() {
-        let from_s = *began_s.get_or_insert(word.from_s);
-        let Some(text) = text else { continue };
-        doubtful.extend(was_doubtful.contains(&n).then_some(words.len()));
-        words.push(TranscribedWord { text, from_s, to_s: word.to_s });
-        began_s = None;
-    }
-    if let Some((last, end)) = words.last_mut().zip(transcription.words.last()) {
-        last.to_s = end.to_s;
-    }
-
-    transcription.text = Vec::from_iter(text.into_iter().flatten()).join(" ");
-    transcription.words = words;
-    Recognition { transcription, doubtful }
+    let language = heard.transcription.language.clone().unwrap_or_default();
+    heard.rewrite(|words| fluent(words.iter().copied(), &language))
 }
 
 /// Each word as it was meant, or `None` if it is only a sound.
@@ -232,7 +211,7 @@ pub(super) fn in_case_of(model: &str, word: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::speech::Transcription;
+    use crate::speech::{TranscribedWord, Transcription};
 
     /// Each word takes a second, and the last one is doubtful.
     fn heard(text: &str, language: &str) -> Recognition {

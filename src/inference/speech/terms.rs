@@ -77,7 +77,7 @@ fn ranked_terms(line: &str) -> Vec<(u8, &str)> {
 }
 
 /// Whether a word is ordinary English, which a name must never replace. Initials are not.
-pub(super) fn is_ordinary(word: &str) -> bool {
+pub(crate) fn is_ordinary(word: &str) -> bool {
     static WORDS: LazyLock<HashSet<&str>> = LazyLock::new(|| {
         include_str!("../../../assets/speech/ordinary-words.txt").lines().collect()
     });

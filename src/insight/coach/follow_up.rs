@@ -17,12 +17,17 @@ pub const DECLINED: &str = "probe.declined";
 
 /// A probe for the most important thing that the answer clearly lacks.
 pub(super) fn find(question: &str, answer: &str, analysis: &Analysis) -> Option<Probe> {
-    let find_hint = |code: &str| analysis.hints.iter().find(|hint| hint.code == code);
     let exchange = Exchange::new(question, answer, analysis);
-    if find_hint("answered.declined").is_some() || exchange.response() == Response::NonAnswer {
+    let is_declined = analysis.hints.iter().any(|hint| hint.code == "answered.declined");
+    if is_declined || exchange.response() == Response::NonAnswer {
         let text = exchange.nearest().next()?;
         return probe(DECLINED, text.to_owned(), "The question was left open.");
     }
+    for_missing_part(question, analysis).filter(|probe| !exchange.has_told(&probe.text))
+}
+
+fn for_missing_part(question: &str, analysis: &Analysis) -> Option<Probe> {
+    let find_hint = |code: &str| analysis.hints.iter().find(|hint| hint.code == code);
     let words = super::hint::rules::words_of(question);
     let weighs = words.iter().any(|word| super::hint::rules::WEIGHING.contains(&word.as_str()));
     let considered = analysis.signals.get("trade_off").and_then(|signal| signal.value);

@@ -25,6 +25,12 @@ const ANSWER_WORDS_MIN: usize = 8;
 /// Words are compared by this many letters, so that "measured" matches "measurement".
 const STEM_CHARS: usize = 5;
 
+/// Words of a follow-up that are this close together in the answer are about the same thing.
+const PASSAGE_WORDS: usize = 30;
+
+/// One word of this length can name the subject of a follow-up. A shorter one has many meanings.
+const SUBJECT_CHARS_MIN: usize = 6;
+
 /// How a person responded to a question.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Response {
@@ -54,6 +60,8 @@ pub struct Exchange {
     answer: Vec<String>,
     asks: QuestionType,
     reads_as_declined: bool,
+    other_questions: Vec<Vec<String>>,
+    other_answers: Vec<Vec<String>>,
 }
 
 impl Exchange {
@@ -64,7 +72,29 @@ impl Exchange {
             answer: words(answer),
             asks: analysis.asks.unwrap_or(QuestionType::Story),
             reads_as_declined: analysis.hints.iter().any(|hint| hint.code == "answered.declined"),
+            other_questions: Vec::new(),
+            other_answers: Vec::new(),
         }
+    }
+
+    /// Adds the practice's other questions, whether asked or planned, and its other answers.
+    pub fn among(self, questions: &[String], answers: &[String]) -> Exchange {
+        let read = |texts: &[String]| texts.iter().map(|text| words(text)).collect();
+        Exchange { other_questions: read(questions), other_answers: read(answers), ..self }
+    }
+
+    /// Whether the person has already said what a follow-up asks for. Any wording can be tested.
+    pub fn has_told(&self, follow_up: &str) -> bool {
+        let follow_up = words(follow_up);
+        let is_in = |texts: &[Vec<String>], phrases: &str| texts.iter().any(|it| has(it, phrases));
+        let mut subjects = SCRIPT.subjects.iter().filter(|subject| has(&follow_up, &subject.asked));
+        let is_told = subjects.any(|subject| {
+            has(&self.answer, &subject.told)
+                || subject.is_personal
+                    && (is_in(&self.other_answers, &subject.told)
+                        || is_in(&self.other_questions, &subject.asked))
+        });
+        is_told || self.has_words_of(follow_up)
     }
 
     /// Whether the question was answered.
@@ -144,6 +174,19 @@ impl Exchange {
         stems(&words(text)).intersection(&stems(&self.answer)).count()
     }
 
+    /// Whether one passage of the answer has every word that names a follow-up's subject.
+    fn has_words_of(&self, mut follow_up: Vec<String>) -> bool {
+        follow_up.retain(|it| it.len() > 3 && !has(std::slice::from_ref(it), "@padding, @asking"));
+        let is_specific = follow_up.iter().map(String::len).sum::<usize>() >= SUBJECT_CHARS_MIN;
+        let wanted = stems(&follow_up);
+
+        let mut passages = self.answer.windows(PASSAGE_WORDS.min(self.answer.len()).max(1));
+        is_specific
+            && passages.any(|passage| {
+                wanted.iter().all(|stem| passage.iter().any(|word| word.starts_with(stem)))
+            })
+    }
+
     /// Whether the answer is on the subject, and has at most half of what a harder question adds.
     fn leads_to(&self, harder: &str, rubric: &KitQuestion) -> bool {
         let harder = words(harder);
@@ -178,6 +221,28 @@ fn stems(words: &[String]) -> BTreeSet<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_follow_up_of_any_source_is_told_by_its_subject_or_its_words() {
+        let exchange = Exchange {
+            question: Vec::new(),
+            answer: words("I managed a budget of two million. The hard part was the audit."),
+            asks: QuestionType::Story,
+            reads_as_declined: false,
+            other_questions: vec![words("What is your greatest achievement?")],
+            other_answers: vec![words("In the end we won.")],
+        };
+        for (follow_up, is_told) in [
+            ("What was hardest, and how did you solve it?", true),
+            ("Which budget did you manage?", true),
+            ("What are you proudest of?", true),
+            ("How did it turn out?", false),
+            ("What was your own part in that?", false),
+            ("Who approved the budget?", false),
+        ] {
+            assert_eq!(exchange.has_told(follow_up), is_told, "{follow_up}");
+        }
+    }
 
     #[test]
     fn the_script_has_whole_questions_and_every_list_that_it_names() {

@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 use bytes::Bytes;
 use greenroom_clients::http::{Download, DownloadError};
 use greenroom_config::models::{
-    Companion, ModelOrigin, ModelPart, PinnedModel, WEIGHTS, read_json,
+    Companion, ModelOrigin, ModelPart, PinnedModel, VOICE_WEIGHTS, WEIGHTS, read_json,
 };
 use greenroom_inference::models::{
     ChunkReader, MODEL_BYTES_MAX, ModelInstallError, ModelInstaller, PartialDownload, SHARD_INDEX,
@@ -158,6 +158,9 @@ impl<'a> ModelFetcher<'a> {
             return Ok(Box::new(file));
         }
         let location = format!("{}/{name}", origin.from);
+        if name == VOICE_WEIGHTS {
+            return self.open_file(&location, origin.sha256_of(name));
+        }
         if name != WEIGHTS {
             return self.record(self.json(&location));
         }

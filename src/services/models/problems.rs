@@ -29,7 +29,7 @@ pub async fn all(app: &App) -> Result<Vec<ModelProblem>, Fault> {
         let answers_waiting = match kind {
             ModelKind::Content => content::answers_waiting(app).await?,
             ModelKind::Speech if app.speech.is_remote() => continue,
-            ModelKind::Speech => 0,
+            ModelKind::Speech | ModelKind::Voice => 0,
         };
         let healthy_node = models.healthy_peers(kind).first().copied();
 

@@ -5,6 +5,7 @@
 mod accounts;
 mod direct;
 mod groups;
+mod practice;
 mod screening;
 mod sign_on;
 
@@ -19,7 +20,7 @@ use greenroom_domain::hiring::appointment::invitation::EmailKind;
 use greenroom_domain::id::PersonId;
 use greenroom_domain::interviews::interview::InterviewState;
 use greenroom_domain::operations::mail::{
-    ADDRESS_CONFIRMATION, EmailTemplate, PASSWORD_FORGOT, TemplateValues,
+    ADDRESS_CONFIRMATION, EmailTemplate, PASSWORD_FORGOT, PRACTICE_REMINDER, TemplateValues,
 };
 use greenroom_export::message;
 use greenroom_store::Fault;
@@ -40,6 +41,8 @@ pub struct PreparedEmail {
     content: EmailContent,
     /// Empty if it has no calendar file.
     calendar: String,
+    /// The URL for one-click unsubscribe, if the recipient asked for this kind of email.
+    unsubscribe: Option<String>,
 }
 
 /// An email, or the reason why it will not be sent.
@@ -135,6 +138,9 @@ fn other(
     };
     if groups::EVENTS.contains(&delivery.event.as_str()) {
         return groups::render(db, app, to, &logged.email);
+    }
+    if delivery.event == PRACTICE_REMINDER {
+        return practice::render(db, app, to, delivery.at);
     }
     let queued = logged.email.clone();
     let contact =
@@ -379,7 +385,7 @@ fn plain(
     content: EmailContent,
 ) -> Result<PreparedEmail, Fault> {
     let sender = Sender::read(db)?;
-    Ok(PreparedEmail { sender, to, reply_to, content, calendar: String::new() })
+    Ok(PreparedEmail { sender, to, reply_to, content, calendar: String::new(), unsubscribe: None })
 }
 
 impl PreparedEmail {
@@ -408,6 +414,7 @@ impl PreparedEmail {
             text: &self.content.text(&self.sender),
             html: &html.html(&self.sender),
             calendar: &self.calendar,
+            unsubscribe: self.unsubscribe.as_deref(),
         };
         turn.send(&email).await
     }

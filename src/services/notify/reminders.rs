@@ -1,5 +1,5 @@
-//! Reminder worker. The leader queues a reminder for each upcoming interview and overdue scorecard,
-//! completes cancellations that waited, and records whether it has a mail server.
+//! Reminder worker. The leader queues the reminders of interviews, overdue scorecards and daily
+//! practice, completes cancellations that waited, and records whether it has a mail server.
 //!
 //! **Invariant:** the state records each reminder together with its delivery, so a restart or a new
 //! leader neither repeats nor loses one.
@@ -8,18 +8,19 @@ use std::time::Duration;
 
 use greenroom_cluster::LeaderLocation;
 use greenroom_config::reminders::Reminders;
-use greenroom_domain::command::{Envelope, ScheduleCommand};
+use greenroom_domain::command::{Command, Envelope, ScheduleCommand};
+use greenroom_domain::practice::reminder::ReminderCommand;
 use greenroom_store::Fault;
-use greenroom_store::query::Connection;
 use greenroom_store::query::hiring::appointment::invitation;
 use greenroom_store::query::hiring::reminders;
 use greenroom_store::query::operations::mail;
+use greenroom_store::query::{self, Connection};
 
 use crate::app::{App, SharedApp};
 
 const HOUR_MS: i64 = 60 * 60 * 1_000;
 
-/// The polling interval. Each poll is three indexed reads.
+/// The polling interval. Each poll is a few indexed reads.
 const POLL: Duration = Duration::from_secs(3);
 
 /// Reminders of each kind in one poll, which keeps the command small. The rest follow in the next.
@@ -50,6 +51,9 @@ pub async fn run(app: SharedApp, settings: Reminders) {
         }
         if let Err(fault) = remind(&app, settings).await {
             tracing::error!(%fault, "cannot read due reminders");
+        }
+        if let Err(fault) = remind_to_practise(&app).await {
+            tracing::error!(%fault, "cannot read due practice reminders");
         }
         if let Err(fault) = crate::tasks::report(&app).await {
             tracing::error!(%fault, "cannot read urgent tasks");
@@ -90,8 +94,34 @@ async fn remind(app: &App, settings: Reminders) -> Result<(), Fault> {
     Ok(())
 }
 
+/// People ask for these themselves, so `reminders.enabled` does not apply. Without a mail server
+/// they still run, and so end on time.
+async fn remind_to_practise(app: &App) -> Result<(), Fault> {
+    if !app.replica.is_time_settled() {
+        return Ok(());
+    }
+
+    let (now, sends_mail) = (app.replica.now(), app.post.sends_mail());
+    let read = move |db: &Connection| {
+        let mut runs = Vec::new();
+        for due in query::practice::reminder::due(db, now, PER_POLL_MAX)? {
+            let to = query::accounts::person::by_id(db, due.reminder.person)?;
+            let is_reachable = to.is_some_and(|to| !to.disabled && mail::is_reachable(&to));
+            let run = |due_at| due.run(due_at, now, sends_mail && is_reachable);
+            runs.extend(due.reminder.next_at.map(run));
+        }
+        Ok(runs)
+    };
+
+    let runs = app.replica.read(read).await?;
+    if !runs.is_empty() {
+        propose(app, ReminderCommand::Run { runs }).await;
+    }
+    Ok(())
+}
+
 /// Proposes a command that the next poll repeats if it fails.
-async fn propose(app: &App, step: ScheduleCommand) {
+async fn propose(app: &App, step: impl Into<Command>) {
     let envelope = Envelope::own(app.replica.now(), step.into());
     if let Err(unavailable) = app.replica.propose_command(envelope).await {
         tracing::warn!(%unavailable, "cannot queue emails yet");

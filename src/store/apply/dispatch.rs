@@ -63,6 +63,7 @@ fn single(db: &Connection, rooms: &mut RoomCache, envelope: &Envelope) -> ApplyR
         Command::Profile(step) => hiring::candidate_profile::apply(db, envelope, None, step),
         Command::Question(step) => practice::saved_questions::apply(db, envelope, step),
         Command::Quote(step) => hiring::quotes::apply(db, envelope, step),
+        Command::Reminder(step) => practice::reminders::apply(db, envelope, step),
         Command::Round(step) => hiring::rounds::apply(db, envelope, step),
         Command::Schedule(step) => hiring::schedule::apply(db, rooms, envelope, step),
         Command::Scoring(step) => scoring(db, envelope, step),

@@ -6,4 +6,5 @@ pub(super) mod job_ads;
 pub(super) mod llm_reviews;
 pub(super) mod practice_deletion;
 pub(super) mod practices;
+pub(super) mod reminders;
 pub(super) mod saved_questions;

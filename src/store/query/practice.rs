@@ -5,6 +5,7 @@ pub mod job_ad;
 pub mod llm_review;
 pub mod practice_change;
 pub mod practice_series;
+pub mod reminder;
 pub mod saved_question;
 
 use greenroom_domain::id::{AnswerId, InterviewId, PersonId};

@@ -76,6 +76,7 @@ pub(super) fn is_invalidated_by(command: &Command) -> bool {
             | Command::ContentCheck(_)
             | Command::Coaching(_)
             | Command::Question(_)
+            | Command::Reminder(_)
             | Command::PracticePrivacy(_)
             | Command::Cluster(ClusterCommand::RecordMetrics(_))
             | Command::Scoring(ScoringCommand::StoreLlmReview(_))

@@ -96,9 +96,12 @@ pub(super) const PREPARATION: &[Table] = &[
         .retention(CvRule)
         .export(Rows("job-ads", "id")),
     record("job_plan", &[Via("job_ad")])
-        .times(&[Fixed("interview_on")])
+        .times(&[Fixed("interview_on interview_minute"), Past("reminder_set_at")])
         .texts(&[Structured("body"), Own("needs")])
         .export(Rows("job-plans", "job_ad")),
+    table("practice_reminder", &[PERSON])
+        .times(&[Due("next_at"), Past("sent_at")])
+        .export(Rows("practice-reminder", "")),
     record("saved_question", &[PERSON])
         .times(&[Past("created_at updated_at")])
         .texts(&[Own("text notes body kept")])

@@ -66,6 +66,21 @@ async fn a_follow_up_asks_for_something_new_and_repeats_nothing_private() {
 }
 
 #[tokio::test]
+async fn a_follow_up_does_not_ask_for_what_any_answer_has_told() {
+    let api = shared().await.person("candidate").await.api;
+    let about_you = "Tell me about yourself.";
+    let plain = "I have been a cashier for three years, and before that I drove a van.";
+    let highlight = format!("{plain} The highlight was opening our second shop.");
+    assert!(asked_after(&api, about_you, plain).await.contains("proudest"));
+    assert!(asked_after(&api, about_you, &highlight).await.contains("next job"));
+
+    let practice = mock(&api, &[CHALLENGE, about_you]).await;
+    practice.answer_first(&format!("{OPEN_END} It is what I am proudest of.")).await;
+    let second = practice.answer(&practice.interview["questions"][1], plain).await;
+    assert!(text(&follow_up(&api, &second).await["text"]).contains("next job"));
+}
+
+#[tokio::test]
 async fn a_follow_up_needs_no_check_and_its_reply_is_part_of_the_answer() {
     let org = Org::start().await;
     install(&org);

@@ -28,6 +28,7 @@ mod rooms;
 mod score;
 mod shares;
 mod unsure;
+mod voice;
 
 use serde_json::Value;
 

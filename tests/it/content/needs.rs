@@ -296,15 +296,20 @@ async fn needs_are_matched_by_a_new_model_held_exported_and_erased_and_store_no_
         let own = json!({"kind": "own", "text": own});
         json!([{"text": "Trim", "evidence": chosen}, {"text": "Forge", "evidence": own}])
     };
+    let at = |time: &str| json!({"interview_date": "2031-03-04", "interview_time": time});
     job.set(with_own("Zwyxanvil")).await;
+    api.patch(&job.path, at("09:30")).await.ok(200);
     assert_eq!(tables_with(&org, "Quxol"), ["context"]);
 
     let hold = json!({"person_id": person.id, "reason": "A claim"});
     let hold = admin.post("/api/v1/admin/holds", hold).await.ok(201);
     job.set(with_own("Zwyxtongs")).await;
+    api.patch(&job.path, at("11:00")).await.ok(200);
     let files = unpacked(&api.get("/api/v1/me/export").await);
     assert!(files["job-plans.json"].contains("Zwyxtongs"));
     assert!(files["held-versions.json"].contains("Zwyxanvil"));
+    assert!(files["job-plans.json"].contains("interview_minute"));
+    assert!(files["held-versions.json"].contains("\"09:30\""));
 
     admin.delete(&format!("/api/v1/admin/holds/{}", text(&hold["id"]))).await;
     api.delete("/api/v1/me").await.ok(200);

@@ -43,7 +43,7 @@ pub(super) fn states(nodes: &[Value]) -> Vec<String> {
 }
 
 /// Installs a model from a folder with this name, and returns the path of the installed model.
-fn install(node: &Node, kind: &str, name: &str, files: &Files) -> PathBuf {
+pub(super) fn install(node: &Node, kind: &str, name: &str, files: &Files) -> PathBuf {
     let dir = tempfile::tempdir().unwrap();
     let source = companions::write(&dir.path().join(name), files);
     let done = run(node.command().args(["model", "install", kind, &source]), b"");
@@ -62,7 +62,7 @@ async fn setup_does_not_offer_a_model_that_is_installed() {
     let node = Node::start();
     install(&node, "content", "marker", &tiny::marker());
     let offered = node.api().get("/api/v1/setup").await.ok(200);
-    assert_eq!(offered["models"].as_array().unwrap().len(), 1);
+    assert_eq!(offered["models"].as_array().unwrap().len(), 2);
     assert_eq!(offered["models"][0]["kind"], "speech");
     let parakeet = &offered["models"][0]["choices"][0];
     assert_eq!(parakeet["size"], "parakeet");

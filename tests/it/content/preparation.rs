@@ -19,56 +19,129 @@ fn plan_at_noon() -> String {
     format!("/api/v1/me/preparation?time_zone=Etc/GMT{:+}", hour as i64 - 12).replace('+', "%2B")
 }
 
-/// Answers today's questions, and ticks every key point of the first.
-async fn practise(api: &Api, plan: &Value) {
+/// Answers today's questions, and in a coached practice ticks every key point of the first.
+async fn practise(api: &Api, style: &str, plan: &Value) -> Practice {
     let ids = column(&plan["today"], "id");
-    let body = json!({"style": "coached", "question_ids": ids, "job_id": plan["job"]["id"]});
+    let body = json!({"style": style, "question_ids": ids, "job_id": plan["job"]["id"]});
     let practice = Practice::styled(api, body).await;
     let mut answers = Vec::new();
     for question in practice.interview["questions"].as_array().unwrap() {
         answers.push(practice.answer(question, ANSWER).await);
     }
+    if style == "mock" {
+        return practice;
+    }
+
     let reviewed = review(&practice).await;
     assert!((0..3).all(|n| reviewed["answers"][n]["points"][0].is_object()), "each has a rubric");
     for point in 0..reviewed["answers"][0]["points"].as_array().unwrap().len() {
         api.put(&format!("{}/claims/{point}", answers[0]), json!({})).await.ok(200);
     }
+    practice
+}
+
+/// Moves the answers and the interview into the past, as if days went by.
+fn pass_days(org: &mut Org, days: i64) {
+    let sql = format!(
+        "UPDATE answer SET at = at - {days} * 86400000;
+         UPDATE job_plan SET interview_on = interview_on - {days}"
+    );
+    restart_after(org, &sql);
+}
+
+/// Each day as its activity and its number of questions, with a tick if it is done.
+fn days(plan: &Value) -> Vec<String> {
+    let day = |day: &Value| {
+        let tick = if day["done"] == true { " ✓" } else { "" };
+        format!("{} {}{tick}", text(&day["activity"]), day["questions"])
+    };
+    plan["days"].as_array().unwrap().iter().map(day).collect()
 }
 
 #[tokio::test]
-async fn five_days_cover_a_jobs_list_without_a_model() {
+async fn a_week_with_two_missed_days_covers_a_jobs_list_without_a_model() {
     let (mut org, route) = (Org::start().await, plan_at_noon());
     let ad = save(&org.admin.api, AD).await;
     let date = org.admin.api.get(&route).await.ok(200)["date"].take();
     let today: Day = serde_json::from_value(date).unwrap();
     org.admin.api.patch(&ad, json!({"interview_date": Day(today.0 + 5)})).await.ok(200);
-    for days_left in (1..=5).rev() {
-        let api = &org.admin.api;
-        let morning = api.get(&route).await.ok(200);
-        assert_eq!(morning["job"]["days_left"], days_left);
-        assert_eq!(morning["extra_needed"], 0);
-        practise(api, &morning).await;
-        let evening = api.get(&route).await.ok(200);
-        assert_eq!(column(&evening["today"], "id"), column(&morning["today"], "id"));
-        for (plan, done) in [(&morning, false), (&evening, true)] {
-            assert!((0..3).all(|n| plan["today"][n]["done"] == done), "{plan}");
-        }
-        let next_day = "UPDATE answer SET at = at - 86400000;
-                        UPDATE job_plan SET interview_on = interview_on - 1";
-        restart_after(&mut org, next_day);
-    }
+
+    let morning = org.admin.api.get(&route).await.ok(200);
+    let ahead = ["questions 4", "questions 3", "questions 3", "mock 8", "interview 3"];
+    assert_eq!(days(&morning), [&["questions 4"], &ahead[..]].concat());
+    let first = ["Tell me about yourself.", "Why should we hire you?", "Why do you want this job?"];
+    let asked = column(&morning["today"], "text");
+    assert!(asked[..3] == first && asked[3].contains('“'), "then the ad's first need: {asked:?}");
+    practise(&org.admin.api, "coached", &morning).await;
+    let evening = org.admin.api.get(&route).await.ok(200);
+    assert_eq!(column(&evening["today"], "text"), asked);
+    assert_eq!(days(&evening), [&["questions 4 ✓"], &ahead[..]].concat());
+
+    pass_days(&mut org, 3);
+    let back = org.admin.api.get(&route).await.ok(200);
+    let past = ["questions 4 ✓", "questions 0", "questions 0"];
+    assert_eq!(days(&back), [&past[..], &["questions 6", "mock 8", "interview 3"]].concat());
+    assert_eq!(back["extra_needed"], 0);
+    practise(&org.admin.api, "coached", &back).await;
+
+    pass_days(&mut org, 1);
+    let (api, eve) = (&org.admin.api, org.admin.api.get(&route).await.ok(200));
+    let asked = column(&eve["today"], "text");
+    assert_eq!([&asked[0], &asked[7]], [first[0], "What questions do you have for us?"]);
+    assert_eq!(eve["mock_question_ids"], json!(column(&eve["today"], "id")));
+    let mock = practise(api, "mock", &eve).await;
+    let begun = api.get(&route).await.ok(200);
+    assert_eq!((&begun["open_mock_id"], &*days(&begun)[4]), (&mock.interview["id"], "mock 8"));
+    api.post(&fixtures::path(&mock.interview, "/finish"), json!({})).await.ok(200);
+    let held = api.get(&route).await.ok(200);
+    assert_eq!((&held["open_mock_id"], &*days(&held)[4]), (&Value::Null, "mock 8 ✓"));
+
+    pass_days(&mut org, 1);
     let plan = org.admin.api.get(&route).await.ok(200);
-    assert_eq!(["questions", "tried", "ready"].map(|n| plan["job"][n].clone()), [14, 14, 5]);
-    assert_eq!(column(&plan["today"], "reason"), ["unchecked", "unchecked", "due"]);
+    assert_eq!(days(&plan)[3..], ["questions 6 ✓", "mock 8 ✓", "interview 3"]);
+    assert_eq!(["questions", "tried"].map(|n| plan["job"][n].clone()), [14, 14]);
+    assert_eq!(column(&plan["today"], "text"), first);
     let sheet = items(&org.admin.api.get("/api/v1/me/answer-sheet").await.ok(200));
     assert_eq!(sheet.iter().filter(|item| item["best"]["answer"]["text"] == ANSWER).count(), 14);
+}
+
+#[tokio::test]
+async fn the_plan_is_for_the_nearest_interview_and_says_what_one_day_leaves_out() {
+    let (api, route) = (shared().await.person("candidate").await.api, plan_at_noon());
+    let today: Day = serde_json::from_value(api.get(&route).await.ok(200)["date"].take()).unwrap();
+    let (near, over) = (save(&api, AD).await, save(&api, AD).await);
+    let near = api.patch(&near, json!({"interview_date": Day(today.0 + 1)})).await.ok(200);
+    let over = api.patch(&over, json!({"interview_date": Day(today.0 - 1)})).await.ok(200);
+
+    let plan = api.get(&route).await.ok(200);
+    assert_eq!((&plan["job"]["id"], &plan["extra_needed"]), (&near["id"], &json!(8)));
+    assert_eq!(days(&plan), ["questions 6", "interview 3"]);
+    let after = api.get(&format!("{route}&job={}", text(&over["id"]))).await.ok(200);
+    assert!(days(&after).is_empty() && column(&after["today"], "id").len() == 3);
+}
+
+#[tokio::test]
+async fn an_interviews_time_needs_a_date_and_is_removed_with_it() {
+    let api = shared().await.person("candidate").await.api;
+    let ad = save(&api, AD).await;
+    let at = |time: &str| json!({"interview_date": "2031-03-04", "interview_time": time});
+    for refused in [json!({"interview_time": "09:30"}), at("24:00"), at("9.30")] {
+        assert!(matches!(api.patch(&ad, refused).await.status, 400 | 422));
+    }
+    assert_eq!(api.get(&ad).await.ok(200)["interview_date"], Value::Null);
+
+    api.patch(&ad, at("09:30")).await.ok(200);
+    let moved = api.patch(&ad, json!({"interview_date": "2031-03-05"})).await.ok(200);
+    assert_eq!(moved["interview_time"], "09:30");
+    let cleared = api.patch(&ad, json!({"interview_date": null})).await.ok(200);
+    assert_eq!(cleared["interview_time"], Value::Null);
 }
 
 #[tokio::test]
 async fn a_day_without_a_job_has_three_questions_that_stay() {
     let (api, route) = (shared().await.person("candidate").await.api, plan_at_noon());
     let morning = api.get(&route).await.ok(200);
-    practise(&api, &morning).await;
+    practise(&api, "coached", &morning).await;
     api.post(LIST, json!({"texts": ["Why rye?"]})).await.ok(201);
     let evening = api.get(&route).await.ok(200);
     assert_eq!(column(&evening["today"], "id"), column(&morning["today"], "id"));

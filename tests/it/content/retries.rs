@@ -7,7 +7,7 @@ use super::feedback::review;
 use super::practice::{Practice, install, publish, story_with};
 use super::tiny::AGREES;
 use crate::fixtures;
-use crate::org::Org;
+use crate::org::{Org, shared};
 use crate::rooms::code_pad::run;
 
 async fn start() -> (Org, Practice) {
@@ -35,8 +35,10 @@ async fn a_retry_names_its_new_points_and_a_share_link_hides_the_last_attempt() 
     let later = in_new_practice(&practice, false).await;
     later.checked(&later.answer_first(&story_with(AGREES)).await).await;
     practice.retry(&first, &story_with(AGREES)).await;
+    let words = fixtures::ANSWER.split_whitespace().count();
     let expected = json!({"text": fixtures::ANSWER, "new_points": ["I asked the customers"],
-        "improved": []});
+        "improved": [], "lost_points": [], "comparison": "compared", "band": "good",
+        "reply": null, "is_unchanged": false, "words": words, "words_now": words + 4});
     for practice in [practice, later] {
         assert_eq!(review(&practice).await["answers"][0]["last_attempt"], expected);
         practice.finish().await;
@@ -44,6 +46,31 @@ async fn a_retry_names_its_new_points_and_a_share_link_hides_the_last_attempt() 
         let shared = practice.api.get(&format!("{}/review", practice.share().await)).await.ok(200);
         assert_eq!(shared["answers"][0]["last_attempt"], Value::Null);
     }
+}
+
+#[tokio::test]
+async fn the_room_offers_the_attempt_that_the_feedback_compares_with() {
+    let org = shared().await;
+    let api = org.person("candidate").await.api;
+    let of_kit = || Practice::styled(&api, json!({"style": "coached", "kit_id": "sales"}));
+    let answer_after = async |practice: &Practice, last: &str, words: &str| {
+        let question = fixtures::question(&practice.interview, 0);
+        let path = format!("/questions/{question}/preparation");
+        let offered = api.get(&fixtures::path(&practice.interview, &path)).await.ok(200);
+        assert_eq!(offered["last"]["answer"]["text"], last);
+        assert_eq!(offered["from_memory"], false);
+
+        practice.answer_first(words).await;
+        let since = review(practice).await["answers"][0]["last_attempt"].take();
+        assert_eq!([&since["text"], &since["comparison"]], [last, "no_result"]);
+    };
+
+    let first = of_kit().await;
+    first.answer_first(fixtures::ANSWER).await;
+    answer_after(&of_kit().await, fixtures::ANSWER, "I sell bicycles in Leeds.").await;
+
+    // An older report retries its own answer, and not the newest.
+    answer_after(&in_new_practice(&first, false).await, fixtures::ANSWER, "I sell boats.").await;
 }
 
 #[tokio::test]

@@ -93,6 +93,15 @@ async fn an_assignment_sets_the_style_and_is_deleted_only_without_hand_ins() {
     let first = list(&member, OWN_ASSIGNMENTS).await.remove(0);
     assert_eq!(pick(&first, &["title", "note", "state"]), json!(["Sooner", "Be brief", "started"]));
     assert_eq!(first["practice"], json!({"interview_id": practice["id"], "finished": false}));
+
+    let retry = json!({"interview_id": practice["id"], "answer_id": answer_id(&practice)});
+    let retry =
+        member.api.post(PRACTICES, json!({"style": "coached", "retry": retry})).await.ok(201);
+    let retry = member.api.post(&path(&retry, "/start"), json!({})).await.ok(200);
+    let question =
+        format!("/questions/{}/preparation", text(&retry["questions"][0]["question_id"]));
+    assert_eq!(member.api.get(&path(&retry, &question)).await.ok(200)["from_memory"], true);
+
     class.coach.api.delete(&class.assignment_path("")).await.ok(204);
     assert_eq!(member.api.get(&path(&practice, "/review")).await.ok(200)["style"], "mock");
     let unstyled = member.api.post(PRACTICES, json!({"kit_id": "sales"})).await;

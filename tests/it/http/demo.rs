@@ -1,9 +1,10 @@
-//! Who gets the passwords of the demo's sample accounts.
+//! The demo's sample job, and who gets the passwords of its accounts.
 
+use std::collections::BTreeSet;
 use std::io::{BufRead, BufReader};
 use std::process::{Child, Stdio};
 
-use serde_json::json;
+use serde_json::{Value, json};
 
 use crate::api::Api;
 use crate::node::greenroom;
@@ -18,8 +19,16 @@ impl Drop for Demo {
     }
 }
 
+fn text(value: &Value) -> &str {
+    value.as_str().unwrap()
+}
+
+fn list(value: &Value) -> &[Value] {
+    value.as_array().unwrap()
+}
+
 #[tokio::test]
-async fn only_the_printed_link_offers_the_sample_accounts() {
+async fn only_the_printed_link_offers_the_accounts_and_every_sample_answer_has_a_grade() {
     let dir = tempfile::tempdir().unwrap();
     let mut command = greenroom();
     command.arg("demo").env("TMPDIR", dir.path()).stdout(Stdio::piped()).stderr(Stdio::null());
@@ -38,4 +47,26 @@ async fn only_the_printed_link_offers_the_sample_accounts() {
     let admin = accounts(api().with("x-demo-key", key)).await[0].take();
     let login = json!({"email": admin["email"], "password": admin["password"]});
     assert_eq!(api().post("/api/v1/auth/login", login).await.ok(200)["person"]["role"], "admin");
+
+    let status = api().with("x-demo-key", key).get("/api/v1/setup").await.ok(200);
+    let seeker = &status["demo_accounts"][1];
+    let login = json!({"email": seeker["email"], "password": seeker["password"]});
+    let session = api().post("/api/v1/auth/login", login).await.ok(200);
+    let seeker = api().with("authorization", &format!("Bearer {}", text(&session["access_token"])));
+    let mut days = BTreeSet::new();
+    for practice in list(&seeker.get("/api/v1/me/practices").await.ok(200)["items"]) {
+        let path = format!("/api/v1/interviews/{}/review", text(&practice["id"]));
+        let review = seeker.get(&path).await.ok(200);
+        if review["job_ad_id"].is_null() {
+            continue;
+        }
+
+        days.insert(text(&review["started_at"])[..10].to_owned());
+        for answer in list(&review["answers"]) {
+            let fix = format!("run tests/eval/demo_checks.py: {}", answer["question"]);
+            assert!(answer["feedback"]["band"].is_string(), "{fix}");
+            assert!(list(&status["demo_answers"]).contains(&answer["answer_id"]), "{fix}");
+        }
+    }
+    assert_eq!(days.len(), 2);
 }

@@ -10,7 +10,7 @@ use crate::org::{ADMIN, PASSWORD, Person, shared};
 async fn setup_offers_the_models_and_stores_a_purpose_that_an_admin_can_change() {
     let node = Node::start();
     let offered = node.api().get("/api/v1/setup").await.ok(200);
-    assert_eq!(column(&offered["models"], "kind"), ["content", "speech"]);
+    assert_eq!(column(&offered["models"], "kind"), ["content", "speech", "voice"]);
     let body = json!({"token": node.setup_token(), "organisation": "Lighthouse", "email": ADMIN,
         "display_name": "Ada", "password": PASSWORD, "purpose": "practice"});
     let admin = Person::of(&node.api(), node.api().post("/api/v1/setup", body).await.ok(201)).api;

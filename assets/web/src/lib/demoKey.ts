@@ -2,11 +2,12 @@
 import { deviceStore } from './storage.ts';
 const STORAGE_KEY = 'greenroom.demo-key';
 let key: string | null = null;
+let role: string | undefined;
 
 function takeFromAddress(): boolean {
-  const found = /^#demo=([\w-]+)/.exec(location.hash)?.[1];
+  const [, found, wanted] = /^#demo=([\w-]+)(?:&as=(\w+))?/.exec(location.hash) ?? [];
   if (!found) return false;
-  key = found;
+  [key, role] = [found, wanted];
   // An address that is copied from the browser must not carry it.
   history.replaceState(null, '', location.pathname + location.search);
   deviceStore.write(STORAGE_KEY, found);
@@ -24,4 +25,15 @@ export function rememberDemoKey(): void {
 export function demoHeaders(): Record<string, string> {
   key ||= deviceStore.read(STORAGE_KEY);
   return key ? { 'X-Demo-Key': key } : {};
+}
+
+export function hasDemoKey(): boolean {
+  return 'X-Demo-Key' in demoHeaders();
+}
+
+// The role that the link names. Only the first call gets it, so that signing out offers all roles.
+export function takeDemoRole(): string | undefined {
+  const wanted = role;
+  role = undefined;
+  return wanted;
 }

@@ -196,7 +196,9 @@
     {/if}
     {@const own = isOwn ? loader : null}
     <PracticeReport {review} {report} {readings} {own} coaching={coached} {ondelete} />
-    {#if review.answers.length > 0}<Feedback interview={id} />{/if}
+    {#if review.answers.some(({ feedback, pending }) => feedback.band && !feedback.by_coach && !pending)}
+      <Feedback interview={id} />
+    {/if}
   {:else if isReviewed}
     {#if !loader.problem}<p class="soft" role="status">{t.loading}</p>{/if}
   {:else if report}

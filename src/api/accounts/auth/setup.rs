@@ -14,7 +14,7 @@ use greenroom_domain::accounts::sign_in_policy::SignInPolicy;
 use greenroom_domain::command::{
     AccountCommand, Command, CommandOutcome, Envelope, NewPerson, ScoringCommand, SessionCommand,
 };
-use greenroom_domain::id::PersonId;
+use greenroom_domain::id::{AnswerId, PersonId};
 use greenroom_domain::practice::{PracticeCommand, Purpose};
 use greenroom_domain::refusal::{FieldError, Refusal, RefusalCode};
 use greenroom_domain::schema_version::IDENTITY;
@@ -54,13 +54,18 @@ pub(crate) struct SetupStatusResponse {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     has_directory: Option<bool>,
-    /// The models that an admin can install afterwards. Empty once setup is complete.
+    /// The models that an admin can install afterwards. Empty once setup is complete, except
+    /// beside `demo_accounts`.
     models: Vec<OfferedModel>,
     /// The sample accounts. Present only in `greenroom demo`, if the header `X-Demo-Key` has the
     /// key from its printed links.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     demo_accounts: Vec<DemoAccount>,
+    /// Beside `demo_accounts`: the sample answers, whose grades were recorded from the real models.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    demo_answers: Vec<AnswerId>,
 }
 
 /// A sample account of the demo.
@@ -75,7 +80,7 @@ pub(crate) struct DemoAccount {
 /// A recommended model.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct OfferedModel {
-    /// `speech` or `content`.
+    /// `content`, `speech` or `voice`.
     kind: &'static str,
     name: &'static str,
     licence: &'static str,
@@ -90,6 +95,11 @@ pub(crate) async fn show(
     headers: HeaderMap,
 ) -> Result<Json<SetupStatusResponse>, ApiError> {
     let needed = !app.check_set_up().await?;
+    // A request through a tunnel looks like a local one, so only a secret tells them apart.
+    let key = headers.get("x-demo-key").and_then(|key| key.to_str().ok());
+    let has_key = key.is_some_and(|key| app.demo_key_hash.get() == Some(&hash_token(key)));
+
+    let offers = needed || has_key;
     let offer = |kind: ModelKind| {
         let deployment = Deployment::local(app.speech.language());
         let model = PinnedModel::recommended(kind, deployment);
@@ -101,14 +111,12 @@ pub(crate) async fn show(
             choices: ModelChoice::all(kind, deployment),
         }
     };
-    let nodes = if needed { app.replica.model_reports().await } else { Vec::new() };
+    let nodes = if offers { app.replica.model_reports().await } else { Vec::new() };
     let is_installed =
         |kind| nodes.iter().any(|one| one.of(kind).is_ok_and(|report| report.installed.is_some()));
-    let missing = ModelKind::ALL.into_iter().filter(|kind| needed && !is_installed(*kind));
+    let missing = ModelKind::ALL.into_iter().filter(|kind| offers && !is_installed(*kind));
     let models = missing.map(offer).collect();
-    // A request through a tunnel looks like a local one, so only a secret tells them apart.
-    let key = headers.get("x-demo-key").and_then(|key| key.to_str().ok());
-    let has_key = key.is_some_and(|key| app.demo_key_hash.get() == Some(&hash_token(key)));
+
     let logins = app.demo_logins.get().filter(|_| has_key);
     let demo_accounts = logins.into_iter().flatten().map(|login| DemoAccount {
         role: login.role.clone(),
@@ -116,11 +124,14 @@ pub(crate) async fn show(
         email: login.email.clone(),
         password: login.password.clone(),
     });
+    let samples = app.demo_answers.lock().unwrap_or_else(PoisonError::into_inner).clone();
+
     let has_directory = app.ldap.get().map(|_| true);
     Ok(Json(SetupStatusResponse {
         needed,
         has_directory,
         demo_accounts: demo_accounts.collect(),
+        demo_answers: if has_key { samples } else { Vec::new() },
         models,
     }))
 }

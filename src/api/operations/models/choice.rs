@@ -7,7 +7,8 @@ use utoipa::ToSchema;
 /// A pinned model that an admin can install.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct ModelChoice {
-    /// Its name in the install request: `large` or `small`, or for speech `parakeet` or `base`.
+    /// Its name in the install request: `large` or `small`, for speech `parakeet` or `base`, and
+    /// for the voice `ljspeech`.
     size: &'static str,
     /// The main model, then those that are installed with it.
     parts: Vec<LicensedModel>,

@@ -32,6 +32,7 @@ pub(crate) struct ModelStatus {
 enum ModelPurpose {
     Content,
     Speech,
+    Voice,
 }
 
 /// The model that the install route downloads by default, given the memory and `speech.language`.
@@ -118,6 +119,7 @@ impl ModelStatus {
             kind: match kind {
                 ModelKind::Content => ModelPurpose::Content,
                 ModelKind::Speech => ModelPurpose::Speech,
+                ModelKind::Voice => ModelPurpose::Voice,
             },
             recommended: RecommendedModel { name, revision, licence, bytes, hub: hub() },
             choices: ModelChoice::all(kind, deployment),

@@ -147,6 +147,7 @@ pub(crate) async fn send_test_email(
         text: &content.text(&sender),
         html: &content.html(&sender),
         calendar: "",
+        unsubscribe: None,
     };
     diagnosis::email(notifier, &email, TEST_TIMEOUT).await
 }

@@ -139,7 +139,9 @@ pub(crate) async fn create(
             Some(at) => assign_id(&mut questions[at]),
             None => start::question(built_in),
         });
-        let planned = planned.collect();
+        let planned: Vec<_> = planned.collect();
+        let (owner, ids) = (write.caller.person()?, (plan.id, Some(job_ad)));
+        write.staged.after(start::last_attempts::link(&app, owner, ids, &planned).await?);
         let practice = JobPractice { job_ad, questions, llm: llm.map(|llm| llm.model.clone()) };
         let attach = JobAdCommand::AttachPractice { interview: plan.id, person, practice };
         write.staged.after([Command::JobAd(attach)]);

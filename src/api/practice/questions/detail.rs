@@ -2,8 +2,10 @@
 
 use axum::Json;
 use axum::extract::{Path, Query, State};
-use greenroom_domain::id::{JobAdId, QuestionId, QuestionKey};
+use greenroom_domain::id::{InterviewId, JobAdId, PersonId, QuestionId, QuestionKey};
+use greenroom_domain::local_time::TimeOfDay;
 use greenroom_domain::permission::RoomPermission;
+use greenroom_domain::practice::PracticeStyle;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Day;
 use greenroom_feedback::review::point_labels;
@@ -14,7 +16,8 @@ use greenroom_room::attempts::QuestionAttempts;
 use greenroom_services::app::SharedApp;
 use greenroom_services::question_index::library::Entry;
 use greenroom_services::question_index::wording::key_of;
-use greenroom_store::query;
+use greenroom_store::query::groups::assignment;
+use greenroom_store::{Fault, query};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -66,9 +69,13 @@ pub(crate) struct QuestionPreparation {
     #[schema(required)]
     id: Option<QuestionKey>,
     attempts: usize,
-    /// Your newest attempt in any practice, other than the answer to this very question.
+    /// Your newest attempt in any practice, other than the answer to this very question. In a
+    /// practice that was started to retry one answer, it is that answer until you have given another.
     #[schema(required)]
     last: Option<QuestionAttempt>,
+    /// Whether the answer is to be given without the text of `last`: in a mock interview, and for
+    /// an assignment that is one.
+    from_memory: bool,
     notes: CueNotes,
 }
 
@@ -91,6 +98,8 @@ pub(crate) struct AnswerSheetJob {
     title: String,
     #[schema(required)]
     interview_date: Option<Day>,
+    #[schema(required)]
+    interview_time: Option<TimeOfDay>,
 }
 
 /// A question on the sheet.
@@ -174,24 +183,49 @@ pub(crate) async fn in_room(
     let room = room_for(&app, interview, person.id, RoomPermission::Coach).await?;
     let asked = question.parse::<QuestionId>().ok().and_then(|id| room.question(id));
     let asked = asked.ok_or_else(|| Refusal::not_found("question"))?;
+    let owner = person.id;
     let read = move |db: &query::Connection| {
         Ok((
             QuestionAttempts::load(db, interview)?,
             query::practice::job_ad::practice(db, interview)?,
+            query::practice::coaching::retried_answer(db, interview)?,
+            is_from_memory(db, owner, interview)?,
         ))
     };
-    let (relations, job) = app.replica.read(read).await?;
+    let (relations, job, retried, from_memory) = app.replica.read(read).await?;
     let library = refresh::library(&app, person).await?;
     let entry = library.find(key_of(&asked.text)).filter(|_| !relations.is_follow_up(asked.id));
-    let Some(entry) = entry else { return Ok(Json(QuestionPreparation::default())) };
+    let Some(entry) = entry else {
+        return Ok(Json(QuestionPreparation { from_memory, ..QuestionPreparation::default() }));
+    };
+
     let entry = library.for_job(entry, job.map(|job| job.job_ad));
-    let last = entry.attempts().iter().rfind(|attempt| attempt.question != asked.id);
+    let others = || entry.attempts().iter().filter(|attempt| attempt.question != asked.id);
+    let of_retry = retried.and_then(|(_, answer)| {
+        others().rfind(|attempt| attempt.interview == interview || attempt.answer == answer)
+    });
+    let last = of_retry.or_else(|| others().next_back());
+
     Ok(Json(QuestionPreparation {
         id: Some(entry.id),
         attempts: entry.attempts().len(),
         last: Attempts::load(&app, Vec::from_iter(last)).await?.get(last),
+        from_memory,
         notes: CueNotes::of(entry),
     }))
+}
+
+/// A retry from a report is always coached, but can replace an answer in an assignment's hand-in.
+fn is_from_memory(
+    db: &query::Connection,
+    owner: PersonId,
+    interview: InterviewId,
+) -> Result<bool, Fault> {
+    let assigned = match assignment::of_practice(db, owner, interview)? {
+        Some(id) => assignment::by_id(db, id)?.map(|assignment| assignment.style),
+        None => None,
+    };
+    Ok([query::practice::style(db, interview)?, assigned].contains(&Some(PracticeStyle::Mock)))
 }
 
 pub(crate) async fn sheet(
@@ -226,6 +260,7 @@ pub(crate) async fn sheet(
         id: job.id,
         title: job.title.clone(),
         interview_date: job.date,
+        interview_time: job.time,
     });
     Ok(Json(AnswerSheet { job, items, next: page.next }))
 }

@@ -1,14 +1,15 @@
-//! Today's questions, and how far a person's preparation has come.
+//! Today's questions, the days up to the interview, and how far a person's preparation has come.
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use axum::Json;
 use axum::extract::{Query, State};
-use greenroom_domain::id::{JobAdId, QuestionKey};
+use greenroom_domain::id::{InterviewId, JobAdId, QuestionKey};
+use greenroom_domain::local_time::TimeOfDay;
 use greenroom_domain::practice::questions::JobPlan;
 use greenroom_domain::practice::questions::daily_plan::{
-    DAILY_QUESTIONS, PickReason, rank, untried_quota,
+    Activity, Candidate, Likelihood, Pick, PickReason, Plan,
 };
 use greenroom_domain::schema_version::KEPT_ANSWERS;
 use greenroom_domain::time::{Day, Time};
@@ -22,8 +23,10 @@ use greenroom_store::{Fault, query};
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use super::likelihood;
+use super::plan_days::{PlanDay, PracticeDays};
 use super::scope::{Scope, ScopeQuery};
-use super::suggestion::suits_everyone;
+use super::suggestion::{self, suits_everyone};
 use super::view::PracticeQuestion;
 
 /// More improvements would be a history, not news.
@@ -38,12 +41,22 @@ pub(crate) struct Preparation {
     job: Option<PreparedJob>,
     /// Newest first.
     jobs: Vec<PreparedJob>,
-    /// Three questions. Answering them does not change the choice.
+    /// Three questions, up to six if the interview is near, or those of today's mock interview.
+    /// Answering them does not change the choice.
     today: Vec<DailyQuestion>,
     /// The next three that you have not answered today.
     more: Vec<DailyQuestion>,
-    /// Further untried questions to answer today, to see all before the interview.
+    /// Further untried questions to answer today, to see all before the interview. They are the
+    /// least likely ones, for which no day has room.
     extra_needed: usize,
+    /// The job's days: at most 28 before today and 60 after it, and then the eve and the day of the
+    /// interview. Without a date, six follow today. Empty without a job, and after its date.
+    days: Vec<PlanDay>,
+    /// The questions of a mock interview for the job, in the order in which to ask them.
+    mock_question_ids: Vec<QuestionKey>,
+    /// A mock interview for the job that you began today and have not finished.
+    #[schema(required)]
+    open_mock_id: Option<InterviewId>,
     /// Over the questions that you answered or wrote.
     totals: ReadyCounts,
     /// The five latest questions whose best attempt is better than their first graded one.
@@ -61,6 +74,8 @@ pub(crate) struct PreparedJob {
     title: String,
     #[schema(required)]
     interview_date: Option<Day>,
+    #[schema(required)]
+    interview_time: Option<TimeOfDay>,
     /// 0 on the day, and negative after it.
     #[schema(required)]
     days_left: Option<i64>,
@@ -96,45 +111,60 @@ pub(crate) struct ImprovedQuestion {
     to: AttemptGrade,
 }
 
-type Pick<'a> = (&'a Entry, PickReason);
-
 pub(crate) async fn show(
     State(app): State<SharedApp>,
     caller: Caller,
     Query(asked): Query<ScopeQuery>,
 ) -> Result<Json<Preparation>, ApiError> {
     let scope = Scope::of(&app, caller.person()?, asked).await?;
-    let mut pool = scope.listed();
-    let mut days_left = scope.job.as_ref().and_then(|job| scope.days_left(job));
-    if pool.is_empty() {
-        (pool, days_left) = (without_job(&scope), None);
+    let mut pool = likelihood::order(&scope);
+    let job = scope.job.as_ref().filter(|_| !pool.is_empty());
+    if job.is_none() {
+        pool = without_job(&scope).into_iter().map(|it| (it, Likelihood::Possible)).collect();
     }
-    let last = pool.iter().map(|entry| entry.history.as_ref()?.last_before(scope.midnight));
-    let ranked = rank(&last.collect::<Vec<_>>(), scope.midnight, days_left);
-    let ranked = ranked.iter().map(|(at, reason)| (pool[*at], *reason));
-    let is_done = |entry: &Entry| entry.summary.last_at >= Some(scope.midnight);
-    let today = one_practice(ranked.clone());
-    let is_left = |(entry, _): &Pick<'_>| {
-        !is_done(entry) && today.iter().all(|(picked, _)| picked.id != entry.id)
+
+    let candidates: Vec<_> = pool.iter().map(|one| candidate(one, scope.midnight)).collect();
+    let days_left = job.and_then(|job| scope.days_left(job));
+    let mut plan = Plan::of(&candidates, scope.midnight, days_left);
+
+    // A mock interview follows the job's list, and ends as an interview does.
+    let (listed, closing) = (scope.listed(), suggestion::closing());
+    let turn = |&(n, _): &Pick| {
+        let id = pool[n].0.id;
+        (Some(id) == closing, listed.iter().position(|entry| entry.id == id))
     };
-    let more = one_practice(ranked.clone().filter(is_left));
-    let untried = ranked.filter(|(_, reason)| *reason == PickReason::Untried);
-    let covered = untried.clone().filter(|pick| !is_left(pick)).count();
-    let extra_needed = untried_quota(untried.count(), days_left).saturating_sub(covered);
-    let daily = |(entry, reason): Pick<'_>| DailyQuestion {
-        question: PracticeQuestion::of(entry, &scope),
+    plan.mock.sort_by_key(turn);
+    if plan.today.activity == Activity::Mock {
+        plan.today.picks.sort_by_key(turn);
+    }
+
+    let daily = |&(n, reason): &Pick| DailyQuestion {
+        question: PracticeQuestion::of(pool[n].0, &scope),
         reason,
-        done: is_done(entry),
+        done: candidates[n].today.is_some(),
     };
+    let today: Vec<_> = plan.today.picks.iter().map(daily).collect();
+    let (days, open_mock_id) = match job {
+        Some(job) => {
+            let record = PracticeDays::read(&app, &scope, job).await?;
+            (record.with_plan(&plan, today.iter().all(|one| one.done)), record.open_mock())
+        }
+        None => (Vec::new(), None),
+    };
+    let mock = plan.mock.iter().filter(|_| job.is_some());
+
     let entries = &scope.library.entries;
     let (improved, improved_count) = improved(entries);
     Ok(Json(Preparation {
         date: scope.today,
         job: scope.job.as_ref().map(|job| prepared(&scope, job)),
         jobs: scope.library.jobs.iter().map(|job| prepared(&scope, job)).collect(),
-        today: today.into_iter().map(daily).collect(),
-        more: more.into_iter().map(daily).collect(),
-        extra_needed,
+        today,
+        more: plan.more.iter().map(daily).collect(),
+        extra_needed: plan.left_out,
+        days,
+        mock_question_ids: mock.map(|(n, _)| pool[*n].0.id).collect(),
+        open_mock_id,
         totals: count(entries.iter().filter(|entry| entry.is_tried() || entry.is_own)),
         improved,
         improved_count,
@@ -178,13 +208,14 @@ fn without_job(scope: &Scope) -> Vec<&Entry> {
     pool
 }
 
-/// The first three that fit into one practice, which has at most one kit of the organisation.
-fn one_practice<'a>(ranked: impl Iterator<Item = Pick<'a>>) -> Vec<Pick<'a>> {
-    let mut kit = None;
-    let fits = |&(entry, _): &Pick<'a>| {
-        entry.needed_kit().is_none_or(|needed| *kit.get_or_insert(needed) == needed)
-    };
-    ranked.filter(fits).take(DAILY_QUESTIONS).collect()
+fn candidate<'a>(&(entry, likelihood): &(&'a Entry, Likelihood), midnight: Time) -> Candidate<'a> {
+    let last_before = |time| entry.history.as_ref()?.last_before(time);
+    Candidate {
+        likelihood,
+        kit: entry.needed_kit(),
+        last: last_before(midnight),
+        today: last_before(Time(i64::MAX)).filter(|(at, _)| *at >= midnight),
+    }
 }
 
 fn improved(entries: &[Entry]) -> (Vec<ImprovedQuestion>, usize) {
@@ -207,6 +238,7 @@ fn prepared(scope: &Scope, job: &JobPlan) -> PreparedJob {
         id: job.id,
         title: job.title.clone(),
         interview_date: job.date,
+        interview_time: job.time,
         days_left: scope.days_left(job),
         counts: count(scope.library.listed(job).into_iter()),
     }

@@ -25,6 +25,7 @@ pub(crate) struct ScopeQuery {
 pub(super) struct Scope {
     pub(super) library: Arc<Library>,
     pub(super) job: Option<JobPlan>,
+    pub(super) zone: Zone,
     pub(super) today: Day,
     /// The start of `today` in the person's zone.
     pub(super) midnight: Time,
@@ -54,13 +55,14 @@ impl Scope {
         let job = match asked.job.as_deref() {
             Some("none") => None,
             None | Some("") => library.jobs.iter().min_by_key(|job| match job.date {
-                Some(date) if date >= today => (0, date),
-                None => (1, today),
-                Some(_) => (2, today),
+                Some(date) if date >= today => (0, date.0, job.time),
+                None => (1, 0, None),
+                Some(date) => (2, -date.0, None),
             }),
             Some(id) => Some(job_in(&library, id)?),
         };
-        Ok(Scope { job: job.cloned(), library, today, midnight: zone.days(today, today).from })
+        let midnight = zone.days(today, today).from;
+        Ok(Scope { job: job.cloned(), library, zone, today, midnight })
     }
 
     pub(super) fn is_in_job(&self, entry: &Entry) -> bool {

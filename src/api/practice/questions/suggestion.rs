@@ -18,11 +18,11 @@ use greenroom_services::job_needs;
 use greenroom_services::question_index::wording::key_of;
 use greenroom_store::{Fault, query};
 
-/// A shorter list is completed. Three a day cover it in five days.
+/// A shorter list is completed. The daily plan covers it in a week.
 const QUESTIONS_MIN: usize = 14;
 
-/// The common questions that nearly every interview has.
-const COMMON: [&str; 5] = ["about-you", "why-this-job", "strengths", "weakness", "why-hire-you"];
+/// The common questions that nearly every interview has, the likeliest first.
+const COMMON: [&str; 5] = ["about-you", "why-hire-you", "why-this-job", "strengths", "weakness"];
 
 /// The common questions that complete a short list. None is close to one of those above.
 const FILLERS: [&str; 2] = ["greatest-achievement", "handle-criticism"];
@@ -62,6 +62,12 @@ pub(super) fn suits_everyone(question: &KitQuestion) -> bool {
 /// The question that ends a list.
 pub(super) fn closing() -> Option<QuestionKey> {
     common().find(|one| one.id == CLOSING).map(|one| key_of(&one.text))
+}
+
+/// The questions that nearly every interview has, the likeliest first.
+pub(super) fn usual() -> Vec<QuestionKey> {
+    let found = COMMON.iter().filter_map(|id| common().find(|one| one.id == *id));
+    found.map(|one| key_of(&one.text)).collect()
 }
 
 /// A question that was made for a job, as a list stores it.

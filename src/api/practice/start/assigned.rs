@@ -5,16 +5,13 @@ use greenroom_domain::id::InterviewId;
 use greenroom_domain::interviews::interview::{InterviewPlan, Question};
 use greenroom_domain::permission::GroupPermission::Practise;
 use greenroom_domain::practice::coaching::{ChosenRubric, CoachingCommand};
-use greenroom_domain::practice::questions::QuestionChange;
 use greenroom_domain::refusal::Refusal;
 use greenroom_http::error::ApiError;
 use greenroom_http::write::WriteRequest;
 use greenroom_services::app::SharedApp;
-use greenroom_services::question_index::wording::key_of;
 use greenroom_store::query::{Connection, groups};
 
-use super::{NewPractice, plan, question};
-use crate::practice::questions::refresh;
+use super::{NewPractice, last_attempts, plan, question};
 
 pub(super) async fn planned(
     app: &SharedApp,
@@ -35,16 +32,14 @@ pub(super) async fn planned(
 
     let person = write.caller.person()?;
     let plan = plan(app, person.id, title, None);
-    let (interview, library) = (plan.id, refresh::library(app, person).await?);
-    let last = texts.iter().filter_map(|text| library.current(key_of(text))?.attempts().last());
-    let answers = last.map(|attempt| attempt.answer).collect();
-    write.staged.after([
-        AssignmentCommand::Start { assignment: id, interview }.into(),
-        QuestionChange::LinkAttempts { interview, answers }.by(person.id),
-    ]);
+    let interview = plan.id;
+    write.staged.after([AssignmentCommand::Start { assignment: id, interview }.into()]);
 
     let all = texts.into_iter().zip(rubrics);
-    Ok((plan, all.map(|(text, rubric)| ask(app, write, interview, text, rubric)).collect()))
+    let asked: Vec<_> =
+        all.map(|(text, rubric)| ask(app, write, interview, text, rubric)).collect();
+    write.staged.after(last_attempts::link(app, person, (interview, None), &asked).await?);
+    Ok((plan, asked))
 }
 
 /// Ties a retry to the assignment of the practice `from`, so it can replace the answer in the

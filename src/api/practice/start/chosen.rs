@@ -18,7 +18,7 @@ use greenroom_services::app::SharedApp;
 use greenroom_services::question_index::library::{Entry, Library};
 use greenroom_services::question_index::wording::Wording;
 
-use super::{NewPractice, plan, question, title_of};
+use super::{NewPractice, last_attempts, plan, question, title_of};
 use crate::practice::questions::rubric::{JobOrigin, QuestionRubric};
 use crate::practice::questions::scope::{job_in, question_in};
 use crate::practice::questions::{cv_marks, job_list, refresh, saved};
@@ -73,12 +73,7 @@ async fn with_entries(
         });
         let questions: Vec<_> = own.map(|entry| (entry.id, entry.wording.text.clone())).collect();
         write.staged.after(cv_marks::command(app, person, library, &questions).await?);
-        let last = entries.iter().filter_map(|it| library.for_job(it, job_id).attempts().last());
-        let answers = last.map(|attempt| attempt.answer).collect();
-        write.staged.after([
-            QuestionChange::Save { questions }.by(person),
-            QuestionChange::LinkAttempts { interview, answers }.by(person),
-        ]);
+        write.staged.after([QuestionChange::Save { questions }.by(person)]);
         write.staged.after(job.and_then(|job| job_list::keeping(person, job)));
     }
     let (mut questions, mut origins) = (Vec::new(), Vec::new());
@@ -98,6 +93,8 @@ async fn with_entries(
         questions.push(asked);
     }
     write.staged.after(attach_job(&plan, job_id, origins));
+    let owner = write.caller.person()?;
+    write.staged.after(last_attempts::link(app, owner, (interview, job_id), &questions).await?);
     Ok((plan, questions))
 }
 

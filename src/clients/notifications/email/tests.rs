@@ -14,6 +14,7 @@ fn plain() -> OutgoingEmail<'static> {
         text: "Hello Sam,\n\n.\nhttps://hire.example.org/invite#sesame\n",
         html: "",
         calendar: CALENDAR,
+        unsubscribe: None,
     }
 }
 

@@ -37,6 +37,7 @@ async fn timeout_after_the_sender_is_no_outage_and_ends_the_connection() {
         text: "Hello",
         html: "",
         calendar: "",
+        unsubscribe: None,
     };
 
     let mut open = None;

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{
     ACCOUNT_INVITATION, ASSIGNMENT_REMINDER, ASSIGNMENT_SET, EmailState, HAND_IN_REVIEWED,
-    PASSWORD_FORGOT, PASSWORD_RESET,
+    PASSWORD_FORGOT, PASSWORD_RESET, PRACTICE_REMINDER,
 };
 use crate::hiring::appointment::invitation::EmailKind;
 use crate::hiring::tasks::ALERT_EVENT;
@@ -39,7 +39,7 @@ pub enum Topic {
     AccountInvitation,
     /// A reset that an admin sent. Its link is valid only while the email is logged.
     PasswordReset,
-    /// The email about a task, the response to "Forgot password", or one to a group's member.
+    /// The email about a task, the response to "Forgot password", or one about practising.
     Automatic,
     /// Any other.
     Other,
@@ -60,7 +60,7 @@ impl Topic {
             (
                 _,
                 ALERT_EVENT | PASSWORD_FORGOT | ADDRESS_CONFIRMATION | ASSIGNMENT_REMINDER
-                | ASSIGNMENT_SET | HAND_IN_REVIEWED,
+                | ASSIGNMENT_SET | HAND_IN_REVIEWED | PRACTICE_REMINDER,
             ) => Topic::Automatic,
             (_, crate::accounts::sign_in_method::LINK_EMAIL) => Topic::Automatic,
             _ => Topic::Other,

@@ -1,21 +1,38 @@
-//! Ranks the questions to practise on one day.
+//! Plans today and the days up to an interview. Nothing is stored: each request plans again from
+//! the attempts, so a missed day moves its questions to the days that are left.
 //!
-//! **Invariant:** it sees only attempts from before that day, so answering changes no pick.
+//! **Invariant:** today's session depends only on attempts from before today, so answering changes
+//! no pick.
+
+mod session;
+#[cfg(test)]
+mod tests;
 
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use self::session::Morning;
 use crate::local_time::DAY_MS;
 use crate::time::Time;
 
-/// Questions a day: about ten minutes.
+/// Questions on a usual day: about ten minutes.
 pub const DAILY_QUESTIONS: usize = 3;
 
-/// Untried questions a day without a date. The third is a repetition.
-const UNTRIED_WITHOUT_DATE: usize = 2;
+/// Questions on a day when time is short: under 20 minutes.
+pub const DAILY_QUESTIONS_MAX: usize = 6;
+
+/// Questions of a mock interview: about 20 minutes.
+pub const MOCK_QUESTIONS: usize = 8;
 
 /// Days until a question is due again, after one, two and more good answers in a row.
 pub const INTERVALS: [i64; 3] = [2, 4, 8];
+
+/// Days after today that are planned, apart from the eve and the day of a later interview. The
+/// longest list is covered in half of them.
+const DAYS_AHEAD_MAX: i64 = 60;
+
+/// Days after today that are planned without a date.
+const DAYS_AHEAD_WITHOUT_DATE: i64 = 6;
 
 /// How the last attempt at a question went.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -44,101 +61,126 @@ pub enum PickReason {
     Refresh,
 }
 
-/// The untried questions to answer today so that all are seen before the interview.
-pub fn untried_quota(untried: usize, days_left: Option<i64>) -> usize {
-    match days_left.and_then(|days| usize::try_from(days).ok()) {
-        None => UNTRIED_WITHOUT_DATE.min(untried),
-        // The day itself is for warming up.
-        Some(0) => 0,
-        Some(days) => untried.div_ceil(days),
+/// How likely an interviewer is to ask a question.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Likelihood {
+    /// Nearly every interview has it, so every mock interview does.
+    Certain,
+    /// It should be tried before a mock interview.
+    Likely,
+    /// It is left out if time is short.
+    Possible,
+}
+
+/// What a day is for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+#[schema(as = PlanActivity)]
+pub enum Activity {
+    /// Questions, with feedback after each.
+    Questions,
+    /// A mock interview.
+    Mock,
+    /// The real interview. Its questions are a warm-up.
+    Interview,
+}
+
+/// A question that can be planned.
+#[derive(Clone, Copy, Debug)]
+pub struct Candidate<'a> {
+    /// How likely it is to be asked.
+    pub likelihood: Likelihood,
+    /// The organisation's kit that it needs. One practice has at most one.
+    pub kit: Option<&'a str>,
+    /// Its last attempt before today.
+    pub last: Option<(Time, Outcome)>,
+    /// Its last attempt today.
+    pub today: Option<(Time, Outcome)>,
+}
+
+/// The index of a candidate, and why it is picked.
+pub type Pick = (usize, PickReason);
+
+/// One day's practice.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Session {
+    /// Its kind.
+    pub activity: Activity,
+    /// Its questions.
+    pub picks: Vec<Pick>,
+}
+
+/// Today, and the days after it if each session is completed.
+#[derive(Clone, Debug)]
+pub struct Plan {
+    /// Today's session.
+    pub today: Session,
+    /// The next questions that were not answered today.
+    pub more: Vec<Pick>,
+    /// The questions of a mock interview today, planned or not.
+    pub mock: Vec<Pick>,
+    /// Each later session, with its distance from today in days.
+    pub later: Vec<(i64, Session)>,
+    /// The untried questions for which no day before the interview has room.
+    pub left_out: usize,
+}
+
+impl Activity {
+    /// About how long a session takes. Reading feedback adds to each question.
+    pub fn minutes(self, questions: usize) -> usize {
+        match self {
+            Activity::Mock => (5 * questions).div_ceil(2),
+            Activity::Questions | Activity::Interview => 3 * questions,
+        }
     }
 }
 
-/// The index of every question, the most useful first. `last` has each question's last attempt
-/// before `midnight`, the start of the day. Untried questions keep their order.
-pub fn rank(
-    last: &[Option<(Time, Outcome)>],
-    midnight: Time,
-    days_left: Option<i64>,
-) -> Vec<(usize, PickReason)> {
-    let [mut untried, mut weak, mut due, mut rest] = [const { Vec::new() }; 4];
-    let longest = days_left.filter(|days| *days >= 0).unwrap_or(i64::MAX);
-    for (n, attempt) in last.iter().enumerate() {
-        match *attempt {
-            None => untried.push((n, PickReason::Untried)),
-            Some((_, Outcome::Weak)) => weak.push((n, PickReason::Weak)),
-            Some((_, Outcome::Unchecked)) => weak.push((n, PickReason::Unchecked)),
-            Some((at, Outcome::Ready(streak))) => {
-                let interval = INTERVALS[streak.clamp(1, INTERVALS.len()) - 1].min(longest);
-                if at < midnight.plus_ms((1 - interval) * DAY_MS) {
-                    due.push((n, PickReason::Due));
-                } else {
-                    rest.push((n, PickReason::Refresh));
-                }
-            }
+impl Plan {
+    /// Plans for candidates of which the likeliest come first. `midnight` is the start of today. A
+    /// date that has passed counts as none.
+    pub fn of(candidates: &[Candidate<'_>], midnight: Time, days_left: Option<i64>) -> Plan {
+        let days_left = days_left.filter(|days| *days >= 0);
+        let morning = Morning { candidates, midnight, days_left };
+        let today = morning.session();
+
+        let mut expected = candidates.to_vec();
+        complete(&mut expected, &today, midnight);
+        for candidate in &mut expected {
+            candidate.last = candidate.today.or(candidate.last);
         }
+
+        let mut later = Vec::new();
+        for ahead in days_ahead(days_left) {
+            let midnight = midnight.plus_ms(ahead.saturating_mul(DAY_MS));
+            let days_left = days_left.map(|days| days - ahead);
+            let session = Morning { candidates: &expected, midnight, days_left }.session();
+            if session.activity != Activity::Interview {
+                complete(&mut expected, &session, midnight);
+            }
+            later.push((ahead, session));
+        }
+
+        let untried = expected.iter().filter(|one| one.last.is_none()).count();
+        let left_out = if days_left.is_some_and(|days| days > 0) { untried } else { 0 };
+        let more = morning.more(&today, left_out > 0);
+        Plan { today, more, mock: morning.mock(), later, left_out }
     }
-    for tried in [&mut weak, &mut due, &mut rest] {
-        tried.sort_by_cached_key(|(n, _)| last[*n].map(|(at, _)| at));
-    }
-    let later = untried.split_off(untried_quota(untried.len(), days_left));
-    // Two weak ones to each that is due, so that neither kind starves the other.
-    let (mut ranked, mut due) = (untried, due.into_iter());
-    for pair in weak.chunks(2) {
-        ranked.extend(pair.iter().copied().chain(due.next()));
-    }
-    ranked.extend(due.chain(later).chain(rest));
-    ranked
 }
 
-#[cfg(test)]
-mod tests {
-    use super::PickReason::{Due, Refresh, Unchecked, Untried, Weak};
-    use super::*;
-
-    fn noon(day: i64, outcome: Outcome) -> Option<(Time, Outcome)> {
-        Some((Time(day * DAY_MS + DAY_MS / 2), outcome))
+/// Assumes a good answer to each question of a session.
+fn complete(candidates: &mut [Candidate<'_>], session: &Session, at: Time) {
+    for (n, _) in &session.picks {
+        let streak = match candidates[*n].last {
+            Some((_, Outcome::Ready(streak))) => streak + 1,
+            _ => 1,
+        };
+        candidates[*n].last = Some((at, Outcome::Ready(streak)));
     }
+}
 
-    #[test]
-    fn three_a_day_see_every_question_before_the_date_however_they_go() {
-        for outcome in [Outcome::Weak, Outcome::Unchecked, Outcome::Ready(1)] {
-            for (count, date) in [(14, 5), (14, 9), (20, 7), (3, 1), (60, 30)] {
-                let mut last = vec![None; count];
-                for day in 0..date + 3 {
-                    assert!(day < date || last.iter().all(Option::is_some), "{count} by {date}");
-                    let ranked = rank(&last, Time(day * DAY_MS), Some(date - day));
-                    assert_eq!(ranked.len(), count);
-                    for (n, _) in &ranked[..DAILY_QUESTIONS] {
-                        last[*n] = noon(day, outcome);
-                    }
-                }
-            }
-        }
-    }
-
-    #[test]
-    fn the_time_left_decides_between_new_questions_and_repetition() {
-        let last = [noon(1, Outcome::Ready(1)), noon(9, Outcome::Weak), None, None, None];
-        for (days_left, expected) in [
-            (Some(10), [(2, Untried), (1, Weak), (0, Due)]),
-            (Some(1), [(2, Untried), (3, Untried), (4, Untried)]),
-            (Some(0), [(1, Weak), (0, Due), (2, Untried)]),
-            (Some(-1), [(2, Untried), (3, Untried), (1, Weak)]),
-            (None, [(2, Untried), (3, Untried), (1, Weak)]),
-        ] {
-            assert_eq!(rank(&last, Time(10 * DAY_MS), days_left)[..3], expected, "{days_left:?}");
-        }
-    }
-
-    #[test]
-    fn good_answers_in_a_row_lengthen_the_interval_unless_the_date_is_near() {
-        let on = |day, outcome, left| rank(&[noon(0, outcome)], Time(day * DAY_MS), left)[0].1;
-        for (streak, due) in [(1, 2), (2, 4), (7, 8)] {
-            let ready = Outcome::Ready(streak);
-            assert_eq!((on(due - 1, ready, None), on(due, ready, None)), (Refresh, Due));
-            assert_eq!(on(1, ready, Some(1)), Due);
-        }
-        assert_eq!(on(1, Outcome::Unchecked, None), Unchecked);
-    }
+/// The distances from today of the later days that are planned.
+fn days_ahead(days_left: Option<i64>) -> Vec<i64> {
+    let Some(days) = days_left else { return (1..=DAYS_AHEAD_WITHOUT_DATE).collect() };
+    let last_two = (days - 1).max(DAYS_AHEAD_MAX + 1)..=days;
+    (1..=days.min(DAYS_AHEAD_MAX)).chain(last_two).collect()
 }

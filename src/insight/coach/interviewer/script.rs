@@ -11,7 +11,17 @@ use serde::Deserialize;
 pub(super) struct Script {
     pub(super) more: Vec<String>,
     pub(super) phrases: BTreeMap<String, String>,
+    pub(super) subjects: Vec<Subject>,
     pub(super) topics: Vec<Topic>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Subject {
+    pub(super) asked: String,
+    pub(super) told: String,
+    #[serde(default)]
+    pub(super) is_personal: bool,
 }
 
 #[derive(Default, Deserialize)]

@@ -62,6 +62,7 @@ pub(in crate::notify) async fn send_to(
         text: &content.text(&sender),
         html: &content.html(&sender),
         calendar: "",
+        unsubscribe: None,
     };
     Ok(turn.send(&email).await)
 }

@@ -52,6 +52,11 @@ pub(in crate::apply) fn apply(
             let sql = "UPDATE job_plan SET interview_on = ?2 WHERE job_ad = ?1";
             db.execute(sql, params![job_ad, date.map(|day| day.0)])?;
         }
+        QuestionChange::SetTime { job_ad, time } => {
+            rows.touch_job(*job_ad)?;
+            let sql = "UPDATE job_plan SET interview_minute = ?2 WHERE job_ad = ?1";
+            db.execute(sql, params![job_ad, time.map(|time| time.0)])?;
+        }
         QuestionChange::SetRole { job_ad, kit_id, chosen } => {
             rows.touch_job(*job_ad)?;
             let sql = "UPDATE job_plan SET kit_id = ?2 WHERE job_ad = ?1";

@@ -1,6 +1,7 @@
 //! Reads job ads and the practices that were made for them.
 
 use greenroom_domain::id::{InterviewId, JobAdId, PersonId, QuestionKey};
+use greenroom_domain::local_time::TimeOfDay;
 use greenroom_domain::practice::job_ad::{JobAd, JobPractice};
 use greenroom_domain::practice::needs::StoredNeeds;
 use greenroom_domain::schema_version::{IDENTITY, NEEDS};
@@ -56,6 +57,36 @@ pub fn needs(db: &Connection, ad: JobAdId) -> Result<StoredNeeds, Fault> {
     let stored: Option<String> =
         db.prepare_cached(sql)?.query_row([ad], |row| row.get(0)).optional()?;
     Ok(stored.map(|json| serde_json::from_str(&json)).transpose()?.unwrap_or_default())
+}
+
+/// The local time of a job's interview.
+pub(super) fn interview_time(db: &Connection, ad: JobAdId) -> Result<Option<TimeOfDay>, Fault> {
+    if schema_version::current(db)? < NEEDS {
+        return Ok(None);
+    }
+
+    let sql = "SELECT interview_minute FROM job_plan WHERE job_ad = ?1";
+    let minute: Option<Option<u16>> =
+        db.prepare_cached(sql)?.query_row([ad], |row| row.get(0)).optional()?;
+    Ok(minute.flatten().map(TimeOfDay))
+}
+
+/// The newest mock interviews for an ad, each with whether it is finished. Cancelled ones are left
+/// out.
+pub fn mock_interviews(
+    db: &Connection,
+    ad: JobAdId,
+    items_max: u32,
+) -> Result<Vec<(InterviewId, bool)>, Fault> {
+    let mut statement = db.prepare_cached(
+        "SELECT i.id, i.state = 'finished' FROM job_practice AS p
+         CROSS JOIN practice_style AS s CROSS JOIN interview AS i
+         WHERE p.job_ad = ?1 AND s.interview = p.interview AND s.style = 'mock'
+           AND i.id = p.interview AND i.state <> 'cancelled'
+         ORDER BY p.interview DESC LIMIT ?2",
+    )?;
+    let rows = statement.query_map(params![ad, items_max], |row| Ok((row.get(0)?, row.get(1)?)))?;
+    Ok(rows.collect::<Result<_, _>>()?)
 }
 
 /// The questions of a practice, if it was made for an ad.

@@ -53,6 +53,7 @@ pub fn job_plans(db: &Connection, person: PersonId) -> Result<Vec<JobPlan>, Faul
             id,
             title: row.get("title")?,
             date: row.get::<_, Option<i64>>("interview_on")?.map(Day),
+            time: job_ad::interview_time(db, id)?,
             is_stored: questions.is_some(),
             questions: questions.unwrap_or_default(),
             needs: job_ad::needs(db, id)?.items,

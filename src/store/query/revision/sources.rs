@@ -28,6 +28,11 @@ pub(super) const SOURCES: &[(RecordKind, u32, &str)] = &[
         "SELECT interview_on FROM job_plan WHERE job_ad = :id AND interview_on NOT NULL",
     ),
     (
+        JobAd,
+        NEEDS,
+        "SELECT interview_minute FROM job_plan WHERE job_ad = :id AND interview_minute NOT NULL",
+    ),
+    (
         JobNeeds,
         NEEDS,
         "SELECT needs -> 'items' FROM job_plan WHERE job_ad = :id AND needs NOT NULL",

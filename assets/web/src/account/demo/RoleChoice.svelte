@@ -6,9 +6,11 @@
   import Mic from '@lucide/svelte/icons/mic';
   import Settings from '@lucide/svelte/icons/settings';
   import Users from '@lucide/svelte/icons/users';
+  import { onMount } from 'svelte';
   import { saying } from '../../api/client.ts';
   import { api } from '../../api/routes.ts';
   import type { Schemas } from '../../lib/api/schemas.ts';
+  import { takeDemoRole } from '../../lib/demoKey.ts';
   import Notice from '../../parts/Notice.svelte';
   import PageHead from '../../parts/PageHead.svelte';
   import { enter } from '../../session.svelte.ts';
@@ -19,15 +21,21 @@
   let { accounts, onpassword }: { accounts: Account[]; onpassword: () => void } = $props();
 
   const ROLES = [
+    { role: 'candidate', icon: Mic },
     { role: 'manager', icon: Briefcase },
     { role: 'interviewer', icon: ClipboardList },
-    { role: 'candidate', icon: Mic },
     { role: 'coach', icon: Users },
     { role: 'member', icon: GraduationCap },
     { role: 'admin', icon: Settings },
   ] as const;
   let entering = $state<string | null>(null);
   let problem = $state('');
+
+  onMount(() => {
+    const wanted = takeDemoRole();
+    const account = accounts.find(({ role }) => role === wanted);
+    if (account) void choose(account);
+  });
 
   async function choose({ role, email, password }: Account): Promise<void> {
     if (entering) return;

@@ -68,7 +68,10 @@
   {#each choices as choice (choice.size)}
     <div class="row">
       <div class="text small">
-        <p><strong>{sizeLabel(choice)}.</strong> {lookUp(s.sizeAbout, choice.size)}</p>
+        <p>
+          {#if choices.length > 1}<strong>{sizeLabel(choice)}.</strong>{/if}
+          {lookUp(s.sizeAbout, choice.size)}
+        </p>
         {#if !choice.fits && !choice.recommended}
           <p>
             {s.tooLarge({

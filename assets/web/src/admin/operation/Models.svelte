@@ -1,4 +1,4 @@
-<!-- The content and speech models. -->
+<!-- The content, speech and voice models. -->
 <script lang="ts">
   import { onMount } from 'svelte';
   import { modelsApi } from '../../shared/api/models.ts';

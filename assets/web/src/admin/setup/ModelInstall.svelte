@@ -32,8 +32,8 @@
     modelInstall.share = 0;
     try {
       const { items } = await modelsApi.list();
-      const sizes = { content: modelInstall.contentSize, speech: undefined };
-      await Promise.all(missingKinds(items).map((kind) => modelsApi.install(kind, sizes[kind])));
+      const size = (kind: ModelKind) => (kind === 'content' ? modelInstall.contentSize : undefined);
+      await Promise.all(missingKinds(items).map((kind) => modelsApi.install(kind, size(kind))));
     } catch {
       // `follow` finds the model missing, and reports that.
     }
@@ -66,7 +66,9 @@
     <Notice kind="warn">
       <div class="text">
         <p>
-          <strong>{failed.length > 1 ? s.bothFailed : s.failed({ kind: failed[0] ?? '' })}</strong>
+          <strong>
+            {failed.length > 1 ? s.severalFailed : s.failed({ kind: failed[0] ?? '' })}
+          </strong>
           {failed.map((kind) => s.without[kind]).join(' ')}
         </p>
         <p class="row">

@@ -42,7 +42,7 @@
   <label class="choice">
     <input type="checkbox" aria-describedby={uid} bind:checked={install} />
     <span class="name">
-      {kinds.length > 1 ? s.installBoth : s.install({ kind: kinds[0] ?? '' })}
+      {kinds.length > 1 ? s.installAll : s.install({ kind: kinds[0] ?? '' })}
       {#if installsByDefault(models)}<span class="badge good">{s.recommended}</span>{/if}
     </span>
   </label>

@@ -10,6 +10,8 @@ export type QuestionDetail = Schemas['PracticeQuestionDetail'];
 export type QuestionAttempt = Schemas['QuestionAttempt'];
 export type CueNotes = Schemas['CueNotes'];
 export type Preparation = Schemas['Preparation'];
+export type PreparedJob = Schemas['PreparedJob'];
+export type PlanDay = Schemas['PlanDay'];
 export type DailyQuestion = Schemas['DailyQuestion'];
 export type NewPractice = Schemas['NewPractice'];
 

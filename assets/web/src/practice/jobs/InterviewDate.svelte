@@ -1,4 +1,4 @@
-<!-- The dialog that sets, changes or removes a job's interview date. -->
+<!-- The dialog that sets, changes or removes a job's interview date and time. -->
 <script lang="ts">
   import { untrack } from 'svelte';
   import { saying } from '../../api/client.ts';
@@ -15,7 +15,7 @@
   import { day as dayText } from '../../formats.ts';
 
   interface Props {
-    job: Pick<JobAd, 'id' | 'interview_date'>;
+    job: Pick<JobAd, 'id' | 'interview_date' | 'interview_time'>;
     onsaved: (ad: JobAd) => void;
     onclose: () => void;
   }
@@ -25,8 +25,12 @@
     untrack(() => job),
     {
       read: (): Promise<Props['job']> => jobAds.one(job.id),
-      valuesOf: (stored) => ({ day: stored.interview_date ?? '' }),
-      describe: (values) => facts({ [s.date]: values.day && dayText(values.day) }),
+      valuesOf: (stored) => ({
+        day: stored.interview_date ?? '',
+        time: stored.interview_time ?? '',
+      }),
+      describe: (values) =>
+        facts({ [s.date]: values.day && dayText(values.day), [s.time]: values.time }),
     },
   );
   let day = $derived(editor.values.day);
@@ -37,7 +41,11 @@
   }
 
   async function save(date: string | null): Promise<void> {
-    if (!(await editor.save((headers) => jobAds.setDate(job.id, date, headers)))) return;
+    // A time needs a finalized upgrade, so it is sent only if it changed.
+    const hasNewTime = date !== null && editor.isChanged('time');
+    const time = hasNewTime ? { interview_time: editor.values.time || null } : {};
+    const body = { interview_date: date, ...time };
+    if (!(await editor.save((headers) => jobAds.setDate(job.id, body, headers)))) return;
 
     onsaved(editor.stored as JobAd);
     onclose();
@@ -63,6 +71,14 @@
     label={s.date}
     error={form.errors.interview_date}
     bind:value={editor.values.day}
+  />
+  <TextField
+    name="interview_time"
+    type="time"
+    label={s.time}
+    optional
+    error={form.errors.interview_time}
+    bind:value={editor.values.time}
   />
   {#snippet secondary()}
     {#if job.interview_date}<Button variant="quiet" onclick={remove}>{s.removeDate}</Button>{/if}

@@ -1,107 +1,145 @@
-<!-- The way to start a job's practice, what the job asks for, and its other questions. -->
+<!-- A job's page: the days up to its interview, today's practice, its needs and other questions. -->
 <script lang="ts">
-  import { untrack } from 'svelte';
+  import { type Snippet, untrack } from 'svelte';
   import Notice from '../../parts/Notice.svelte';
-  import Button from '../../ui/Button.svelte';
+  import type { Action } from '../../ui/ActionMenu.svelte';
   import Disclosure from '../../ui/Disclosure.svelte';
   import Loaded from '../../ui/Loaded.svelte';
-  import Segmented from '../../ui/Segmented.svelte';
-  import type { JobListItem } from '../api/jobAds.ts';
+  import { Resource } from '../../ui/resource.svelte.ts';
+  import type { JobAd, JobAdList } from '../api/jobAds.ts';
   import { practiceOf, questionsApi } from '../api/questions.ts';
+  import { onChange } from '../questions/onChange.svelte.ts';
+  import Regraded from '../questions/Regraded.svelte';
+  import { Today } from '../questions/today.ts';
   import { Starter } from '../start/starter.svelte.ts';
-  import { StyleChoice, STYLES } from '../start/style.svelte.ts';
-  import { jobs as s, startText } from '#messages';
+  import { jobs as s, weekText } from '#messages';
+  import InterviewDate from './InterviewDate.svelte';
+  import JobHead from './JobHead.svelte';
+  import JobToday from './JobToday.svelte';
+  import { addedNote } from './namesakes.ts';
   import { Needs } from './needs.svelte.ts';
   import NeedTable from './NeedTable.svelte';
   import { Plan } from './plan.svelte.ts';
   import PlanQuestions from './PlanQuestions.svelte';
+  import Week from './Week.svelte';
 
   // The most that one practice takes. A list can be longer.
   const QUESTIONS_MAX = 50;
 
   interface Props {
-    job: string;
-    // False until an upgrade is finalized. The list then shows every question.
-    hasNeeds: boolean;
-    onemployer: (name: string | null) => void;
+    ad: JobAd;
+    ads: Resource<JobAdList>;
+    // For a page on which `children`, which come before the days, hold the main action.
+    isSecondary?: boolean;
+    children?: Snippet;
   }
-  let { job, hasNeeds, onemployer }: Props = $props();
-  const plan = untrack(() => new Plan(job));
-  const needs = untrack(() => (hasNeeds ? new Needs(job, () => void plan.list.load()) : null));
+  let { ad, ads, isSecondary = false, children: first }: Props = $props();
+  const job = untrack(() => ad.id);
+  const preparation = new Resource(() => questionsApi.preparation(job));
+  const plan = new Plan(job);
+  // Null until an upgrade is finalized. The list then shows every question.
+  const needs = untrack(() =>
+    ads.value?.has_needs ? new Needs(job, () => void plan.list.load()) : null,
+  );
   const starter = new Starter();
-  const style = new StyleChoice();
-  let inTable = $derived(needs?.list.value?.items.map(({ question }) => question.id) ?? []);
+  let editsDate = $state(false);
 
-  $effect(() => onemployer(needs?.list.value?.employer ?? null));
+  let today = $derived(preparation.value && new Today(preparation.value, `/jobs/${job}`, starter));
+  let needItems = $derived(needs && (needs.list.value?.items ?? []));
+  let inTable = $derived(needItems?.map(({ question }) => question.id) ?? []);
+  let notes = $derived([needs?.list.value?.employer, addedNote(ad, ads.value?.items ?? [])]);
+  let practices = $derived.by((): Action[] => {
+    const all = plan.list.value?.items.slice(0, QUESTIONS_MAX) ?? [];
+    if (all.length === 0) return [];
 
-  function start(items: JobListItem[]): void {
-    const practice = { ...practiceOf(items.slice(0, QUESTIONS_MAX), job), style: style.value };
-    void starter.start(job, () => questionsApi.practise(practice));
+    const startAll = () => starter.start(job, () => questionsApi.practise(practiceOf(all, job)));
+    return [
+      { label: weekText.startMock, run: () => today?.startMock() },
+      { label: weekText.practiseAll({ count: all.length }), run: () => void startAll() },
+    ];
+  });
+
+  // The days follow the list.
+  let hasList = false;
+  onChange(
+    () => plan.list.value,
+    () => {
+      if (hasList) void preparation.load();
+      hasList = true;
+    },
+  );
+
+  function changed(next: JobAd): void {
+    const list = ads.value;
+    if (list) ads.value = { ...list, items: list.items.map((it) => (it.id === job ? next : it)) };
+    // A new title can have another nearest role.
+    void plan.list.load();
   }
 
   function reload(): void {
+    void ads.load();
     void needs?.reload();
     void plan.list.load();
   }
 </script>
 
-<!-- Another tab may have changed something. -->
+<!-- Another tab may have changed something, or a new day may have begun. -->
 <svelte:document onvisibilitychange={() => document.hidden || reload()} />
 
-<Loaded resource={plan.list}>
-  {#snippet children(list)}
-    {@const others = list.items.filter(({ id }) => !inTable.includes(id))}
-    {@const ready = others.filter((item) => item.ready).length}
-    {#if list.items.length > 0}
-      <div class="start">
-        <Segmented label={startText.style} options={STYLES} bind:value={style.value} />
-        <Button
-          variant="primary"
-          busy={plan.busy || starter.pending === job}
-          onclick={() => start(list.items)}
-        >
-          {s.start}
-        </Button>
-        <span class="soft">{s.questions({ count: list.items.length })}</span>
-      </div>
-    {/if}
-    {#if starter.problem}<Notice kind="bad" text={starter.problem} />{/if}
-    {#if needs}
-      <Loaded resource={needs.list}>
-        {#snippet children(needList)}<NeedTable {needs} list={needList} />{/snippet}
-      </Loaded>
-      {#if needs.list.settled}
-        <div class="others">
-          <Disclosure heading title={s.others} hint={s.ready({ ready, total: others.length })}>
-            <PlanQuestions {job} {plan} {list} shown={others} />
-          </Disclosure>
-        </div>
+<div class="stack">
+  <JobHead
+    {ad}
+    notes={notes.flatMap((note) => note || [])}
+    {practices}
+    oneditdate={() => (editsDate = true)}
+    onchanged={changed}
+  />
+  {@render first?.()}
+  {#if starter.problem}<Notice kind="bad" text={starter.problem} />{/if}
+  <Loaded resource={preparation}>
+    {#snippet children(value)}
+      <Regraded preparation={value} />
+      <Week preparation={value} />
+      {#if value.job?.questions && today}
+        <JobToday
+          job={value.job}
+          {today}
+          needs={needItems}
+          {isSecondary}
+          oneditdate={() => (editsDate = true)}
+        />
       {/if}
-    {:else}
-      <PlanQuestions {job} {plan} {list} shown={others} />
-    {/if}
-  {/snippet}
-</Loaded>
+    {/snippet}
+  </Loaded>
+  {#if preparation.settled}
+    <Loaded resource={plan.list}>
+      {#snippet children(list)}
+        {@const others = list.items.filter(({ id }) => !inTable.includes(id))}
+        {@const ready = others.filter((item) => item.ready).length}
+        {#if needs}
+          <Loaded resource={needs.list}>
+            {#snippet children(needList)}<NeedTable {needs} list={needList} />{/snippet}
+          </Loaded>
+          {#if needs.list.settled}
+            <div class="others">
+              <Disclosure heading title={s.others} hint={s.ready({ ready, total: others.length })}>
+                <PlanQuestions {job} {plan} {list} shown={others} />
+              </Disclosure>
+            </div>
+          {/if}
+        {:else}
+          <PlanQuestions {job} {plan} {list} shown={others} />
+        {/if}
+      {/snippet}
+    </Loaded>
+  {/if}
+</div>
+{#if editsDate}
+  <InterviewDate job={ad} onsaved={changed} onclose={() => (editsDate = false)} />
+{/if}
 
 <style>
-  .start {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--s3);
-  }
   .others :global(summary h2) {
     font-size: var(--head-2);
-  }
-  @media (max-width: 40rem) {
-    .start {
-      flex-direction: column;
-      align-items: stretch;
-    }
-    .start span {
-      margin-block: calc(-1 * var(--s2));
-      font-size: var(--small);
-      text-align: center;
-    }
   }
 </style>

@@ -1,13 +1,38 @@
-// Calendar days as "YYYY-MM-DD", which belong to no time zone.
-import { dailyText } from '#messages';
+// Calendar days as "YYYY-MM-DD" and times as "HH:MM", which belong to no time zone.
+import { dailyText, sheetText } from '#messages';
 import { dateFormat, relativeDay } from '../../formats.ts';
 
-export function longDay(day: string): string {
-  return dateFormat({ dateStyle: 'full', timeZone: 'UTC' }).format(new Date(day));
+interface Appointment {
+  interview_date: string | null;
+  interview_time?: string | null;
 }
 
-export function interviewIn(days: number): string {
-  return dailyText.interview({ isPast: days < 0, relativeDay: relativeDay(days) });
+// An interview is taken to be over this long after it began.
+const INTERVIEW_MS = 2 * 60 * 60 * 1000;
+
+// "Interview on Friday 15 January at 10:00". Empty without a date.
+export function interviewOn({ interview_date: day, interview_time: time }: Appointment): string {
+  if (!day) return '';
+
+  const format = dateFormat({
+    weekday: 'long',
+    day: 'numeric',
+    month: 'long',
+    timeZone: 'UTC',
+    ...(Number(day.slice(0, 4)) !== new Date().getFullYear() && { year: 'numeric' }),
+    ...(time && { hour: 'numeric', minute: '2-digit' }),
+  });
+  return sheetText.interview({ day: format.format(new Date(`${day}T${time ?? '00:00'}Z`)) });
+}
+
+export function interviewIn(days: number, isPast = days < 0): string {
+  return dailyText.interview({ isPast, relativeDay: relativeDay(days) });
+}
+
+export function isOver(job: Appointment & { days_left: number | null }): boolean {
+  if (job.days_left !== 0 || !job.interview_time) return (job.days_left ?? 0) < 0;
+  const start = new Date(`${job.interview_date}T${job.interview_time}`);
+  return start.getTime() + INTERVIEW_MS < Date.now();
 }
 
 export function hasPassed(day: string): boolean {

@@ -12,6 +12,7 @@ export async function removeAd({
   text,
   title,
   interview_date,
+  interview_time,
 }: JobAd): Promise<() => Promise<void>> {
   const wanted = await questionsOf(id);
   const written = await writtenAnswersOf(id);
@@ -21,9 +22,10 @@ export async function removeAd({
   return async () => {
     const { id: job } = await jobAds.add(text, title);
     if (interview_date) {
+      const time = interview_time ? { interview_time } : {};
       await saveOnLatest(
         () => jobAds.one(job),
-        (headers) => jobAds.setDate(job, interview_date, headers),
+        (headers) => jobAds.setDate(job, { interview_date, ...time }, headers),
       );
     }
 

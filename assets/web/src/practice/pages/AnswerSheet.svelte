@@ -11,7 +11,7 @@
   import { Resource } from '../../ui/resource.svelte.ts';
   import Segmented from '../../ui/Segmented.svelte';
   import { NO_JOB, questionsApi } from '../api/questions.ts';
-  import { longDay } from '../jobs/days.ts';
+  import { interviewOn } from '../jobs/days.ts';
   import { questionsUrl } from '../questions/address.svelte.ts';
   import AttemptText from '../questions/AttemptText.svelte';
   import { sendUnsentNotes } from '../questions/notes.svelte.ts';
@@ -49,7 +49,7 @@
 <div class="stack sheet">
   <PageHead
     title={job?.title ?? s.title}
-    about={job?.interview_date ? s.interview({ day: longDay(job.interview_date) }) : ''}
+    about={job ? interviewOn(job) : ''}
     back={{ href: back, label: questionsText.title }}
   />
   <Loaded resource={sheet}>

@@ -1,4 +1,5 @@
-<!-- Starts a practice, for every role: an assignment, today's three, for a job ad, or with a kit. -->
+<!-- Starts a practice, for every role. It opens on the saved job with the nearest interview, and
+     otherwise offers today's questions, a job ad and the kits. Assignments show on both. -->
 <script lang="ts">
   import { api } from '../../api/routes.ts';
   import type { InterviewSummary } from '../../api/types.ts';
@@ -9,6 +10,7 @@
   import { session } from '../../session.svelte.ts';
   import { inAgendaOrder } from '../../shared/schedule/agenda.ts';
   import { startText as s, t } from '#messages';
+  import Lazy from '../../ui/Lazy.svelte';
   import Loaded from '../../ui/Loaded.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';
   import { jobAds } from '../api/jobAds.ts';
@@ -17,6 +19,7 @@
   import JobAdBox from '../jobs/JobAdBox.svelte';
   import Regraded from '../questions/Regraded.svelte';
   import TodayCard from '../questions/TodayCard.svelte';
+  import { isWithoutJob } from '../start/address.ts';
   import KitPicker from '../start/KitPicker.svelte';
   import LiveInterviews from '../start/LiveInterviews.svelte';
   import MoreWays from '../start/MoreWays.svelte';
@@ -36,14 +39,20 @@
 
   let practices = $derived(history.value?.items ?? []);
   let recentIds = $derived(practices.flatMap((practice) => practice.kit_id ?? []));
-  let isReturning = $derived(
-    Boolean(preparation.value?.job || preparation.value?.totals.questions),
-  );
+  let nearest = $derived(ads.value?.items.find(({ id }) => id === preparation.value?.job?.id));
+  let shownJob = $derived(isWithoutJob() ? undefined : nearest);
+  let hasToday = $derived(!nearest && Boolean(preparation.value?.totals.questions));
   let hasWork = $derived(Boolean(assigned?.value?.work.open.length));
   // Waiting for these keeps the tiles from moving under the pointer.
   let isReady = $derived(
-    [kits, history, interviews, preparation, assigned].every((one) => !one || one.settled),
+    [kits, history, interviews, preparation, ads, assigned].every((one) => !one || one.settled),
   );
+
+  // Beside a job, assignments come first if one is open. They stay there after it is handed in.
+  let hadWork = $state(false);
+  $effect.pre(() => {
+    if (hasWork) hadWork = true;
+  });
 
   async function assignments() {
     const { default: View, loadWork } = await import('../groups/member/Assignments.svelte');
@@ -61,30 +70,54 @@
     state === 'finished' || state === 'cancelled';
 </script>
 
-<div class="page">
-  <div class="head">
-    <PageHead title={s.title} />
-    <MoreWays {starter} {style} />
-  </div>
-  {#if starter.problem}<Notice kind="bad" text={starter.problem} />{/if}
-  {#if isReady}
-    {#if assigned}
-      <Loaded resource={assigned}>
-        {#snippet children({ View, work })}<View
-            {work}
-            onchanged={() => assigned.load()}
-          />{/snippet}
-      </Loaded>
-    {/if}
-    <Loaded resource={interviews}>
-      {#snippet children(all)}
-        <LiveInterviews title={s.upcoming} interviews={all.filter((one) => !isOver(one))} />
-      {/snippet}
+{#snippet assignmentList()}
+  {#if assigned}
+    <Loaded resource={assigned}>
+      {#snippet children({ View, work })}<View {work} onchanged={() => assigned.load()} />{/snippet}
     </Loaded>
+  {/if}
+{/snippet}
+
+{#snippet upcoming()}
+  <Loaded resource={interviews}>
+    {#snippet children(all)}
+      <LiveInterviews title={s.upcoming} interviews={all.filter((one) => !isOver(one))} />
+    {/snippet}
+  </Loaded>
+{/snippet}
+
+<div class="page">
+  {#if !isReady}
+    <p class="hidden-text" role="status">{t.loading}</p>
+  {:else if shownJob}
+    <Lazy quiet load={() => import('../jobs/JobOverview.svelte')}>
+      {#snippet children(JobOverview)}
+        {#if shownJob}
+          <JobOverview ad={shownJob} {ads} isSecondary={hasWork}>
+            {#if hadWork}{@render assignmentList()}{/if}
+            {@render upcoming()}
+          </JobOverview>
+        {/if}
+        {#if !hadWork}{@render assignmentList()}{/if}
+      {/snippet}
+    </Lazy>
+  {:else}
+    <div class="head">
+      <PageHead
+        title={s.title}
+        {...nearest && {
+          back: { href: `/jobs/${nearest.id}`, label: s.backToJob({ job: nearest.title }) },
+        }}
+      />
+      <MoreWays {starter} {style} />
+    </div>
+    {#if starter.problem}<Notice kind="bad" text={starter.problem} />{/if}
+    {@render assignmentList()}
+    {@render upcoming()}
     <Loaded resource={preparation}>
       {#snippet children(value)}
         <Regraded preparation={value} />
-        {#if isReturning}<TodayCard
+        {#if hasToday}<TodayCard
             expanded
             isSecondary={hasWork}
             preparation={value}
@@ -92,7 +125,7 @@
           />{/if}
       {/snippet}
     </Loaded>
-    <JobAdBox {ads} linksToSaved isSecondary={isReturning || hasWork} />
+    <JobAdBox {ads} linksToSaved isSecondary={Boolean(nearest) || hasToday || hasWork} />
     <Loaded resource={kits}>
       {#snippet children({ items })}<KitPicker kits={items} {recentIds} {style} />{/snippet}
     </Loaded>
@@ -113,9 +146,9 @@
         <p class="small soft private">{assigned ? s.privateInGroup : s.private}</p>
       {/if}
     </Loaded>
+  {/if}
+  {#if isReady}
     <LiveInterviews title={s.past} interviews={interviews.value?.filter(isOver) ?? []} />
-  {:else}
-    <p class="hidden-text" role="status">{t.loading}</p>
   {/if}
 </div>
 

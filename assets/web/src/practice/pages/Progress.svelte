@@ -38,7 +38,7 @@
           <ReadyQuestions {preparation} checksContent={checks_content} />
           <Improved {preparation} />
         {/if}
-        <Trend {history} checksContent={checks_content} />
+        <Trend {history} />
         <PastPractices firstPage={history} ondeleted={() => progress.load()} />
       {/if}
     {/snippet}

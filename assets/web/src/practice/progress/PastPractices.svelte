@@ -7,6 +7,7 @@
   import Button from '../../ui/Button.svelte';
   import { type PracticeHistory, startApi } from '../api/start.ts';
   import PracticeTable from '../start/PracticeTable.svelte';
+  import { inSeries } from '../start/series.ts';
 
   let { firstPage, ondeleted }: { firstPage: PracticeHistory; ondeleted: () => void } = $props();
   const STEP = 10;
@@ -16,11 +17,12 @@
   let count = $state(STEP);
   let busy = $state(false);
   let problem = $state('');
+  let series = $derived(inSeries(practices));
 
   async function showMore(): Promise<void> {
     [busy, problem] = [true, ''];
     try {
-      if (cursor && practices.length < count + STEP) {
+      if (cursor && series.length < count + STEP) {
         const page = await startApi.history(STEP, cursor);
         practices = [...practices, ...page.items];
         cursor = page.next;
@@ -40,9 +42,13 @@
 
 <section class="stack tight" aria-labelledby="practices">
   <h2 id="practices">{s.practices}</h2>
-  <PracticeTable label={s.practices} practices={practices.slice(0, count)} ondeleted={deleted} />
+  <PracticeTable
+    label={s.practices}
+    practices={series.slice(0, count).flat()}
+    ondeleted={deleted}
+  />
   {#if problem}<Notice kind="bad" text={problem} />{/if}
-  {#if cursor || practices.length > count}
+  {#if cursor || series.length > count}
     <div><Button {busy} onclick={showMore}>{t.more}</Button></div>
   {/if}
 </section>

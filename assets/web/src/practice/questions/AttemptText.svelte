@@ -13,18 +13,11 @@
 </script>
 
 <div class="stack tight">
-  <MarkedText text={answer.text} marks={marks(false)} />
+  <MarkedText text={answer.text} marks={marks(false)} isNumbered={false} />
   {#if answer.follow_up?.text}
     <p class="soft">
       {t.labelled({ label: reviewText.followUp, value: answer.follow_up.question })}
     </p>
-    <MarkedText text={answer.follow_up.text} marks={marks(true)} />
+    <MarkedText text={answer.follow_up.text} marks={marks(true)} isNumbered={false} />
   {/if}
 </div>
-
-<style>
-  /* There is no numbered list of key points here to refer to. */
-  div :global(sup) {
-    display: none;
-  }
-</style>

@@ -1,38 +1,36 @@
-<!-- The job, how ready the person is for it, and today's three questions. -->
+<!-- The job, how ready the person is for it, and today's practice. -->
 <script lang="ts">
   import CircleCheck from '@lucide/svelte/icons/circle-check';
   import Notice from '../../parts/Notice.svelte';
-  import Button from '../../ui/Button.svelte';
-  import { type DailyQuestion, NO_JOB, type Preparation, practiceOf } from '../api/questions.ts';
+  import { NO_JOB, type Preparation } from '../api/questions.ts';
   import InterviewDate from '../jobs/InterviewDate.svelte';
   import { Starter } from '../start/starter.svelte.ts';
   import { dailyText as s } from '#messages';
   import { questionsUrl } from './address.svelte.ts';
   import JobMenu from './JobMenu.svelte';
-  import { startFrom } from './origin.ts';
+  import { Today } from './today.ts';
+  import TodayButton from './TodayButton.svelte';
   import TodayList from './TodayList.svelte';
+  import TodayNote from './TodayNote.svelte';
   import { interviewIn } from '../jobs/days.ts';
 
   interface Props {
     preparation: Preparation;
-    // Always lists the three, for pages that have no list of questions.
+    // Always lists the questions, for pages that have no list of questions.
     expanded?: boolean;
     // For a page that has another main action.
     isSecondary?: boolean;
     onchanged: () => void;
   }
   let { preparation, expanded = false, isSecondary = false, onchanged }: Props = $props();
-  const uid = $props.id();
   const starter = new Starter();
-  let showsThree = $state(false);
+  let showsList = $state(false);
   let editsDate = $state(false);
 
-  let { job, jobs, today, more, totals, extra_needed } = $derived(preparation);
-  let left = $derived(today.filter(({ done }) => !done));
-  let weak = $derived(more.filter(({ reason }) => reason === 'weak').length);
+  let { job, jobs, totals, today: picks } = $derived(preparation);
   let days = $derived(job?.days_left ?? null);
   let jobParam = $derived(job?.id ?? (jobs.length > 0 ? NO_JOB : ''));
-  let busy = $derived(starter.pending === uid);
+  let today = $derived(new Today(preparation, questionsUrl({ job: jobParam }), starter));
   let status = $derived.by(() => {
     const { ready, questions } = job ?? totals;
     if (!job && questions === 0) return s.welcome;
@@ -41,11 +39,6 @@
       s.ready({ ready, total: questions }),
     ].join(' · ');
   });
-
-  function start(questions: DailyQuestion[]): void {
-    const practice = practiceOf(questions, job?.id);
-    void starter.start(uid, () => startFrom(questionsUrl({ job: jobParam }), practice));
-  }
 </script>
 
 <section class="card" aria-label={s.title}>
@@ -61,44 +54,30 @@
         {/if}
         {#if expanded}
           <a href={questionsUrl({ job: jobParam })}>{s.allQuestions}</a>
-        {:else if today.length > 0}
-          <button
-            type="button"
-            aria-expanded={showsThree}
-            onclick={() => (showsThree = !showsThree)}
-          >
+        {:else if picks.length > 0}
+          <button type="button" aria-expanded={showsList} onclick={() => (showsList = !showsList)}>
             {s.which}
           </button>
         {/if}
       </p>
     </div>
-    {#if left.length > 0}
-      <Button variant={isSecondary ? 'plain' : 'primary'} {busy} onclick={() => start(left)}>
-        {left.length === today.length ? s.start : s.resume({ left: left.length })}
-      </Button>
-    {:else if today.length > 0}
+    {#if picks.length > 0}
       <div class="row apart">
-        <strong><CircleCheck />{s.done}</strong>
-        {#if more.length > 0}
-          <Button {busy} onclick={() => start(more)}>{s.more({ count: more.length })}</Button>
-        {/if}
+        {#if today.isDone}<strong><CircleCheck />{s.done}</strong>{/if}
+        <TodayButton {today} {isSecondary} />
       </div>
     {/if}
   </div>
   {#if starter.problem}<Notice kind="bad" text={starter.problem} />{/if}
-  {#if expanded ? left.length > 0 : showsThree}<TodayList questions={today} job={jobParam} />{/if}
+  {#if expanded ? !today.isDone : showsList}<TodayList questions={picks} job={jobParam} />{/if}
   {#if days !== null && days < 0}
     <p class="soft">
       <span>{s.passed}</span>
       <button type="button" onclick={() => (editsDate = true)}>{s.nextDate}</button>
       <a href="/jobs">{s.anotherJob}</a>
     </p>
-  {:else if left.length === 0 && extra_needed > 0}
-    <p class="soft">{s.behind({ count: extra_needed })}</p>
-  {:else if days !== null && days <= 1 && job?.tried}
-    <p><a href="/answer-sheet?job={jobParam}">{s.lastEvening}</a></p>
-  {:else if left.length === 0 && weak > 0}
-    <p class="soft">{s.weakNext({ count: weak })}</p>
+  {:else}
+    <TodayNote {today} />
   {/if}
 </section>
 {#if editsDate && job}
@@ -153,6 +132,9 @@
     .top {
       flex-direction: column;
       align-items: stretch;
+    }
+    .row > :global(.button:only-child) {
+      flex: 1;
     }
     p :is(a, button) {
       min-height: 2rem;

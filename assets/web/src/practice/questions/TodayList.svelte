@@ -1,4 +1,4 @@
-<!-- Today's three questions, each with the reason why it was picked. -->
+<!-- Today's questions, each with the reason why it was picked. -->
 <script lang="ts">
   import CircleCheck from '@lucide/svelte/icons/circle-check';
   import CircleDashed from '@lucide/svelte/icons/circle-dashed';

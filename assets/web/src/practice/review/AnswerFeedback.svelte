@@ -15,7 +15,7 @@
   import ExampleAnswer from './ExampleAnswer.svelte';
   import ImprovedAnswer from './ImprovedAnswer.svelte';
   import type { ReviewLoader } from './loader.svelte.ts';
-  import { isWarning } from './marks.ts';
+  import { isWarning, needsNumbers } from './marks.ts';
   import PointList from './PointList.svelte';
   import type { WrittenCode } from './practiceCode.ts';
   import Verdict from './Verdict.svelte';
@@ -72,13 +72,13 @@
 
   <!-- Before the answer, so that a phone shows it without scrolling. -->
   <div class="stack verdict" class:pinned={!isInReport}>
-    <Verdict {answer} {own} {onretry} {canGoOn} {afterStep} />
+    <Verdict {answer} {own} {onretry} {canGoOn} showsWait={!isInReport} {afterStep} />
     {#if own?.review}<AskCoach interviewId={own.review.interview_id} {answer} />{/if}
     {#if hasPoints}
       <PointList
         {answer}
         {own}
-        isNumbered={tab === 'answer'}
+        isNumbered={tab === 'answer' && needsNumbers(answer)}
         onactive={(number) => (active = number)}
       />
     {/if}

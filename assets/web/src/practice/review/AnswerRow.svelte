@@ -9,10 +9,10 @@
   import { deletionText, practiceReportText, reviewText as s, t, waitText } from '#messages';
   import AnswerFeedback from './AnswerFeedback.svelte';
   import BandBadge from './BandBadge.svelte';
-  import HarderPractice from './HarderPractice.svelte';
   import Icon from './Icon.svelte';
   import type { ReviewLoader } from './loader.svelte.ts';
   import type { WrittenCode } from './practiceCode.ts';
+  import RetryButton from './RetryButton.svelte';
   import { awaitsSelfCheck } from './selfCheck.ts';
   import TestsBadge from './TestsBadge.svelte';
 
@@ -55,8 +55,13 @@
 {#snippet feedback()}
   <AnswerFeedback {answer} {reading} {code} {own} isInReport>
     {#snippet afterStep()}
-      {#if own?.review && answer.feedback.next.question && !awaitsHandIn}
-        <HarderPractice interview={own.review.interview_id} answer={answer.answer_id} />
+      {#if own?.review}
+        {@const ids = { interview: own.review.interview_id, answer: answer.answer_id }}
+        {#if answer.feedback.next.question}
+          {#if !awaitsHandIn}<RetryButton {...ids} isHarder />{/if}
+        {:else if own.review.answers.length > 1 && !hasComments}
+          <RetryButton {...ids} />
+        {/if}
       {/if}
     {/snippet}
   </AnswerFeedback>

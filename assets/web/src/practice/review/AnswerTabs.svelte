@@ -6,7 +6,7 @@
   import ExampleAnswer from './ExampleAnswer.svelte';
   import Listen from './Listen.svelte';
   import MarkedText from './MarkedText.svelte';
-  import { highlights } from './marks.ts';
+  import { highlights, needsNumbers } from './marks.ts';
 
   interface Props {
     answer: ReviewedAnswer;
@@ -20,13 +20,16 @@
   let { answer, hasExampleTab, isOwn, explainsCode, active, tab = $bindable() }: Props = $props();
 
   let name = $derived(explainsCode ? s.code.explanation : isOwn ? s.yours : s.theirs);
-  let previous = $derived(answer.last_attempt?.text);
+  let previous = $derived(
+    [answer.last_attempt?.text, answer.last_attempt?.reply].filter(Boolean).join('\n\n'),
+  );
   let hasExample = $derived(hasExampleTab && Boolean(answer.example || answer.mistakes.length));
   let tabs = $derived([
     { value: 'answer', label: name },
     ...(previous ? [{ value: 'previous', label: s.previous }] : []),
     ...(hasExample ? [{ value: 'example', label: answer.example ? s.example : s.mistakes }] : []),
   ]);
+  let isNumbered = $derived(needsNumbers(answer));
   const marks = (inFollowUp: boolean) => (answer.pending ? [] : highlights(answer, inFollowUp));
 </script>
 
@@ -36,7 +39,7 @@
   {:else if tab === 'example' && hasExample}
     <ExampleAnswer {answer} />
   {:else}
-    <MarkedText text={answer.text} marks={marks(false)} {active} />
+    <MarkedText text={answer.text} marks={marks(false)} {active} {isNumbered} />
     <Listen question={answer.question_id} delivery={answer.feedback.delivery?.text ?? ''} />
     {#if answer.follow_up?.text}
       <div class="stack tight" data-follow-up>
@@ -44,7 +47,7 @@
           <strong>{t.labelled({ label: s.followUp, value: '' })}</strong>
           {answer.follow_up.question}
         </p>
-        <MarkedText text={answer.follow_up.text} marks={marks(true)} {active} />
+        <MarkedText text={answer.follow_up.text} marks={marks(true)} {active} {isNumbered} />
         <Listen question={answer.follow_up.question_id} />
       </div>
     {/if}

@@ -1,8 +1,9 @@
 <!-- The last line of the feedback: what checked the answer, and the one way to object. -->
 <script lang="ts">
+  import { demo } from '../../shared/demo.svelte.ts';
   import Lazy from '../../ui/Lazy.svelte';
   import type { ReviewedAnswer } from '../api/review.ts';
-  import { adviceText, reviewText as s } from '#messages';
+  import { adviceText, demoNote, reviewText as s } from '#messages';
   import type { ReviewLoader } from './loader.svelte.ts';
   import { objections } from './objections.ts';
 
@@ -15,12 +16,15 @@
 
   let isOpen = $state(false);
   let { band } = $derived(answer.feedback);
+  let source = $derived(
+    demo.isSample(answer.answer_id) ? demoNote.sampleAnswer : s.checkedBy[answer.method],
+  );
   let canObject = $derived(own !== null && objections(answer).length > 0);
 </script>
 
 {#if band || canObject}
   <div class="small soft" data-checked-by>
-    <p>{band ? s.checkedBy[answer.method] : ''}</p>
+    <p>{band ? source : ''}</p>
     {#if canObject}
       <button class="no-print" type="button" aria-haspopup="dialog" onclick={() => (isOpen = true)}>
         {adviceText.disagree.open}

@@ -9,12 +9,13 @@
     marks?: readonly Highlight[];
     // The number of the key point whose words stand out.
     active?: number | null;
+    isNumbered?: boolean;
   }
-  let { text, marks = [], active = null }: Props = $props();
+  let { text, marks = [], active = null, isNumbered = true }: Props = $props();
 </script>
 
 {#snippet notes({ points, endsWarning, endsAdvice }: Segment)}
-  {#if points.length > 0}
+  {#if isNumbered && points.length > 0}
     <sup><span class="hidden-text">{` ${s.pointNumber} `}</span>{points.join(',')}</sup>
   {/if}{#if endsWarning || endsAdvice}
     <span class="hidden-text">{` (${endsWarning ? s.warning : adviceText.advised})`}</span>

@@ -1,8 +1,9 @@
 <!-- Why an answer has no grade, and what can be done about it. -->
 <script lang="ts">
   import { http } from '../../lib/api/http.ts';
-  import { demoHeaders } from '../../lib/demoKey.ts';
   import { session } from '../../session.svelte.ts';
+  import { demo } from '../../shared/demo.svelte.ts';
+  import Button from '../../ui/Button.svelte';
   import type { ReviewedAnswer } from '../api/review.ts';
   import { notCheckedText as s } from '#messages';
 
@@ -18,12 +19,13 @@
     // The reader of a share link can do nothing about it, and may have no account.
     return answer.analysis ? null : 'unknown';
   });
-  let reason = $derived(ofAnswer ?? askServer().catch((): Reason => 'unknown'));
+  let isDemoInstalling = $derived(demo.installShare !== null);
+  let reason = $derived(ofAnswer ?? askServer(isDemoInstalling).catch((): Reason => 'unknown'));
 
-  async function askServer(): Promise<Reason> {
+  async function askServer(isDownloading: boolean): Promise<Reason> {
     if ((await http.get('/me/practice-kits')).checks_content) return 'missed';
-    if (await isInstalling()) return 'installing';
-    return (await isDemo()) ? 'demo' : 'noModel';
+    if (isDownloading || (await isInstalling())) return 'installing';
+    return (await demo.load()) ? 'demo' : 'noModel';
   }
 
   // Only admins can see an installation.
@@ -33,19 +35,14 @@
     const nodes = items.find(({ kind }) => kind === 'content')?.nodes ?? [];
     return nodes.some(({ state }) => ['downloading', 'copying', 'waiting'].includes(state));
   }
-
-  // The key may be left from a demo that ran at this address earlier.
-  async function isDemo(): Promise<boolean> {
-    const headers = demoHeaders();
-    if (Object.keys(headers).length === 0) return false;
-    return (await http.get('/setup', { headers })).demo_accounts !== undefined;
-  }
 </script>
 
 {#await reason then found}
   <span data-not-checked={found}>
     {s.reasons[found]}
-    {#if isAdmin && (found === 'noModel' || found === 'demo')}
+    {#if found === 'demo'}
+      <Button aria-haspopup="dialog" onclick={() => (demo.isOffering = true)}>{s.install}</Button>
+    {:else if isAdmin && found === 'noModel'}
       <a href="/operation#models">{s.install}</a>
     {/if}
   </span>

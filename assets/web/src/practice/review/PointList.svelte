@@ -13,7 +13,7 @@
   interface Props {
     answer: ReviewedAnswer;
     own: ReviewLoader | null;
-    // Whether the answer's text is shown, to which the numbers refer.
+    // Whether the answer's text is shown with the numbers that these refer to.
     isNumbered: boolean;
     // Reports the number of the point under the pointer.
     onactive: (number: number | null) => void;

@@ -60,7 +60,7 @@
 {#snippet heading()}
   <h2 id="feedback" tabindex="-1" bind:this={title}>
     <span class="hidden-text">{t.labelled({ label: s.feedback, value: '' })}</span>
-    {question?.text}
+    {flow.cvLine.wording(question?.text ?? '')}
   </h2>
 {/snippet}
 

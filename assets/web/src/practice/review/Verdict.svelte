@@ -9,6 +9,7 @@
   import { isWarning } from './marks.ts';
   import NotChecked from './NotChecked.svelte';
   import { asksForSelfCheck } from './selfCheck.ts';
+  import SinceLastTime from './SinceLastTime.svelte';
   import StepActions from './StepActions.svelte';
   import StepQuotes from './StepQuotes.svelte';
   import { lookUp } from '../../lib/names.ts';
@@ -19,9 +20,11 @@
     own: ReviewLoader | null;
     onretry?: (() => void) | undefined;
     canGoOn: boolean;
+    // A report has one estimate for all its answers.
+    showsWait: boolean;
     afterStep: Snippet | undefined;
   }
-  let { answer, own, onretry, canGoOn, afterStep }: Props = $props();
+  let { answer, own, onretry, canGoOn, showsWait, afterStep }: Props = $props();
 
   let { band, summary, praise, next, self_assessed, by_coach } = $derived(answer.feedback);
   let { points, pending } = $derived(answer);
@@ -33,8 +36,6 @@
   let headline = $derived(summary ?? praise?.text);
   // The local praise repeats a tick. That of a language model is about this answer.
   let hasOwnPraise = $derived(Boolean(summary) && answer.method === 'llm');
-  let newPoints = $derived(answer.last_attempt?.new_points);
-  let improved = $derived(answer.last_attempt?.improved ?? []);
   let lacksEssential = $derived(points.some((one) => one.essential && one.status === 'open'));
 
   // The space that the wait took is kept, so that the key points below do not move up.
@@ -71,12 +72,7 @@
       {:else if band === 'developing' && lacksEssential}
         <p class="small soft">{s.needsEssential}</p>
       {/if}
-      {#if improved.length > 0}<p class="small" data-improved>
-          {adviceText.improved({ changes: improved.join(' · ') })}
-        </p>{/if}
-      {#if newPoints && !warns && (newPoints.length > 0 || improved.length === 0)}<p class="small">
-          {newPoints.length > 0 ? s.newPoints({ points: newPoints.join(' · ') }) : s.noNewPoints}
-        </p>{/if}
+      <SinceLastTime {answer} />
     {/if}
   </div>
   {#if answer.delayed}
@@ -91,7 +87,7 @@
     {@const hasVerdicts = done > 0 && done === points.length}
     <div class="part step waiting">
       {#if answer.wait}
-        <p data-wait>{expectedWait(answer.wait)}</p>
+        {#if showsWait}<p data-wait>{expectedWait(answer.wait)}</p>{/if}
         {#if canGoOn}<p class="small soft" role="status">{waitText.canGoOn}</p>{/if}
         {#if hasVerdicts}<p class="small soft">{waitText.provisional}</p>{/if}
       {:else}

@@ -10,12 +10,9 @@ function rounded(seconds: number): number {
   return Math.round(seconds / 60) * 60;
 }
 
-export function expectedWait({ ahead, verdicts_s, feedback_s }: Wait): string {
-  const time = (seconds: number) => ({ seconds, minutes: Math.floor(seconds / 60) });
-  const full = feedback_s === null ? null : rounded(feedback_s);
-  const first = verdicts_s ? rounded(verdicts_s) : null;
-  const lines: string[] = [];
-  if (first !== null && first !== full) lines.push(s.points(time(first)));
-  if (full !== null) lines.push(s.feedback(time(full)));
-  return lines.length > 0 ? [s.busy, ...lines].join('\n') : s.place({ ahead });
+export function expectedWait({ ahead, feedback_s }: Wait): string {
+  if (feedback_s === null) return s.place({ ahead });
+
+  const seconds = rounded(feedback_s);
+  return `${s.busy}\n${s.feedback({ seconds, minutes: Math.floor(seconds / 60) })}`;
 }

@@ -63,6 +63,11 @@ export function quotedPoints(answer: Reviewed) {
   return quoted.map((one, at) => ({ ...one, point: at + 1 }));
 }
 
+// Numbers tell confirmed points apart, so a single one needs none.
+export function needsNumbers({ points }: Reviewed): boolean {
+  return points.filter(({ status }) => status === 'confirmed').length > 1;
+}
+
 // The highlights of an answer's own text, or of the reply to its follow-up question.
 export function highlights(answer: Reviewed, inFollowUp: boolean): Highlight[] {
   const characters = Array.from((inFollowUp ? answer.follow_up?.text : answer.text) ?? '');

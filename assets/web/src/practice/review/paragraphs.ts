@@ -113,3 +113,10 @@ export function paragraphs(text: string): Paragraph[] {
     gap: words.at(-1)?.gap ?? '',
   }));
 }
+
+// The same words with an empty line between their paragraphs, for a text field.
+export function withParagraphs(text: string): string {
+  const characters = Array.from(text);
+  const parts = paragraphs(text).map(({ from, to }) => characters.slice(from, to).join(''));
+  return parts.join('\n\n');
+}

@@ -6,10 +6,14 @@
   import type { Answering } from './answering.svelte.ts';
 
   let { answering, fromMemory }: { answering: Answering; fromMemory: boolean } = $props();
+  // A key that follows the starting text this soon was meant for an empty box.
+  const REACTION_MS = 300;
 
+  let shownAt = 0;
   let box = $state<HTMLTextAreaElement>();
   let end = $state<HTMLElement>();
   let draft = $derived(answering.room.draft);
+  let { startingText } = $derived(answering);
   let placeholder = $derived.by(() => {
     if (answering.text !== '') return '';
     if (answering.isReading) return answering.interviewer?.reply ? '' : s.placeholderReading;
@@ -34,6 +38,14 @@
     });
   });
 
+  $effect(() => {
+    if (startingText) shownAt = performance.now();
+  });
+
+  function dropIfUnseen(): void {
+    if (box && startingText && performance.now() - shownAt < REACTION_MS) box.value = '';
+  }
+
   function submitOnShortcut(event: KeyboardEvent): void {
     if (event.key !== 'Enter' || event.isComposing) return;
     const submits = event.ctrlKey || event.metaKey;
@@ -45,7 +57,7 @@
 <div class="box">
   <!-- An invisible copy of the draft sets the height and positions the grey words. -->
   <div class="copy" aria-hidden="true">
-    <span class="draft">{draft}</span><span data-coming>
+    <span class="draft">{startingText || draft}</span><span data-coming>
       {answering.text.slice(draft.length)}
     </span><span bind:this={end}>&ZeroWidthSpace;</span>
   </div>
@@ -53,11 +65,12 @@
     bind:this={box}
     name="answer"
     aria-label={s.answer}
-    aria-describedby="answer-problem"
+    aria-describedby={startingText ? 'starting-text answer-problem' : 'answer-problem'}
     aria-invalid={answering.problem ? 'true' : undefined}
     {placeholder}
     readonly={answering.room.sending}
-    value={draft}
+    value={startingText || draft}
+    onbeforeinput={dropIfUnseen}
     oninput={(event) => answering.type(event.currentTarget.value)}
     onkeydown={submitOnShortcut}></textarea>
 </div>

@@ -32,6 +32,7 @@
   // Notices about the server are shown once: with the first question, or in a mock's lobby.
   const isFirst = room.view.answers.length === 0 && !untrack(() => flow.isMock);
 
+  let fromMemory = $state(false);
   let heading = $state<HTMLElement>();
   let box = $state<AnswerBox>();
   let dock = $state<Dock>();
@@ -65,14 +66,14 @@
       <!-- It says so if a language model wrote the question. -->
       <p class="small soft">{because?.text}</p>
     {:else if question && flow.loader.review?.job_ad_id && !flow.isMock}
-      <RoomReason interview={room.id} {question} />
+      <RoomReason interview={room.id} question={{ ...question, text: prompt }} />
     {/if}
   </div>
   {#if question && !flow.isMock && !isFollowUp}
     <CoachComments interview={room.id} question={question.text} />
-    <Preparation {answering} question={question.question_id} ontype={useKeyboard} />
+    <Preparation {answering} question={question.question_id} bind:fromMemory ontype={useKeyboard} />
   {/if}
-  <AnswerBox bind:this={box} {answering} fromMemory={flow.isComplete(question?.text)} />
+  <AnswerBox bind:this={box} {answering} {fromMemory} />
   {#if liveFeedback && !flow.isMock && !flow.coding.questionId}
     <LiveFeedback {room} text={answering.text} ondismiss={() => box?.focus()} />
   {/if}

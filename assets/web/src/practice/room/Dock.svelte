@@ -26,6 +26,7 @@
   const SPEAK_KEY = 's';
 
   let microphone = $state<HTMLElement>();
+  let skip = $state<SkipButton>();
   // The height of an on-screen keyboard, which covers the page without resizing it.
   let keyboard = $state(0);
   let { room, listening, dictation, isOn } = $derived(answering);
@@ -59,7 +60,7 @@
   });
 </script>
 
-<div class="place" class:mock={flow.isMock} style:bottom="{keyboard}px">
+<div class="place" style:bottom="{keyboard}px">
   <div class="dock" data-speech={listening.available ? listening.phase : 'none'}>
     <DockStatus {flow} {answering} {warning} onundo={answering.speaks ? focus : ontype} />
     <div class="controls">
@@ -97,8 +98,13 @@
         {/if}
       </p>
       <div class="actions">
-        {#if isOn}<QuietButton icon={Keyboard} label={s.type} onclick={ontype} />{/if}
-        <SkipButton {answering} />
+        {#if isOn && !flow.isMock}<QuietButton
+            icon={Keyboard}
+            label={s.type}
+            onclick={ontype}
+          />{/if}
+        {#if flow.isMock}<Requests {answering} onskip={() => skip?.ask()} {ontype} />{/if}
+        <SkipButton bind:this={skip} {answering} isInMenu={flow.isMock && answering.speaks} />
         <button
           class="button big"
           class:primary={!speakIsNext}
@@ -112,7 +118,6 @@
       </div>
     </div>
   </div>
-  {#if flow.isMock}<Requests {answering} />{/if}
 </div>
 
 <style>
@@ -121,9 +126,6 @@
     z-index: 5;
     padding-block-end: clamp(0.75rem, 3vw, 2rem);
     background: linear-gradient(transparent, var(--paper) 1rem);
-  }
-  .mock {
-    padding-block-end: 0;
   }
   .dock {
     padding: 0.875rem var(--s4);

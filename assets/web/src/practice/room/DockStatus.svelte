@@ -18,6 +18,10 @@
   let { room, listening, dictation, conversation, interviewer } = $derived(answering);
   // A person who is thinking is meant to be silent.
   let isThinking = $derived(listening.isQuiet && answering.hasSignal);
+  let undoLabel = $derived.by(() => {
+    if (conversation?.canPutBack) return s.putBack;
+    return conversation?.canUndo ? s.undoRestart : '';
+  });
   let problem = $derived(answering.problem || room.refusal || flow.problem);
   let caution = $derived.by(() => {
     const { cause } = answering.delay;
@@ -48,19 +52,17 @@
   }
 
   function undo(): void {
-    conversation?.undo();
+    if (conversation?.canPutBack) conversation.putBack();
+    else conversation?.undo();
     onundo();
   }
 </script>
 
-<div
-  class="status"
-  class:shown={problem || caution || note || interviewer?.reply || conversation?.canUndo}
->
+<div class="status" class:shown={problem || caution || note || interviewer?.reply || undoLabel}>
   <p class="reply">
     <span role="status" data-reply>{interviewer?.reply}</span>
-    {#if conversation?.canUndo && !answering.isBusy}
-      <button type="button" onclick={undo}>{s.undoRestart}</button>
+    {#if undoLabel && !answering.isBusy}
+      <button type="button" onclick={undo}>{undoLabel}</button>
     {/if}
   </p>
   <p class="problem" id="answer-problem" role="alert">{problem}</p>
@@ -69,6 +71,10 @@
     <span role="status">{note}</span>
     {#if dictation.waits}
       <button type="button" onclick={() => dictation.withoutRest()}>{speech.withoutRest}</button>
+    {:else if interviewer?.hasOverlap && !answering.isBusy}
+      <button type="button" onclick={() => conversation?.ask('restart')}>
+        {s.requests.restart}
+      </button>
     {/if}
   </p>
 </div>

@@ -1,15 +1,11 @@
 <!-- The screen before a mock interview, and before a practice without a style. -->
 <script lang="ts">
-  import Keyboard from '@lucide/svelte/icons/keyboard';
-  import Languages from '@lucide/svelte/icons/languages';
-  import MessageCircle from '@lucide/svelte/icons/message-circle';
-  import Mic from '@lucide/svelte/icons/mic';
-  import Timer from '@lucide/svelte/icons/timer';
-  import Volume2 from '@lucide/svelte/icons/volume-2';
+  import { locale } from '../../lib/locale.ts';
   import { mainQuestions } from '../../room/fold.ts';
   import Checkbox from '../../ui/Checkbox.svelte';
+  import Disclosure from '../../ui/Disclosure.svelte';
   import { aloud } from './aloud.svelte.ts';
-  import { practiceText as s } from '#messages';
+  import { interviewerText, practiceText as s } from '#messages';
   import type { Answering } from './answering.svelte.ts';
   import CoachComments from './CoachComments.svelte';
   import type { Flow } from './flow.svelte.ts';
@@ -40,6 +36,17 @@
   let isChecking = $state(false);
   let problem = $state('');
 
+  let hasVoices = $derived(isMock && answering.voiceOn && aloud.possible);
+  let hasMicrophones = $derived(isMock && answering.speaks && answering.microphones.hasChoice);
+  let showsSound = $state(false);
+
+  $effect(() => {
+    if (isSilent) showsSound = true;
+  });
+  $effect(() => {
+    if (hasVoices) aloud.prepare(isPaused ? interviewerText.welcomeBack : interviewerText.greeting);
+  });
+
   async function start(): Promise<void> {
     if (isChecking) return;
     if (isSilent) answering.toggleVoice();
@@ -57,34 +64,11 @@
 
 <Prompt title={text.title} problem={problem || room.refusal}>
   {#if text.about}<p class="soft">{text.about}</p>{/if}
-  <ul class="stack tight">
-    {#if isMock}
-      {#if aloud.possible && answering.voiceOn && !isSilent}<li><Volume2 />{s.mockAloud}</li>{/if}
-      {#if answering.speaks}
-        <li><Mic />{s.mockSpoken({ waits: answering.isPatient })}</li>
-      {:else}
-        <li><Keyboard />{s.mockTyped}</li>
-      {/if}
-      <li><MessageCircle />{s.mockRequests({ speaks: answering.speaks })}</li>
-      <li>
-        <Timer />{answering.isPatient && answering.speaks
-          ? s.mockUntimed
-          : s.mockTime({ minutes: answering.limit / 60 })}
-      </li>
-    {/if}
-    {#if !isPaused}<li><Languages />{s.english}</li>{/if}
-  </ul>
-  {#if isMock && answering.speaks}
-    <Checkbox
-      label={s.patient}
-      about={s.patientAbout}
-      checked={answering.isPatient}
-      onchange={(checked) => answering.setPatient(checked)}
-    />
+  {#if isMock}
+    <p>{answering.speaks ? s.mockSpoken({ waits: answering.isPatient }) : s.mockTyped}</p>
+    <CoachComments interview={room.id} />
   {/if}
-  {#if isMock}<CoachComments interview={room.id} />{/if}
-  {#if isMock && answering.voiceOn}<VoicePicker />{/if}
-  {#if isMock && answering.speaks}<MicrophonePicker microphones={answering.microphones} />{/if}
+  {#if !isPaused && !locale.language.startsWith('en')}<p class="soft">{s.english}</p>{/if}
   {#if isMock && !isPaused}
     <SpeechNote {speech} listening={answering.listening} />
     <LlmNotice />
@@ -99,16 +83,21 @@
       {isSilent ? s.voice.goWithout : text.action}
     </button>
   {/snippet}
+  {#snippet below()}
+    {#if isMock && answering.speaks}
+      <Checkbox
+        label={s.patient}
+        about={s.patientAbout}
+        checked={answering.isPatient}
+        onchange={(checked) => answering.setPatient(checked)}
+      />
+    {/if}
+    {#if isMock && answering.voiceOn && !aloud.possible}<VoicePicker />{/if}
+    {#if hasVoices || hasMicrophones}
+      <Disclosure title={s.soundSettings} bind:open={showsSound}>
+        {#if hasVoices}<VoicePicker />{/if}
+        {#if hasMicrophones}<MicrophonePicker microphones={answering.microphones} />{/if}
+      </Disclosure>
+    {/if}
+  {/snippet}
 </Prompt>
-
-<style>
-  li {
-    display: flex;
-    gap: var(--s3);
-  }
-  li :global(svg) {
-    flex: none;
-    height: 1lh;
-    color: var(--ink-soft);
-  }
-</style>

@@ -30,6 +30,13 @@
   let isSingle = $derived(flow.returnTo !== null && reached?.total === 1);
   let position = $derived(isSingle ? null : reached);
   let leaveLabel = $derived(flow.returnsNext ? s.finish : s.leave);
+  // A mock interview has this choice in its lobby, and here only once the voice has failed.
+  let hasVoiceFailed = $state(false);
+  let offersVoices = $derived(aloud.possible && (!flow.isMock || hasVoiceFailed));
+
+  $effect(() => {
+    if (aloud.problem === 'failed' && step === 'question') hasVoiceFailed = true;
+  });
 
   // With nothing left to answer, there is nothing to continue later.
   function leave(event: MouseEvent): void {
@@ -82,7 +89,7 @@
         onclick={() => answering.toggleVoice()}
       />
     {/if}
-    {#if aloud.possible && answering.voiceOn && step === 'question'}<VoiceButton {answering} />{/if}
+    {#if offersVoices && answering.voiceOn && step === 'question'}<VoiceButton {answering} />{/if}
     {#if isRunning && !isSingle}<QuietButton label={s.finish} onclick={onfinish} />{/if}
   </div>
 </header>

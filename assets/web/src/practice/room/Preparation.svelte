@@ -4,28 +4,31 @@
   import type { Id } from '../../api/types.ts';
   import { http } from '../../lib/api/http.ts';
   import type { Schemas } from '../../lib/api/schemas.ts';
-  import { joined } from '../../speech/measure.ts';
   import { practiceText, t, waitText } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Disclosure from '../../ui/Disclosure.svelte';
   import MarkedText from '../review/MarkedText.svelte';
+  import { withParagraphs } from '../review/paragraphs.ts';
   import { asksForSelfCheck, awaitsSelfCheck } from '../review/selfCheck.ts';
   import StepQuotes from '../review/StepQuotes.svelte';
   import type { Answering } from './answering.svelte.ts';
+  import StartingText from './StartingText.svelte';
 
   interface Props {
     answering: Answering;
     question: Id;
+    // Set if the last answer is not put in the box, because it is complete or must not be used.
+    fromMemory: boolean;
     ontype: () => void;
   }
-  let { answering, question, ontype }: Props = $props();
+  let { answering, question, fromMemory = $bindable(), ontype }: Props = $props();
   const s = practiceText.preparation;
   const POLL_MS = 2_000;
 
   let preparation = $state.raw<Schemas['QuestionPreparation']>();
   let hasFailed = $state(false);
-  let open = $state(false);
   let last = $derived(preparation?.last?.answer);
+  let lastAnswer = $derived(last ? withParagraphs(withReply(last)) : '');
   let notes = $derived(preparation?.notes.text);
   let missed = $derived(last?.points.filter(({ status }) => status === 'open') ?? []);
   // Until a point is marked, nobody knows which are missing.
@@ -34,13 +37,33 @@
   async function load(): Promise<void> {
     const path = { id: answering.room.id, question_id: question };
     try {
+      const isFirst = !preparation;
       preparation = await http.get('/interviews/{id}/questions/{question_id}/preparation', {
         path,
       });
       hasFailed = false;
+      if (isFirst && answering.room.question?.question_id === question) chooseStart();
     } catch {
       hasFailed = true;
     }
+  }
+
+  function chooseStart(): void {
+    if (!last) return;
+    const { band, next, by_coach } = last.feedback;
+    const isComplete = by_coach ? band === 'strong' : !!band && next.kind === 'stretch';
+    fromMemory = (isComplete && !last.pending) || preparation?.from_memory === true;
+
+    const isBegun = answering.text !== '' || answering.listening.phase !== 'off';
+    if (!fromMemory && !isBegun) answering.startWith(lastAnswer);
+  }
+
+  // A reply that made a key point belongs in the next attempt.
+  function withReply({ text, follow_up, points }: Schemas['ReviewedAnswer']): string {
+    const isCredited = points.some(
+      ({ in_follow_up, status }) => in_follow_up && ['confirmed', 'claimed'].includes(status),
+    );
+    return isCredited && follow_up?.text ? `${text}\n\n${follow_up.text}` : text;
   }
 
   onMount(() => void load());
@@ -59,12 +82,6 @@
 
     // That step is about another question.
     return feedback.next.kind === 'stretch' ? s.complete : feedback.next.text;
-  }
-
-  function startFrom(text: string): void {
-    answering.type(joined(text, answering.room.draft));
-    open = false;
-    ontype();
   }
 </script>
 
@@ -88,13 +105,9 @@
       {/if}
     </div>
     {#if last}
-      {@const { text, pending } = last}
-      <Disclosure title={s.last} bind:open>
-        {#if !answering.room.draft.includes(text)}
-          <p><Button busy={answering.isBusy} onclick={() => startFrom(text)}>{s.start}</Button></p>
-        {/if}
-        <MarkedText {text} />
-        {#if !pending && missed.length > 0}
+      <Disclosure title={s.last}>
+        <MarkedText text={lastAnswer} />
+        {#if !last.pending && missed.length > 0}
           <div>
             <h3 class="eyebrow">{s.missed}</h3>
             <ul>
@@ -106,6 +119,7 @@
     {/if}
   </aside>
 {/if}
+{#if last && !preparation?.from_memory}<StartingText {answering} {lastAnswer} {ontype} />{/if}
 {#if hasFailed}
   <p class="small soft">{s.failed} <Button variant="quiet" onclick={load}>{t.retry}</Button></p>
 {/if}

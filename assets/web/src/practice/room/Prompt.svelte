@@ -8,8 +8,10 @@
     problem: string;
     children?: Snippet;
     actions: Snippet;
+    // Settings that few people need.
+    below?: Snippet;
   }
-  let { title, problem, children, actions }: Props = $props();
+  let { title, problem, children, actions, below }: Props = $props();
 
   let heading = $state<HTMLElement>();
   onMount(() => heading?.focus({ preventScroll: true }));
@@ -20,6 +22,7 @@
   {@render children?.()}
   {#if problem}<Notice kind="bad" text={problem} />{/if}
   <div class="row">{@render actions()}</div>
+  {@render below?.()}
 </section>
 
 <style>

@@ -1,61 +1,35 @@
-<!-- In a mock interview: a button for each request that can also be spoken, and the timer. -->
+<!-- In a mock interview: a menu with each request that can also be spoken. -->
 <script lang="ts">
-  import Hourglass from '@lucide/svelte/icons/hourglass';
-  import Repeat from '@lucide/svelte/icons/repeat';
-  import RotateCcw from '@lucide/svelte/icons/rotate-ccw';
-  import Button from '../../ui/Button.svelte';
-  import Checkbox from '../../ui/Checkbox.svelte';
+  import ActionMenu, { type Action } from '../../ui/ActionMenu.svelte';
   import { practiceText as s } from '#messages';
   import type { Answering } from './answering.svelte.ts';
 
-  let { answering }: { answering: Answering } = $props();
-  const BUTTONS = [
-    ['repeat', Repeat],
-    ['think', Hourglass],
-    ['restart', RotateCcw],
-  ] as const;
+  interface Props {
+    answering: Answering;
+    onskip: () => void;
+    ontype: () => void;
+  }
+  let { answering, onskip, ontype }: Props = $props();
+  const REQUESTS = ['repeat', 'think', 'restart'] as const;
+
+  let actions = $derived.by((): Action[] => {
+    const { isPatient, speaks } = answering;
+    const requests = REQUESTS.map((request) => ({
+      label: s.requests[request],
+      run: () => void (answering.isBusy || answering.conversation?.ask(request)),
+    }));
+    if (!speaks) return requests;
+
+    return [
+      ...requests,
+      { label: s.skipAnyway, run: onskip },
+      { label: s.requests.type, run: ontype, divided: true },
+      {
+        label: isPatient ? s.requests.handsFree : s.patient,
+        run: () => answering.setPatient(!isPatient),
+      },
+    ];
+  });
 </script>
 
-<div role="group" aria-label={s.requests.label}>
-  {#each BUTTONS as [request, Icon] (request)}
-    <Button
-      variant="quiet"
-      busy={answering.isBusy}
-      onclick={() => answering.conversation?.ask(request)}
-    >
-      <Icon />{s.requests[request]}
-    </Button>
-  {/each}
-  {#if answering.speaks}
-    <Checkbox
-      label={s.patient}
-      checked={answering.isPatient}
-      onchange={(checked) => answering.setPatient(checked)}
-    />
-  {/if}
-</div>
-
-<style>
-  div {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    justify-content: center;
-    padding-block: clamp(0.125rem, 1vw, 0.75rem);
-  }
-  div :global(.button.quiet) {
-    border-color: transparent;
-    background: none;
-    color: var(--ink-soft);
-  }
-  div :global(.choice) {
-    padding-inline: var(--s3);
-    color: var(--ink-soft);
-    font-size: 0.875rem;
-  }
-  @media (max-width: 30rem) {
-    div :global(svg) {
-      display: none;
-    }
-  }
-</style>
+<ActionMenu name={s.requests.label} {actions} />

@@ -6,14 +6,15 @@
   import type { Answering } from './answering.svelte.ts';
   import QuietButton from './QuietButton.svelte';
 
-  let { answering }: { answering: Answering } = $props();
+  // `isInMenu` leaves out the button, and the menu calls `ask`.
+  let { answering, isInMenu = false }: { answering: Answering; isInMenu?: boolean } = $props();
   // Fewer words are something like "I do not know", so skipping needs no confirmation.
   const WORDS_WORTH_KEEPING = 10;
 
   let open = $state(false);
   let busy = $derived(answering.isBusy);
 
-  function ask(): void {
+  export function ask(): void {
     if (busy) return;
     if (words(answering.text) < WORDS_WORTH_KEEPING) return answering.skip();
     answering.pause();
@@ -26,7 +27,7 @@
   }
 </script>
 
-<QuietButton label={s.skip} aria-disabled={busy} onclick={ask} />
+{#if !isInMenu}<QuietButton label={s.skip} aria-disabled={busy} onclick={ask} />{/if}
 <Modal bind:open title={s.skipTitle}>
   <p>{s.skipAbout}</p>
   {#snippet acts()}

@@ -24,5 +24,9 @@
   }
 </script>
 
-<QuietButton icon={AudioLines} label={s.voice.change} onclick={show} />
+{#if aloud.voices.length > 0}<QuietButton
+    icon={AudioLines}
+    label={s.voice.change}
+    onclick={show}
+  />{/if}
 <Modal bind:open title={s.voice.change} {onclose}><VoicePicker /></Modal>

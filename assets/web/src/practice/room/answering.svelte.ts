@@ -18,6 +18,7 @@ import type { Interviewer } from './interviewer.svelte.ts';
 import { Microphones } from './microphones.svelte.ts';
 import { SpeechDetector } from './speechDetector.ts';
 import { PATIENT_KEY } from './storageKeys.ts';
+import { prepareUpcoming } from './upcoming.svelte.ts';
 
 const LEVEL_BARS = 19;
 
@@ -47,6 +48,7 @@ export class Answering {
   levels = $state.raw<readonly number[]>([]);
 
   private readonly flow: Flow;
+  private starting = $state.raw<{ question: Id | null; text: string } | null>(null);
   private mockVoice = $state(true);
   private finishesAfterAnswer = $state(false);
   // Whether the microphone opens when the interviewer speaks.
@@ -55,6 +57,11 @@ export class Answering {
 
   conversation = $derived(this.interviewer?.conversation);
   text = $derived.by(() => joined(this.room.draft, this.dictation.soft));
+  // What the box shows until the answer is begun. It is no draft: editing or submitting makes it
+  // one, and speaking replaces it.
+  startingText = $derived.by(() =>
+    this.starting?.question === this.questionId && this.text === '' ? this.starting.text : '',
+  );
   isOn = $derived.by(() => ['asking', 'listening'].includes(this.listening.phase));
   isBusy = $derived.by(() => this.room.sending || this.room.skipping || this.dictation.waits);
   // The person has stopped talking, and their words are in the draft.
@@ -68,7 +75,7 @@ export class Answering {
   // The code is written, and the answer explains it.
   explainsCode = $derived.by(() => !!this.flow.coding.questionId && !this.flow.coding.isFollowUp);
   prompt = $derived.by(() =>
-    this.explainsCode ? s.code.prompt : (this.room.question?.text ?? ''),
+    this.explainsCode ? s.code.prompt : this.flow.cvLine.wording(this.room.question?.text ?? ''),
   );
   // A mock interview keeps its microphone between two questions.
   private keepsMicrophone = $derived.by(() =>
@@ -99,6 +106,7 @@ export class Answering {
     });
     this.listening.onsound = (pcm, level, talk) => this.hear(pcm, level, talk);
     void aloud.look();
+    prepareUpcoming(flow, () => this.voiceOn);
     $effect(() => {
       void this.text;
       this.isFaint = false;
@@ -195,7 +203,13 @@ export class Answering {
     if (this.isOn) this.dictation.toggle();
   }
 
+  startWith(text: string): void {
+    this.problem = '';
+    this.starting = { question: this.questionId, text };
+  }
+
   type(text: string): void {
+    this.starting = null;
     this.problem = '';
     this.interviewer?.resume(true);
     if ((!this.isOn || this.isReading) && this.text === '') this.useKeyboard();
@@ -208,6 +222,7 @@ export class Answering {
   async submit(isFinishing = false): Promise<void> {
     const question = this.questionId;
     if (!question || this.room.sending) return;
+    if (this.startingText) this.type(this.startingText);
     this.problem = await this.dictation.submit(() =>
       this.conversation?.intercept(isFinishing)
         ? null
@@ -251,6 +266,7 @@ export class Answering {
   }
 
   private openMicrophone(): void {
+    this.starting = null;
     this.levels = Array<number>(LEVEL_BARS).fill(0);
     this.interviewer?.resume(false);
     this.dictation.toggle();

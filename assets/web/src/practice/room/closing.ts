@@ -1,4 +1,4 @@
-// The words with which a person ends a spoken answer, and their replies to "Anything to add?".
+// The words with which a person ends a spoken answer, and their replies to a prompt.
 import { compile, isHesitation } from './requestPhrases.ts';
 import { isReported, UNFINISHED, type Word, wordsOf } from './requests.ts';
 
@@ -17,6 +17,9 @@ const DECLINE = compile(`(${LEAD} (${NO}|${DONE}) ${TAIL}){1,3}`);
 const ACCEPT = compile(
   `(oh|well|actually|no){0,2} (yes|yeah|yep|i do|wait|one more thing|one second|
     (im|i am) not (done|finished) [yet]){1,3} [actually|please]`,
+);
+const CONFIRM = compile(
+  `(${LEAD} (yes|yeah|yep|right|exactly|correct|i did|i do|(thats|that is) (right|correct|true)) ${TAIL}){1,3}`,
 );
 // After one of these, "I'm done" is the main clause of a sentence of the answer.
 const CONDITION = /^(when|whenever|once|if|after|until|unless|soon|by)$/;
@@ -38,6 +41,8 @@ export function closingOf(text: string): string {
 // Whether a whole reply says no more than "no", or no more than "yes".
 export const declines = (reply: string): boolean => matches(DECLINE, wordsOf(reply, 0));
 export const accepts = (reply: string): boolean => matches(ACCEPT, wordsOf(reply, 0));
+// Whether it only agrees with a statement that the interviewer has said back.
+export const confirms = (reply: string): boolean => matches(CONFIRM, wordsOf(reply, 0));
 
 function matches(pattern: RegExp, words: readonly Word[]): boolean {
   if (words.length > WORDS_MAX || words.some(({ isQuoted }) => isQuoted)) return false;

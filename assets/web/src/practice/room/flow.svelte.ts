@@ -14,6 +14,7 @@ import type { Room } from '../../room/room.svelte.ts';
 import { session } from '../../session.svelte.ts';
 import { practiceText as s } from '#messages';
 import { Coding } from './coding.svelte.ts';
+import { CvLine } from './cvLine.svelte.ts';
 import { hasUnasked, isCatchingUp } from '../../realtime/room/steps.ts';
 import { activeTabKey, explainingKey, omittedKey, passedKey } from './storageKeys.ts';
 
@@ -31,6 +32,7 @@ const LONG_QUEUE = 3;
 export class Flow {
   readonly room: Room;
   readonly coding: Coding;
+  readonly cvLine: CvLine;
   readonly loader = new ReviewLoader();
   readonly hasLlm = session.me?.model_answers ?? false;
   problem = $state('');
@@ -65,6 +67,7 @@ export class Flow {
   constructor(room: Room) {
     this.room = room;
     this.coding = new Coding(room);
+    this.cvLine = new CvLine(room.id, () => this.loader.review?.job_ad_id ?? null);
     room.pass(deviceStore.read(passedKey(room.id)) || null);
     onMount(() =>
       this.loader.watch(
@@ -129,23 +132,19 @@ export class Flow {
     }
   }
 
-  // Asks the question again, and returns whether it could. Without a draft, a typed answer is
-  // offered for editing; a spoken or complete one starts afresh.
+  // Asks the question again, with a draft if one is given, and returns whether it could.
   async retry(draft?: string): Promise<boolean> {
     const { view, reviewing } = this.room;
     if (!reviewing || this.busy) return false;
     const { answer_id, question_id, text } = mainAnswer(view, reviewing);
     const question = view.questions.find((one) => one.question_id === question_id);
-    const wasSpoken = view.lines.some((line) => line.question_id === question_id && line.spoken);
-    const start = draft ?? (wasSpoken || this.isComplete(question?.text) ? '' : text);
-    if (question) this.room.prefill(question.text, start);
-    return this.request(async () => (await contentApi.retry(this.room.id, answer_id)).question_id);
-  }
 
-  // Whether the last attempt at the question with this text was checked, and lacked nothing.
-  isComplete(question: string | undefined): boolean {
-    const feedback = this.loader.review?.answers.find((one) => one.question === question)?.feedback;
-    return !!feedback?.band && feedback.next.kind === 'stretch';
+    // New code counts only with an answer, so a typed explanation stays as the draft.
+    const wasSpoken = view.lines.some((line) => line.question_id === question_id && line.spoken);
+    const start = draft ?? (this.coding.problemOf(question_id) && !wasSpoken ? text : '');
+    if (question && start) this.room.prefill(question.text, start);
+
+    return this.request(async () => (await contentApi.retry(this.room.id, answer_id)).question_id);
   }
 
   async askHarder(): Promise<void> {
@@ -177,7 +176,7 @@ export class Flow {
     const { view, reviewing, question, finishing, refusal } = this.room;
     if (finishing || (this.finishRequested && !refusal)) return 'finishing';
     if (!this.caughtUp || !this.loader.review || isCatchingUp(view)) return 'loading';
-    if (!this.coding.isLoaded) return 'loading';
+    if (!this.coding.isLoaded || !this.cvLine.isLoaded) return 'loading';
     if (view.state !== 'live') return this.style === 'coached' && !refusal ? 'loading' : 'lobby';
     if (this.isMock && !this.resumed) return 'lobby';
     if (reviewing) return this.isMock ? 'thinking' : 'feedback';

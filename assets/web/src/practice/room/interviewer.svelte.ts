@@ -6,10 +6,12 @@ import type { Talk } from '../../speech/voice.ts';
 import { interviewerText as s } from '#messages';
 import { aloud } from './aloud.svelte.ts';
 import type { Answering } from './answering.svelte.ts';
-import { accepts, closingOf, declines } from './closing.ts';
+import { accepts, closingOf, confirms, declines } from './closing.ts';
 import { Conversation } from './conversation.svelte.ts';
 import { ECHO_S } from './echo.ts';
 import { letters } from './omissions.ts';
+import { isUnanswered } from './questionsBack.ts';
+import { Remarks } from './remarks.ts';
 import { isStalling } from './requests.ts';
 import { Take, textOf } from './take.ts';
 import { type Action, Turn } from './turn.ts';
@@ -37,6 +39,14 @@ const NEW_START_WORDS = 5;
 // What the server writes for speech that it could not transcribe.
 const INAUDIBLE = '[inaudible]';
 
+// Something that the interviewer has said into a silence.
+interface Remark {
+  text: string;
+  at: number;
+  isPrompt: boolean;
+  isReflection?: boolean;
+}
+
 export class Interviewer {
   readonly conversation: Conversation;
   // Of the open question, or else of the last one.
@@ -45,10 +55,10 @@ export class Interviewer {
   opening = $state('');
   farewell = $state('');
   hasLeft = $state(false);
-  hasPaused = $state(false);
   hasSkipped = false;
 
   private readonly answering: Answering;
+  private readonly remarks: Remarks;
   private turn = new Turn(() => 0);
   // The questions during which it has remarked on faint talk.
   private faintIn: readonly Id[] = [];
@@ -59,13 +69,15 @@ export class Interviewer {
   private hasAskedAgain = false;
   // The quiet pieces in a row since it last spoke.
   private gap = 0;
-  // The last thing that it said into a silence.
-  private remark = $state.raw<{ text: string; at: number; isPrompt: boolean } | null>(null);
+  private remark = $state.raw<Remark | null>(null);
   private isEditing = $state(false);
   private spokeAt = $state(0);
+  private silence = $state({ isPause: false, isStop: false });
   // Counts the final passages. One that is all echo changes only the take, which is not reactive.
   private passages = $state(0);
 
+  // For long enough that the interviewer may reply.
+  hasPaused = $derived.by(() => this.silence[this.conversation.isUnsure ? 'isStop' : 'isPause']);
   // The person's spoken words in the answer, including those that may still change.
   private words = $derived.by((): TimedWord[] => {
     void this.passages;
@@ -76,7 +88,10 @@ export class Interviewer {
   private response = $derived(
     textOf(this.words.filter(([, start]) => start >= (this.remark?.at ?? Infinity))),
   );
-  private hasAnswer = $derived.by(() => !isStalling(this.answering.text.replaceAll(INAUDIBLE, '')));
+  private hasAnswer = $derived.by(() => {
+    const text = this.answering.text.replaceAll(INAUDIBLE, '');
+    return !isStalling(text) && !isUnanswered(text, this.answering.prompt);
+  });
   // The spoken words at the end of the text that say that it is over.
   private closing = $derived.by(() => {
     const text = this.answering.text.trimEnd();
@@ -100,6 +115,7 @@ export class Interviewer {
 
   constructor(answering: Answering) {
     this.answering = answering;
+    this.remarks = new Remarks(answering);
     this.conversation = new Conversation(answering, this);
     answering.dictation.onpassage = (at) => this.hearPassage(at);
     answering.dictation.openMicrophone = {
@@ -131,6 +147,7 @@ export class Interviewer {
     this.turn = new Turn(() => take.now);
     this.spokeAt = 0;
     this.conversation.reset(take);
+    this.remarks.begin();
     this.resume(false);
   }
 
@@ -141,13 +158,18 @@ export class Interviewer {
     this.turn.resume();
   }
 
+  // The answer's first words were meant for this question, however early they came.
+  dismissOverlap(): void {
+    this.mayOverlap = false;
+  }
+
   // Notes when the text is spoken, so that its echo can be left out.
   async say(text: string): Promise<void> {
     const { take } = this;
-    const utterance = { text, from: take?.now ?? 0, to: Infinity };
+    const utterance = { text, from: Infinity, to: Infinity };
     take?.utterances.push(utterance);
     this.gap = 0;
-    await aloud.say(text);
+    await aloud.say(text, () => (utterance.from = take?.now ?? 0));
     utterance.to = take?.now ?? 0;
   }
 
@@ -188,16 +210,19 @@ export class Interviewer {
     // Words count too, because a soft voice can stay below the level of speech.
     this.spokeAt = Math.max(this.spokeAt, (this.words.at(-1)?.[2] ?? 0) - PASSAGE_TAIL_S);
     turn.hear(this.spokeAt);
-    this.hasPaused = turn.hasPaused;
+    this.silence.isPause = turn.hasPaused;
+    this.silence.isStop = turn.hasStopped;
 
     const canHear = answering.isOn && answering.room.link.state === 'open';
     const isBusy = !canHear || answering.isReading || answering.isBusy || conversation.hasPending;
     if (!isBusy) this.remarkOnLostWords(take);
+    if (this.hasPaused && answering.dictation.soft === '')
+      this.remarks.prepareFor(answering.room.draft);
 
     const action = turn.next({
       isBusy,
       isPatient: this.isPatient,
-      isThinking: conversation.isWaiting,
+      isThinking: conversation.isThinking,
       hasAnswer: this.hasAnswer,
       hasAdded: this.response !== '',
       hasClosed: this.closing !== '',
@@ -247,14 +272,18 @@ export class Interviewer {
       return this.conversation.grant('overlap');
     }
 
-    const isPrompt = action === 'prompt' || action === 'promptAgain';
-    const text = !isPrompt && this.hasAnswer ? s.stillHere : s.remarks[action];
-    this.remark = { text, at, isPrompt };
-    await answering.speak(text);
+    if (action === 'prompt' || action === 'promptAgain') {
+      this.remark = { ...this.remarks.prompt(answering.room.draft), at, isPrompt: true };
+    } else {
+      this.remark = { text: this.hasAnswer ? s.stillHere : s.remarks[action], at, isPrompt: false };
+    }
+    await answering.speak(this.remark.text);
   }
 
   private hearPassage(at: number): void {
     const { remark, response } = this;
+    // Agreement adds nothing to the answer and does not end it, so the silence after it decides.
+    if (remark?.isReflection && confirms(response) && this.takeEnd(response)) return;
     // "Yes" accepts what the interviewer has offered: more time, or the question again.
     if (remark && accepts(response) && this.takeEnd(response)) {
       return this.conversation.request(remark.text === s.remarks.help ? 'repeat' : 'think');
@@ -292,7 +321,7 @@ export class Interviewer {
     }
     if (question?.because?.rule === 'probe.declined') return s.noExample;
 
-    const thanks = Object.values(s.thanks);
-    return thanks[view.answers.length % thanks.length] ?? '';
+    const answer = view.answers.findLast(({ question_id }) => question_id === this.take?.question);
+    return this.remarks.acknowledgement(answer?.text ?? '');
   }
 }

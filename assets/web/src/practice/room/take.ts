@@ -91,6 +91,16 @@ export class Take {
     return numbers.at(-1);
   }
 
+  // Omits a text, and returns how to undo that.
+  setAside(text: string): () => void {
+    const numbers = locate(this.heard(), this.omitted, text);
+    const restoreAudio = this.omitWords(numbers);
+    return () => {
+      this.store(this.omitted.filter((one) => !numbers.includes(one)));
+      restoreAudio?.();
+    };
+  }
+
   // Omits everything so far, or up to the word with this number. Returns how to undo that.
   omitAll(last?: number): () => void {
     const numbers = [...this.allWords().keys()];
@@ -103,12 +113,13 @@ export class Take {
     };
   }
 
-  private omitWords(numbers: readonly number[]): void {
+  // Returns how to restore the audio, if any was cut.
+  private omitWords(numbers: readonly number[]): (() => void) | null {
     this.store([...this.omitted, ...numbers]);
 
     // The recording begins with the answer.
     const last = Math.max(...numbers);
-    if (this.omitted.length === last + 1) this.cutAudio(last);
+    return this.omitted.length === last + 1 ? this.cutAudio(last) : null;
   }
 
   private cutAudio(last = -1): () => void {

@@ -54,6 +54,11 @@ export class Turn {
     return this.clock() - this.speechAt >= BREATH_S;
   }
 
+  // A rhetorical question is seldom followed by so long a pause.
+  get hasStopped(): boolean {
+    return this.clock() - this.speechAt >= PAUSE_S;
+  }
+
   // The person spoke at this time. Late text therefore does not prolong the wait.
   hear(at = this.clock()): void {
     this.speechAt = Math.max(this.speechAt, at);

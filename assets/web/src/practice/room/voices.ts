@@ -36,6 +36,9 @@ export function languageOf(voice: Pick<Voice, 'lang'>): string {
     : base;
 }
 
+// Stands for the server's voice among the device's.
+export const INSTALLED_VOICE_ID = 'installed';
+
 // Neither name nor URI is unique in every browser.
 export const voiceId = ({ voiceURI, name, lang }: Voice): string => `${voiceURI}|${name}|${lang}`;
 

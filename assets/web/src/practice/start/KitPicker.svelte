@@ -112,7 +112,6 @@
     {/if}
   </div>
   <p class="small soft" id="style-about">{style.about}</p>
-  {#if recentIds.length > 0}<p class="small soft">{s.smallRoles}</p>{/if}
 </section>
 
 <style>

@@ -1,4 +1,4 @@
-// The content and speech models: what each node has, and installing the pinned ones.
+// The content, speech and voice models: what each node has, and installing the pinned ones.
 import { http } from '../../lib/api/http.ts';
 import type { Schemas } from '../../lib/api/schemas.ts';
 

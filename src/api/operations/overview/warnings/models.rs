@@ -14,6 +14,7 @@ impl WarningList {
             let id = match kind {
                 ModelKind::Content => "model.content",
                 ModelKind::Speech => "model.speech",
+                ModelKind::Voice => "model.voice",
             };
             let name = kind.as_str();
             let is_leader = facts.cluster.leader == Some(*node);
@@ -21,18 +22,20 @@ impl WarningList {
 
             let place = if is_alone { String::new() } else { format!(" on node {node}") };
             let mut what = format!("The {name} model cannot be loaded{place}.");
-            if is_leader {
+            // Each node speaks for its own pages, and they can do without it.
+            let is_needed = is_leader && *kind != ModelKind::Voice;
+            if is_needed || *kind == ModelKind::Voice {
                 what = format!("{what} {}", consequence(problem));
             }
             let mut fix = format!(
                 "Cause: {why}. Fix that, or install the model again. The node then continues \
                  without a restart."
             );
-            if let Some(other) = healthy_node.filter(|_| is_leader) {
+            if let Some(other) = healthy_node.filter(|_| is_needed) {
                 fix += &format!(" Until then, make node {other} the leader, to use its model.");
             }
 
-            self.add(if is_leader { Fail } else { Warn }, id, what, &fix);
+            self.add(if is_needed { Fail } else { Warn }, id, what, &fix);
             self.suggest_command(&format!("greenroom model install {name}"));
             self.blame(*node);
         }
@@ -46,6 +49,7 @@ fn consequence(problem: &ModelProblem) -> String {
              after a restart or a change of leader."
                 .to_owned()
         }
+        (ModelKind::Voice, _) => "Questions are read by the device's voice, if it has one.".to_owned(),
         (_, 0) if problem.healthy_node.is_some() => "Other nodes check the answers.".to_owned(),
         (_, 0) => "No answer is waiting for it yet.".to_owned(),
         (_, 1) => "1 answer is waiting to be checked.".to_owned(),

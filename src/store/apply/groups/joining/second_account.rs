@@ -12,7 +12,7 @@ use rusqlite::{Connection, params};
 use super::invitations;
 use crate::apply::accounts::{address, people};
 use crate::apply::groups::roster_order;
-use crate::apply::{ApplyResult, accounts, groups};
+use crate::apply::{ApplyResult, accounts, groups, practice};
 use crate::tables::{self, Owner};
 use crate::{Fault, audit, query};
 
@@ -34,6 +34,7 @@ pub(super) fn combine(
     people::revoke_all(db, from, envelope.at)?;
     move_practices(db, ids)?;
     move_preparation(db, ids)?;
+    practice::reminders::combine(db, ids)?;
 
     db.execute("UPDATE OR IGNORE group_member SET person = ?2 WHERE person = ?1", ids)?;
     groups::members::combine(db, envelope.at, from, into)?;

@@ -70,6 +70,10 @@ const QUESTIONS: &str = "
     UNION ALL SELECT 'interview-dates/' || job_ad, date(interview_on * 86400, 'unixepoch')
     FROM job_plan WHERE person = ?1 AND interview_on IS NOT NULL";
 
+const INTERVIEW_TIMES: &str = "
+    SELECT 'interview-times/' || job_ad, strftime('%H:%M', interview_minute * 60, 'unixepoch')
+    FROM job_plan WHERE person = ?1 AND interview_minute IS NOT NULL AND ?2 = ?2";
+
 const KEPT_ANSWERS: &str = "SELECT 'kept-answers/' || id, kept FROM saved_question
     WHERE person = ?1 AND kept IS NOT NULL AND ?2 = ?2";
 
@@ -131,6 +135,9 @@ impl Record {
             Command::Question(step) if step.change.keeps_answer() => of(step.person, KEPT_ANSWERS),
             Command::Question(step) if matches!(step.change, QuestionChange::SetNeeds { .. }) => {
                 of(step.person, NEEDS)
+            }
+            Command::Question(step) if matches!(step.change, QuestionChange::SetTime { .. }) => {
+                of(step.person, INTERVIEW_TIMES)
             }
             Command::Question(step) => of(step.person, QUESTIONS),
             Command::JobAd(JobAdCommand::Rename { person, .. }) => of(*person, JOB_ADS),

@@ -1,10 +1,11 @@
-//! Receives and verifies the files of a content model, in a folder beside the installed one.
+//! Receives and verifies the files of a content model or a voice, in a folder beside the installed one.
 
 use std::collections::BTreeMap;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
 use greenroom_config::models::{Companion, ModelPart};
+use serde::Serialize;
 
 use super::disk;
 use super::error::ModelInstallError;
@@ -55,7 +56,12 @@ impl StagingFolder {
         Ok(bytes)
     }
 
-    /// Loads one model to check that it is usable.
+    /// The folder with the stored files.
+    pub(super) fn path(&self) -> &Path {
+        &self.path
+    }
+
+    /// Loads one part of a content model to check that it is usable.
     pub(super) fn load(&self, part: &ModelPart) -> Result<(), ModelError> {
         let loaded = match part.companion {
             Some(Companion::Encoder) => SentenceEncoder::open(&self.folder_of(part)).map(drop),
@@ -72,12 +78,34 @@ impl StagingFolder {
         })
     }
 
-    /// Gives the folder its final name.
-    pub(super) fn rename(self, to: &Path) -> io::Result<()> {
+    /// Gives the folder its final name in `folder`, writes the manifest that names it, and removes
+    /// the earlier models, which are the other folders with a file named `weights`.
+    pub(super) fn commit(
+        self,
+        folder: &Path,
+        name: &str,
+        manifest: &impl Serialize,
+        weights: &str,
+    ) -> io::Result<()> {
+        let kept = folder.join(name);
         // A copy keeps its name, and an attempt that was killed may have left that folder behind.
-        let _ = std::fs::remove_dir_all(to);
+        let _ = std::fs::remove_dir_all(&kept);
         disk::sync_folder(&self.path)?;
-        std::fs::rename(&self.path, to)
+        std::fs::rename(&self.path, &kept)?;
+        disk::sync_folder(folder)?;
+        disk::write_manifest(folder, manifest)?;
+
+        // A process that has an earlier model loaded keeps its open file.
+        for entry in std::fs::read_dir(folder).into_iter().flatten().flatten() {
+            let path = entry.path();
+            if path.join(weights).exists()
+                && path != kept
+                && let Err(error) = std::fs::remove_dir_all(&path)
+            {
+                tracing::warn!(path = %path.display(), %error, "an old model was not removed");
+            }
+        }
+        Ok(())
     }
 
     fn folder_of(&self, part: &ModelPart) -> PathBuf {

@@ -1,4 +1,5 @@
-<!-- In a report, starts a new practice of the harder question that the feedback suggests. -->
+<!-- In a report, starts a new practice of an answer's question, or of the harder one that its
+     feedback suggests. -->
 <script lang="ts">
   import { repeatApi } from '../api/repeat.ts';
   import Notice from '../../parts/Notice.svelte';
@@ -6,14 +7,19 @@
   import { reviewText as s } from '#messages';
   import Button from '../../ui/Button.svelte';
 
-  let { interview, answer }: { interview: string; answer: string } = $props();
+  interface Props {
+    interview: string;
+    answer: string;
+    isHarder?: boolean;
+  }
+  let { interview, answer, isHarder = false }: Props = $props();
   const starter = new Starter();
-  const create = () => repeatApi.harder(interview, answer);
+  const create = () => (isHarder ? repeatApi.harder : repeatApi.answer)(interview, answer);
 </script>
 
 <div class="no-print">
   <Button busy={starter.pending === answer} onclick={() => starter.start(answer, create)}>
-    {s.harder}
+    {isHarder ? s.harder : s.again}
   </Button>
 </div>
 {#if starter.problem}<Notice kind="bad" text={starter.problem} />{/if}

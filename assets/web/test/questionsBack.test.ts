@@ -1,0 +1,162 @@
+// Questions to a mock interviewer, and the statements that it says back.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { confirms } from '../src/practice/room/closing.ts';
+import { isUnanswered, meantAs, questionBack } from '../src/practice/room/questionsBack.ts';
+import { statementOf } from '../src/practice/room/reflection.ts';
+import { testSeed } from './seed.ts';
+
+const ASKED = 'Tell me about a time when you showed leadership.';
+const INVITATION = 'What questions do you have for us?';
+const STORY =
+  'Last May the van broke down on the way to a wedding, so I called the depot and asked for another one. It came at noon.';
+
+const QUESTIONS = {
+  source: [
+    'Do you mean at work, or can it be from my studies?',
+    'um do you mean at work or can it be from my studies',
+    'Sorry, quick question. Does volunteering count?',
+    'At work?',
+  ],
+  length: ['How long should I talk?', 'how much time do i have', 'Is there a time limit.'],
+  meaning: ['What do you mean by leadership?', 'What does stakeholder mean here?'],
+  invent: ['Can I make one up?', 'What if I have never led a team?'],
+  count: ['How many examples do you want?'],
+  subject: ['Just to clarify, can I talk about my time in the army?'],
+  either: ['Do you mean formal leadership?', 'Would you like a recent one or my best one?'],
+  employer: ['How big is the team?', 'Is this a remote role?'],
+  choice: ['Should I name the people involved?'],
+  other: ['Have you read my CV?', 'Is five years ago too old?'],
+};
+const RHETORICAL = [
+  'What is my biggest weakness?',
+  'A time when I showed leadership?',
+  'Why do I want this job?',
+  'Am I a leader?',
+  'Was it easy?',
+  'Where do I start?',
+  'Have you ever had twelve people waiting for one decision?',
+  'You know what I love about teams?',
+];
+const UNSURE = [
+  'What makes a good leader?',
+  'Am I too impatient?',
+  'Is leadership about being loud?',
+  'How do you get ten people to agree?',
+];
+const ANSWERS = [
+  'What makes a good leader? Listening.',
+  'What I did was call the depot.',
+  'What is important to me is honesty.',
+  'Should I get the job, I would start on Monday.',
+  'Can I just say that I love this work.',
+  'Do it right the first time.',
+  'I asked my manager. How long do I have?',
+  'It was late. She said, what do you mean by that plan?',
+  `${STORY} Should I tell the bride?`,
+  `${STORY} The driver lay on the ground. Can you hear me?`,
+];
+
+test('a question back is known by its topic, and leaves the answer', () => {
+  for (const [topic, texts] of Object.entries(QUESTIONS)) {
+    for (const text of texts) {
+      const found = questionBack(text, ASKED);
+      assert.deepEqual([found?.topic, found?.text, found?.isKept], [topic, text, false], text);
+    }
+  }
+});
+
+test('the words before a question back stay', () => {
+  for (const [answer, question] of [
+    ['I have not had a job yet. ', 'Can it be from my studies?'],
+    ['I have not had a job yet, ', 'can it be from my studies?'],
+    [`${STORY} `, 'Does that answer your question?'],
+  ] as const) {
+    assert.equal(questionBack(answer + question, ASKED)?.text, question);
+  }
+});
+
+test('a rhetorical question loses no word, and silence does not send it', () => {
+  for (const text of RHETORICAL) assert.equal(questionBack(text, ASKED), null, text);
+  for (const text of UNSURE) {
+    const found = questionBack(text, ASKED);
+    assert.deepEqual([found?.isKept, found?.isClear], [true, false], text);
+    assert.equal(questionBack(text, ASKED, text.length), null, 'it gets one reply');
+  }
+  for (const text of [...RHETORICAL, ...UNSURE]) assert.ok(isUnanswered(text, ASKED), text);
+
+  for (const text of ANSWERS) {
+    assert.equal(questionBack(text, ASKED), null, text);
+    assert.ok(!isUnanswered(text, ASKED), text);
+  }
+  assert.equal(questionBack('Can you tell me more?', 'What would you ask the caller?'), null);
+});
+
+test('the words after the reply correct a guess', () => {
+  for (const [next, meant] of [
+    ['Well, no, it is not.', 'answer'],
+    ['Okay, so for me it is trust.', 'answer'],
+    ['Um, okay. Last May a van broke down.', 'question'],
+    ['Last May a van broke down.', null],
+  ] as const) {
+    assert.equal(meantAs(next), meant, next);
+  }
+});
+
+test('invited questions get a reply each, and are the answer', () => {
+  const first = 'Yes. How long do you expect the hiring process to take?';
+  for (const [text, repliedTo, isClear] of [
+    [first, 0, true],
+    [`${first} I would like to know who I would work with.`, first.length, true],
+    [`${first} I ask because I have another offer.`, 0, false],
+  ] as const) {
+    const found = questionBack(text, INVITATION, repliedTo);
+    assert.deepEqual([found?.topic, found?.isKept, found?.isClear], ['invited', true, isClear]);
+  }
+  assert.equal(questionBack(`${first} That helps.`, INVITATION, first.length), null);
+  assert.equal(questionBack('How long should I talk?', INVITATION)?.topic, 'length');
+  assert.ok(!isUnanswered(first, INVITATION));
+});
+
+test('a statement is said back only if it is whole, a fact and not private', () => {
+  for (const [answer, statement] of [
+    ['Um, I run the, uh, help desk at a bank.', 'run the help desk at a bank'],
+    ['I’m a nurse on a stroke ward.', 'are a nurse on a stroke ward'],
+    ['I failed the exam twice.', ''],
+    ['Today I run the help desk, and I like it.', 'run the help desk'],
+    ['So I trained my two new colleagues and then we opened.', 'trained your two new colleagues'],
+    ['I led a team. I cut our costs by 12% in 2015.', 'cut your costs by 12% in 2015'],
+    ['If they agree, I lead the new project.', ''],
+    ['My boss said, I built the whole system.', ''],
+    ['I helped my mother through her illness.', ''],
+    ['I worked for three years at the.', ''],
+    ['I managed the [inaudible] team.', ''],
+    ['I have never led a team.', ''],
+  ] as const) {
+    assert.equal(statementOf(answer), statement, answer);
+  }
+  assert.deepEqual(['Yes.', 'Yeah, that’s right.', 'Yes, for a year.'].map(confirms), [
+    true,
+    true,
+    false,
+  ]);
+});
+
+test('seeded: a question is the end of its text, and a statement has no new word', () => {
+  let seed = testSeed(104);
+  const pieces = [
+    ...Object.values(QUESTIONS).flat(),
+    ...RHETORICAL,
+    ...ANSWERS,
+    ...'"\n—(😀\ud800',
+  ];
+  const pick = (): string => pieces[(seed = (seed * 48_271) % 2_147_483_647) % pieces.length] ?? '';
+  for (let round = 0; round < 500; round += 1) {
+    const text = [pick(), pick(), pick()].join(round % 2 ? ' ' : '');
+    const found = questionBack(text, round % 3 ? ASKED : INVITATION, round % 40);
+    if (found) assert.equal(text.slice(0, found.from) + found.text, text);
+    for (const word of statementOf(text).split(' ')) {
+      assert.ok(text.includes(word) || word.startsWith('you'), text);
+    }
+  }
+});
