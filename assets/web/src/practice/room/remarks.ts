@@ -63,7 +63,11 @@ export class Remarks {
 
   // Empty after a prompt, which has acknowledged the answer.
   acknowledgement(answer: string): string {
-    return this.hasPrompted ? '' : this.reflection(answer) || this.thanks();
+    if (this.hasPrompted) return '';
+    const reflection = this.reflection(answer);
+    if (reflection && (!this.answering.voiceOn || aloud.isReady(reflection))) return reflection;
+    // The thanks is prepared, and sounds while the reflection is synthesised.
+    return `${this.thanks()} ${reflection}`.trim();
   }
 
   private reflection(answer: string): string {
