@@ -152,7 +152,7 @@
     </Notice>
   {/if}
   <SharedAccounts onchange={ontaskdone} />
-  <FormerIssuers onmove={() => void ontaskdone()} />
+  <FormerIssuers reload={reloadTasks} onmove={() => void ontaskdone()} />
   <DuplicateAccounts {pairs} {showsResolved} onchange={ontaskdone} />
   <PasswordRequests onopen={(opened) => (dialog = opened)} ondone={() => searchField?.focus()} />
   {#if greets}

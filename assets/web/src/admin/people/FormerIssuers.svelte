@@ -10,7 +10,7 @@
   import Select from '../../ui/Select.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
 
-  let { onmove }: { onmove: () => void } = $props();
+  let { reload, onmove }: { reload: () => Promise<unknown>; onmove: () => void } = $props();
   const issuers = new Resource(() => http.get('/admin/issuers'));
   let from = $state('');
   let to = $state('');
@@ -27,7 +27,8 @@
 
   async function move(): Promise<void> {
     await http.post('/admin/issuers/move', { body: { from, to } });
-    await issuers.load();
+    // The dialog stays until the page is current, because its other lists name the old issuer.
+    await Promise.all([issuers.load(), reload()]);
     onmove();
     toast.show(former.some(({ issuer }) => issuer === from) ? s.left : s.moved);
   }
