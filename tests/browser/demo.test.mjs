@@ -56,7 +56,8 @@ step('an essential point survives a copy and a rewording, and can be removed', a
 
 step('the printed link opens the sample job in mid-week, and offers the models', async () => {
   const page = (pages.visitor = await browser.person());
-  await page.goto(new URL(`/${new URL(report).hash}&as=candidate`, report).href);
+  const link = new URL(`/${new URL(report).hash}&as=candidate`, report).href;
+  await page.goto(link);
   await page.getByRole('heading', { name: 'Senior backend engineer' }).waitFor();
   await page.getByText(/The earlier answers are samples/).waitFor();
   await page.getByText('Done', { exact: true }).nth(1).waitFor();
@@ -68,7 +69,10 @@ step('the printed link opens the sample job in mid-week, and offers the models',
   await button(page, 'Cancel').click();
 
   await button(page, 'Try another role').click();
-  await page.getByRole('button', { name: /^Recruiter/ }).waitFor();
+  await page.getByRole('button', { name: /^Recruiter/ }).click();
+  await page.getByRole('heading', { name: 'Today' }).waitFor();
+  await page.goto(link);
+  await page.getByText('What they ask for').waitFor();
 });
 
 step('the CV consistency page says how much the check misses', async () => {

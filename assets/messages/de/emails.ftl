@@ -185,4 +185,4 @@ email-practice-last = Dies ist die letzte Erinnerung. Viel Erfolg!
 email-practice-idle = Sie haben in den letzten { $days } Tagen nicht geübt. Wenn Sie auch heute nicht üben, ist dies die letzte Erinnerung.
 email-practice-button = Heutige Übung öffnen
 email-practice-stop = Erinnerungen abbestellen
-email-practice-note = Sie haben diese tägliche Erinnerung eingeschaltet. Die Uhrzeit ändern Sie auf der Seite mit der heutigen Übung.
+email-practice-note = Sie haben diese tägliche Erinnerung eingeschaltet.

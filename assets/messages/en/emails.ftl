@@ -189,4 +189,4 @@ email-practice-last = This is the last reminder. Good luck!
 email-practice-idle = You have not practised in the last { $days } days, so this is the last reminder unless you practise today.
 email-practice-button = Open today's practice
 email-practice-stop = Stop these reminders
-email-practice-note = You asked for this daily reminder. You can change its time on the page with today's practice.
+email-practice-note = You asked for this daily reminder.

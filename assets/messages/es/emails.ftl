@@ -185,4 +185,4 @@ email-practice-last = Este es el último recordatorio. ¡Mucha suerte!
 email-practice-idle = No ha practicado en los últimos { $days } días, así que este es el último recordatorio, salvo que practique hoy.
 email-practice-button = Abrir la práctica de hoy
 email-practice-stop = Dejar de recibir estos recordatorios
-email-practice-note = Usted pidió este recordatorio diario. Puede cambiar la hora en la página de la práctica de hoy.
+email-practice-note = Usted pidió este recordatorio diario.

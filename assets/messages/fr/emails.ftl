@@ -185,4 +185,4 @@ email-practice-last = Ceci est le dernier rappel. Bonne chance !
 email-practice-idle = Vous n’avez fait aucun entraînement ces { $days } derniers jours. Ce rappel est donc le dernier, sauf si vous vous entraînez aujourd’hui.
 email-practice-button = Ouvrir l’entraînement du jour
 email-practice-stop = Ne plus recevoir ces rappels
-email-practice-note = Vous avez demandé ce rappel quotidien. Vous pouvez en changer l’heure sur la page de l’entraînement du jour.
+email-practice-note = Vous avez demandé ce rappel quotidien.

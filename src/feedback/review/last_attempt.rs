@@ -115,11 +115,25 @@ impl ReviewedAnswer {
         let is_hidden = |topic: &Topic| {
             matches!(topic, Topic::OwnPart | Topic::Result) && now.faults.contains(&Topic::Specific)
         };
-        let is_fixed = |topic: &&Topic| !now.faults.contains(topic) && !is_hidden(topic);
+        // More words can make a check overlook a remark that is still there.
+        let keeps_remark = self.text.contains(last.marked_words().trim());
+        let is_kept = |topic: &Topic| *topic == Topic::Blame && keeps_remark;
+        let is_fixed =
+            |topic: &&Topic| !now.faults.contains(topic) && !is_hidden(topic) && !is_kept(topic);
         let fixed = last.feedback.faults.iter().filter(is_fixed);
 
-        let warning = last.has_warning().then_some("No warning");
+        let warning = (last.has_warning() && !keeps_remark).then_some("No warning");
         warning.into_iter().chain(fixed.map(|topic| advice::improvement(*topic))).collect()
+    }
+
+    /// The words that its next step objects to, or else all of them.
+    fn marked_words(&self) -> String {
+        let next = &self.feedback.next;
+        let objects = self.has_warning() || next.about == Some(Topic::Blame);
+        let Some((from, to)) = next.from.zip(next.to).filter(|_| objects) else {
+            return self.text.clone();
+        };
+        self.text.chars().take(to as usize).skip(from as usize).collect()
     }
 
     fn has_checker_of(&self, other: &ReviewedAnswer) -> bool {

@@ -97,7 +97,7 @@ async fn remind(app: &App, settings: Reminders) -> Result<(), Fault> {
 /// People ask for these themselves, so `reminders.enabled` does not apply. Without a mail server
 /// they still run, and so end on time.
 async fn remind_to_practise(app: &App) -> Result<(), Fault> {
-    if !app.replica.is_time_settled() {
+    if !app.replica.is_date_accepted() {
         return Ok(());
     }
 
@@ -113,7 +113,9 @@ async fn remind_to_practise(app: &App) -> Result<(), Fault> {
         Ok(runs)
     };
 
-    let runs = app.replica.read(read).await?;
+    // After a gap of days the clock may be wrong. An email then does no harm, but an end would.
+    let mut runs = app.replica.read(read).await?;
+    runs.retain(|run| run.ended.is_empty() || app.replica.is_time_settled());
     if !runs.is_empty() {
         propose(app, ReminderCommand::Run { runs }).await;
     }

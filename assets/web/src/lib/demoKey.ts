@@ -1,13 +1,14 @@
 // The key in the links that `greenroom demo` prints. The sample accounts are offered only with it.
-import { deviceStore } from './storage.ts';
+import { deviceStore, tabStore } from './storage.ts';
 const STORAGE_KEY = 'greenroom.demo-key';
+const ROLE_KEY = 'greenroom.demo-role';
 let key: string | null = null;
-let role: string | undefined;
 
 function takeFromAddress(): boolean {
   const [, found, wanted] = /^#demo=([\w-]+)(?:&as=(\w+))?/.exec(location.hash) ?? [];
   if (!found) return false;
-  [key, role] = [found, wanted];
+  key = found;
+  tabStore.write(ROLE_KEY, wanted);
   // An address that is copied from the browser must not carry it.
   history.replaceState(null, '', location.pathname + location.search);
   deviceStore.write(STORAGE_KEY, found);
@@ -31,9 +32,11 @@ export function hasDemoKey(): boolean {
   return 'X-Demo-Key' in demoHeaders();
 }
 
-// The role that the link names. Only the first call gets it, so that signing out offers all roles.
-export function takeDemoRole(): string | undefined {
-  const wanted = role;
-  role = undefined;
-  return wanted;
+// The role that the link names, until the visitor has it. Otherwise empty.
+export function wantedDemoRole(): string {
+  return tabStore.read(ROLE_KEY);
+}
+
+export function forgetDemoRole(): void {
+  tabStore.write(ROLE_KEY, null);
 }

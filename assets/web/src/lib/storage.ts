@@ -86,7 +86,7 @@ export function forgetAbout(id: string): void {
 
 // What belongs to the device, not to the person who is signed in.
 const PREFERENCES =
-  /^greenroom\.(theme|keys|demo-key|aloud|voice|live-feedback|model-\w+|call\.\w+)$/;
+  /^greenroom\.(theme|keys|demo-\w+|aloud|voice|live-feedback|model-\w+|call\.\w+)$/;
 
 // The keys of unsent work, and among them those that only hold choices.
 const WORK = /^(greenroom\.(draft|outbox|pad|decision|settings)\.|apply )/;

@@ -10,7 +10,7 @@
   import { saying } from '../../api/client.ts';
   import { api } from '../../api/routes.ts';
   import type { Schemas } from '../../lib/api/schemas.ts';
-  import { takeDemoRole } from '../../lib/demoKey.ts';
+  import { forgetDemoRole, wantedDemoRole } from '../../lib/demoKey.ts';
   import Notice from '../../parts/Notice.svelte';
   import PageHead from '../../parts/PageHead.svelte';
   import { enter } from '../../session.svelte.ts';
@@ -32,8 +32,8 @@
   let problem = $state('');
 
   onMount(() => {
-    const wanted = takeDemoRole();
-    const account = accounts.find(({ role }) => role === wanted);
+    const account = accounts.find(({ role }) => role === wantedDemoRole());
+    forgetDemoRole();
     if (account) void choose(account);
   });
 

@@ -2,11 +2,11 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import ModelOffer from '../../admin/setup/ModelOffer.svelte';
-  import { takeDemoRole } from '../../lib/demoKey.ts';
+  import { forgetDemoRole, wantedDemoRole } from '../../lib/demoKey.ts';
   import { tabStore } from '../../lib/storage.ts';
   import { Form } from '../../parts/form.svelte.ts';
   import Notice from '../../parts/Notice.svelte';
-  import { signOut } from '../../session.svelte.ts';
+  import { session, signOut } from '../../session.svelte.ts';
   import { demo } from '../../shared/demo.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import FormDialog from '../../ui/FormDialog.svelte';
@@ -28,14 +28,17 @@
   let missing = $derived(demo.status?.models ?? []);
 
   onMount(() => {
-    // A visitor who was signed in already must not be signed in again when they sign out.
-    takeDemoRole();
     // Without an answer the page is as on any other server.
     void demo.load().then(resume, () => undefined);
     return () => clearTimeout(timer);
   });
 
   async function resume(isDemo: boolean): Promise<void> {
+    const wanted = demo.status?.demo_accounts?.find(({ role }) => role === wantedDemoRole());
+    // The sign-in page then enters as that person.
+    if (wanted && wanted.email !== session.me?.email) return signOut();
+
+    forgetDemoRole();
     if (isDemo && tabStore.read(INSTALLING_KEY)) await follow();
   }
 

@@ -58,6 +58,7 @@
   async function download(): Promise<void> {
     // A link cannot report a lost connection or a deleted job, so ask first.
     const { calendar_days } = await reminders.get(job);
+    if (canEmail && reminder.enabled) await stopEmail();
     const href = reminders.calendarUrl(job, time);
     Object.assign(document.createElement('a'), { href, download: '' }).click();
 
@@ -66,10 +67,14 @@
     toast.show(s.openFile({ time: timeText(time) }));
   }
 
+  async function stopEmail(): Promise<void> {
+    await reminders.disable(job);
+    onsaved({ ...reminder, enabled: false, next_at: null });
+  }
+
   async function disable(): Promise<void> {
     try {
-      await reminders.disable(job);
-      onsaved({ ...reminder, enabled: false, next_at: null });
+      await stopEmail();
       onclose();
       toast.show(s.turnedOff);
     } catch (error) {
@@ -115,6 +120,7 @@
         {s.emailAbout({ address: session.me?.email ?? '' })}
         {date ? s.emailUntil : s.emailIdle({ days: reminder.idle_days })}
       </p>
+      {#if reminder.time_zone && time !== reminder.time}<p>{s.sharedTime}</p>{/if}
       {#if zone && zone !== browserZone()}
         <p>{s.otherZone({ zone, here: browserZone() })}</p>
       {/if}
@@ -123,6 +129,7 @@
         {date ? s.calendarUntil : s.calendarDays({ days: reminder.calendar_days })}
         {isOutdated ? s.calendarOutdated : s.calendarChange}
       </p>
+      {#if canEmail && reminder.enabled}<p>{s.replacesEmail}</p>{/if}
       {#if reminder.email === 'unconfirmed'}
         <p><a href="/account">{s.confirm}</a></p>
       {/if}

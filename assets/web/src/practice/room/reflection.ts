@@ -2,15 +2,17 @@
 // the help desk". It is the person's own words, with only the pronouns changed, or else nothing.
 import { isHesitation } from './requestPhrases.ts';
 
-// After "you", these have the same form. So has any verb that ends in "ed".
+// Verbs of work and study, which have the same form after "you". No list can name all that would
+// hurt when it is said back, so every other verb is left alone.
 const VERB =
-  /^(led|ran|built|wrote|taught|cut|sold|won|learnt|chose|set|spent|grew|grown|took|made|went|gave|found|kept|met|spoke|brought|became|sat|run|lead|manage|teach|study|work|look|want|enjoy|love|prefer|try|tend|help|make|use|plan|hope|[a-z]{2,}[^e]ed)$/;
-// Saying these back would be a reproach.
-const UNKIND =
-  /^(fail|hate|lie|crie|panick|screw|mess|yell|shout|cheat|ignor|procrastinat|suppos|guess|suck)/;
+  /^(led|lead|ran|run|built|build|wrote|taught|teach|sold|won|learnt|learned|grew|grown|studied|study|(work|train|mentor|coach|design|develop|launch|deliver|maintain|support|present|publish|research|volunteer|test|review|repair|install)(ed)?|(manag|organi[sz]|supervis|coordinat|improv|reduc|increas|creat|introduc|automat|optimi[sz]|analy[sz]|solv|resolv|prepar|graduat|complet|negotiat|speciali[sz])ed?|plan|planned)$/;
+// With one of these, the answer tells of something that went wrong. Nothing of it is said back.
+const TROUBLE =
+  /\b(wrong|mistak|error|fail|fault|accident|injur|harm|hurt|kill|suicid|overdos|abus|assault|attack|punch|fight|fought|stole|steal|theft|fraud|illegal|police|court|drunk|drug|weapon|regret|asham|embarrass|sorry|breakdown|burn(t|ed)? ?out|dismiss|redundan|laid off|r[au]n (over|away|off|out|into))/i;
 // What may follow "I am" or "I was": a role or an activity, and no judgement or feeling.
-const ROLE =
-  /^(an?|the|responsible|part|able|interested|studying|working|leading|running|teaching|looking|doing)$/;
+const ROLE = /^(responsible|studying|working|leading|running|teaching)$/;
+// "I am a nurse at a clinic" names a role, and "I am a coward at heart" must not pass for one.
+const WORKPLACE = /\b(at|on|in|for|with) (an?|the|\p{Lu})/u;
 const ADVERB =
   /^(also|then|actually|really|just|currently|now|still|recently|eventually|finally|personally)$/;
 // What may come before "I" in a clause that states a fact.
@@ -53,12 +55,14 @@ const lower = (word = ''): string => bare(word).toLowerCase();
 
 // The most specific statement, or the later of two. Empty if none can be said back safely.
 export function statementOf(answer: string): string {
+  if (TROUBLE.test(answer) || PRIVATE.test(answer)) return '';
+
   const sentences = answer
     .replace(/, (you know|like),/g, '')
     .replace(/([.?!])\s+/g, '$1\n')
     .split('\n');
   const statements = sentences
-    .filter((sentence) => !/["“”?]/.test(sentence) && !PRIVATE.test(sentence))
+    .filter((sentence) => !/["“”?]/.test(sentence))
     .flatMap((sentence) => {
       const words = sentence
         .replace(/\bI['’]m\b/g, 'I am')
@@ -88,9 +92,10 @@ function statementAt(words: readonly string[], at: number): string[] {
   if (ADVERB.test(rest[0] ?? '')) rest.shift();
   const [first = '', second = ''] = rest.filter((word) => !ADVERB.test(word));
   const verb = first === 'have' ? second : first;
-  const isRole = (first === 'am' || first === 'was') && ROLE.test(second);
+  const isJob = first === 'am' && /^an?$/.test(second) && WORKPLACE.test(rest.join(' '));
+  const isRole = isJob || ((first === 'am' || first === 'was') && ROLE.test(second));
   if (isRole) rest[0] = first === 'am' ? 'are' : 'were';
-  else if (!VERB.test(verb) || UNKIND.test(verb)) return [];
+  else if (!VERB.test(verb)) return [];
 
   const end = rest.findIndex((word, n) => {
     const [next, after] = [lower(rest[n + 1]), lower(rest[n + 2])];
