@@ -24,9 +24,18 @@ const call = (method, path, body) => request(server.url, method, path, body, tok
 const button = (name) => page.getByRole('button', { name, exact: true });
 const link = (name) => page.getByRole('link', { name, exact: true });
 const heading = (name) => page.getByRole('heading', { name, exact: true });
+const box = () => page.getByRole('textbox', { name: 'Your answer' });
 const days = () => page.getByRole('list', { name: 'Days of your plan' }).getByRole('listitem');
 const dayIn = (count) =>
   new Date(Date.now() + count * 86_400_000).toLocaleDateString('sv', { timeZone: ZONE });
+
+async function signIn() {
+  page = await browser.person({ timezoneId: ZONE });
+  await page.goto(`${server.url}/practise`);
+  await page.getByLabel('Email').fill(LOGIN.email);
+  await page.getByLabel('Password', { exact: true }).fill(LOGIN.password);
+  await button('Sign in').click();
+}
 
 async function moveInterview(count) {
   await call('PATCH', `/me/job-ads/${job.id}`, { interview_date: dayIn(count) });
@@ -40,11 +49,7 @@ before(async () => {
   token = (await call('POST', '/setup', { ...setup, display_name: 'Nora', ...LOGIN })).access_token;
   job = await call('POST', '/me/job-ads', { text: AD });
   browser = await Browser.open(server.url);
-  page = await browser.person({ timezoneId: ZONE });
-  await page.goto(`${server.url}/practise`);
-  await page.getByLabel('Email').fill(LOGIN.email);
-  await page.getByLabel('Password', { exact: true }).fill(LOGIN.password);
-  await button('Sign in').click();
+  await signIn();
 });
 
 after(async () => {
@@ -69,17 +74,29 @@ test('Practise opens on the job, whose date is set in its heading', async () => 
   await days().nth(42).getByText('Interview').waitFor();
 });
 
-test('the last day has the likeliest questions, continues, and then offers a mock interview', async () => {
+test('a half-typed answer comes back after the days are planned again', async () => {
+  await button('Start').click();
+  await box().fill('Half an answer');
+  await moveInterview(1);
+  await heading('Today: 6 questions').waitFor();
+  await button('Start').click();
+  assert.equal(await box().inputValue(), 'Half an answer');
+});
+
+test('the last day has the likeliest questions, continues on another device, and offers a mock interview', async () => {
   await moveInterview(1);
   await page.getByText('8 less likely questions are left out.').waitFor();
+  await page.getByText('Untried questions replace today’s mock interview.').waitFor();
+  await button('Start mock interview').waitFor();
   await button('Start').click();
-  await page.getByRole('textbox', { name: 'Your answer' }).fill(ANSWER);
+  await box().fill(ANSWER);
   const room = page.url();
   await button('Done').click();
   await button('Continue').click();
   await heading('Why should we hire you?').waitFor();
   await page.getByLabel('Leave and continue later').click();
   await heading('Today: 5 questions left').waitFor();
+  await signIn();
   await button('Continue').click();
   await page.waitForURL(room);
 
@@ -94,6 +111,11 @@ test('the last day has the likeliest questions, continues, and then offers a moc
   await button('Start mock interview').click();
   await page.waitForURL('**/rooms/*');
   assert.equal((await call('GET', '/me/practices')).items[0].style, 'mock');
+
+  const mock = page.url();
+  await moveInterview(5);
+  await button('Continue mock interview').click();
+  await page.waitForURL(mock);
 });
 
 test('the day itself has the sheet, and a past date asks for the next round', async () => {

@@ -10,6 +10,7 @@ mod likelihood;
 pub(crate) mod list;
 mod need_questions;
 pub(crate) mod needs;
+mod open_practices;
 mod plan_days;
 pub(crate) mod preparation;
 pub(crate) mod refresh;

@@ -121,6 +121,47 @@ async fn the_plan_is_for_the_nearest_interview_and_says_what_one_day_leaves_out(
 }
 
 #[tokio::test]
+async fn the_plan_moves_on_to_the_next_job_once_todays_interview_is_over() {
+    let (api, route) = (shared().await.person("candidate").await.api, plan_at_noon());
+    let today: Day = serde_json::from_value(api.get(&route).await.ok(200)["date"].take()).unwrap();
+    let (first, next) = (save(&api, AD).await, save(&api, AD).await);
+    let next = api.patch(&next, json!({"interview_date": Day(today.0 + 4)})).await.ok(200);
+
+    for (time, is_over) in [("11:45", false), ("09:00", true)] {
+        let date = json!({"interview_date": today, "interview_time": time});
+        let first = api.patch(&first, date).await.ok(200);
+        let plan = api.get(&route).await.ok(200);
+        let nearest = if is_over { &next } else { &first };
+        assert_eq!(plan["job"]["id"], nearest["id"]);
+        assert_eq!(plan["jobs"][1]["is_over"], is_over);
+    }
+}
+
+#[tokio::test]
+async fn a_day_with_one_answer_can_be_continued_and_is_not_done() {
+    let (mut org, route) = (Org::start().await, plan_at_noon());
+    save(&org.admin.api, AD).await;
+    let (api, plan) = (&org.admin.api, org.admin.api.get(&route).await.ok(200));
+    let ids = column(&plan["today"], "id");
+    let body = json!({"style": "coached", "question_ids": ids, "job_id": plan["job"]["id"]});
+    let practice = Practice::styled(api, body).await;
+    practice.answer_first(ANSWER).await;
+
+    let id = practice.interview["id"].clone();
+    let open = |n: usize| json!([{"id": id, "left_ids": ids[1..], "passed_ids": ids[..n]}]);
+    assert_eq!(api.get(&route).await.ok(200)["open_practices"], open(1));
+    assert_eq!(api.get(&format!("{route}&job=none")).await.ok(200)["open_practices"], json!([]));
+
+    pass_days(&mut org, 1);
+    let next = org.admin.api.get(&route).await.ok(200);
+    assert_eq!((&*days(&next)[0], &next["open_practices"]), ("questions 1", &open(0)));
+
+    let sheet = org.admin.api.get("/api/v1/me/answer-sheet").await.ok(200);
+    let likeliest = ["Why should we hire you?", "Why do you want this job?"];
+    assert_eq!(column(&sheet["items"], "text")[1..3], likeliest);
+}
+
+#[tokio::test]
 async fn an_interviews_time_needs_a_date_and_is_removed_with_it() {
     let api = shared().await.person("candidate").await.api;
     let ad = save(&api, AD).await;

@@ -23,10 +23,10 @@ use utoipa::ToSchema;
 
 use super::attempts::{Attempts, QuestionAttempt};
 use super::kept::KeptAnswerView;
-use super::refresh;
 use super::rubric::QuestionRubric;
 use super::scope::{Scope, ScopeQuery, question_in};
 use super::view::{CueNotes, PracticeQuestion};
+use super::{likelihood, refresh};
 use crate::interviews::interview_context::{interview_id, room_for};
 
 /// Attempts on one page. Each may need a practice to be read.
@@ -84,7 +84,8 @@ pub(crate) struct QuestionPreparation {
 pub(crate) struct AnswerSheet {
     #[schema(required)]
     job: Option<AnswerSheetJob>,
-    /// The job's list. Without a job: the questions that you answered, wrote or have notes on.
+    /// The job's list, which ends with the questions that have no answer or notes, the likeliest
+    /// first. Without a job: the questions that you answered, wrote or have notes on.
     items: Vec<AnswerSheetItem>,
     /// The cursor of the next page of 100.
     #[schema(required)]
@@ -237,7 +238,12 @@ pub(crate) async fn sheet(
     let scope = Scope::of(&app, caller.person()?, asked).await?;
     let job = scope.job.as_ref().map(|job| job.id);
     let all: Vec<&Entry> = if job.is_some() {
-        scope.listed()
+        let is_prepared = |entry: &&Entry| {
+            entry.is_tried() || entry.kept().is_some() || !entry.notes().is_empty()
+        };
+        let by_likelihood = likelihood::order(&scope).into_iter().map(|(entry, _)| entry);
+        let others = by_likelihood.filter(|entry| !is_prepared(entry));
+        scope.listed().into_iter().filter(is_prepared).chain(others).collect()
     } else {
         let entries = scope.library.entries.iter();
         entries.filter(|one| one.is_tried() || one.is_own || one.saved.is_some()).collect()

@@ -30,8 +30,9 @@ pub(crate) struct PlanDay {
     questions: usize,
     /// An estimate for that many questions.
     minutes: usize,
-    /// An earlier day is done if you answered a question, and otherwise missed. Today is done
-    /// once you have answered all of its questions, or finished its mock interview.
+    /// An earlier day is done if you answered a usual day's three questions, or all of a shorter
+    /// list. Today is done once you have answered all of its questions, or finished its mock
+    /// interview.
     done: bool,
 }
 
@@ -41,6 +42,8 @@ pub(super) struct PracticeDays {
     /// Whether the interview is over.
     is_past: bool,
     first: Day,
+    /// The questions that make an earlier day done. What was planned for it is not stored.
+    enough: usize,
     /// The questions that were answered.
     answered: BTreeMap<Day, BTreeSet<QuestionKey>>,
     /// The days with a finished mock interview that was not cut short.
@@ -91,6 +94,7 @@ impl PracticeDays {
             today,
             is_past: job.date.is_some_and(|date| date < today),
             first: first.max(earliest),
+            enough: scope.listed().len().clamp(1, DAILY_QUESTIONS),
             answered,
             with_mock: held.map(|((_, day), _)| *day).collect(),
             open_mock: open.map(|(mock, _)| *mock),
@@ -111,7 +115,7 @@ impl PracticeDays {
             let questions = self.answered.get(&date).map_or(0, BTreeSet::len);
             let has_mock = self.with_mock.contains(&date);
             let activity = if has_mock { Activity::Mock } else { Activity::Questions };
-            PlanDay::of(date, activity, questions, questions > 0)
+            PlanDay::of(date, activity, questions, has_mock || questions >= self.enough)
         });
 
         let is_done = match plan.today.activity {

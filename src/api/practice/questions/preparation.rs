@@ -24,6 +24,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::likelihood;
+use super::open_practices::{self, OpenPractice};
 use super::plan_days::{PlanDay, PracticeDays};
 use super::scope::{Scope, ScopeQuery};
 use super::suggestion::{self, suits_everyone};
@@ -57,6 +58,9 @@ pub(crate) struct Preparation {
     /// A mock interview for the job that you began today and have not finished.
     #[schema(required)]
     open_mock_id: Option<InterviewId>,
+    /// The coached practices for the job, or for no job, that have questions left. Newest first,
+    /// from your latest 20 practices.
+    open_practices: Vec<OpenPractice>,
     /// Over the questions that you answered or wrote.
     totals: ReadyCounts,
     /// The five latest questions whose best attempt is better than their first graded one.
@@ -79,6 +83,8 @@ pub(crate) struct PreparedJob {
     /// 0 on the day, and negative after it.
     #[schema(required)]
     days_left: Option<i64>,
+    /// Whether its date has passed, or the interview began over two hours ago.
+    is_over: bool,
     #[serde(flatten)]
     counts: ReadyCounts,
 }
@@ -116,7 +122,8 @@ pub(crate) async fn show(
     caller: Caller,
     Query(asked): Query<ScopeQuery>,
 ) -> Result<Json<Preparation>, ApiError> {
-    let scope = Scope::of(&app, caller.person()?, asked).await?;
+    let person = caller.person()?;
+    let scope = Scope::of(&app, person, asked).await?;
     let mut pool = likelihood::order(&scope);
     let job = scope.job.as_ref().filter(|_| !pool.is_empty());
     if job.is_none() {
@@ -165,6 +172,7 @@ pub(crate) async fn show(
         days,
         mock_question_ids: mock.map(|(n, _)| pool[*n].0.id).collect(),
         open_mock_id,
+        open_practices: open_practices::read(&app, person.id, &scope).await?,
         totals: count(entries.iter().filter(|entry| entry.is_tried() || entry.is_own)),
         improved,
         improved_count,
@@ -240,6 +248,7 @@ fn prepared(scope: &Scope, job: &JobPlan) -> PreparedJob {
         interview_date: job.date,
         interview_time: job.time,
         days_left: scope.days_left(job),
+        is_over: scope.is_over(job),
         counts: count(scope.library.listed(job).into_iter()),
     }
 }

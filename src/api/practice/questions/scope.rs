@@ -16,6 +16,9 @@ use serde::Deserialize;
 
 use super::refresh;
 
+/// An interview is taken to be over this long after it began.
+const INTERVIEW_MS: i64 = 2 * 60 * 60 * 1_000;
+
 #[derive(Default, Deserialize)]
 pub(crate) struct ScopeQuery {
     pub(super) job: Option<String>,
@@ -29,6 +32,7 @@ pub(super) struct Scope {
     pub(super) today: Day,
     /// The start of `today` in the person's zone.
     pub(super) midnight: Time,
+    now: Time,
 }
 
 impl Scope {
@@ -51,18 +55,37 @@ impl Scope {
             name.and_then(|name| Zone::named(&name)).unwrap_or(Zone::UTC)
         };
         let library = refresh::library(app, person).await?;
-        let today = zone.date_of(app.replica.now());
+        let now = app.replica.now();
+        let today = zone.date_of(now);
+        let midnight = zone.days(today, today).from;
+        let scope = Scope { job: None, library, zone, today, midnight, now };
+
         let job = match asked.job.as_deref() {
             Some("none") => None,
-            None | Some("") => library.jobs.iter().min_by_key(|job| match job.date {
-                Some(date) if date >= today => (0, date.0, job.time),
-                None => (1, 0, None),
-                Some(date) => (2, -date.0, None),
-            }),
-            Some(id) => Some(job_in(&library, id)?),
+            None | Some("") => scope.nearest_job(),
+            Some(id) => Some(job_in(&scope.library, id)?),
         };
-        let midnight = zone.days(today, today).from;
-        Ok(Scope { job: job.cloned(), library, zone, today, midnight })
+        let job = job.cloned();
+        Ok(Scope { job, ..scope })
+    }
+
+    /// The job with the next interview, or else the newest without a date, or else the last one.
+    fn nearest_job(&self) -> Option<&JobPlan> {
+        self.library.jobs.iter().min_by_key(|job| match job.date {
+            Some(date) if self.is_over(job) => (2, -date.0, None),
+            Some(date) => (0, date.0, job.time),
+            None => (1, 0, None),
+        })
+    }
+
+    /// An interview without a time lasts until its day ends.
+    pub(super) fn is_over(&self, job: &JobPlan) -> bool {
+        match (job.date, job.time) {
+            (Some(date), Some(time)) if date == self.today => {
+                self.zone.at(date, time).plus_ms(INTERVIEW_MS) < self.now
+            }
+            (date, _) => date.is_some_and(|date| date < self.today),
+        }
     }
 
     pub(super) fn is_in_job(&self, entry: &Entry) -> bool {

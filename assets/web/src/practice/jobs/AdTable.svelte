@@ -8,7 +8,6 @@
   import Table from '../../ui/Table.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
   import type { JobAd, JobAdList } from '../api/jobAds.ts';
-  import { recentDay } from '../start/recentDay.ts';
   import { jobs as s, questionsText, sheetText } from '#messages';
   import { addedNote, ownLine } from './namesakes.ts';
   import { removeAd } from './removal.ts';
@@ -56,10 +55,8 @@
             <span class="note small soft">{added}</span>
           {/if}
         </th>
-        <td>
-          {ad.interview_date
-            ? sheetText.interview({ day: day(ad.interview_date) })
-            : recentDay(ad.updated_at)}
+        <td class:soft={!ad.interview_date}>
+          {ad.interview_date ? sheetText.interview({ day: day(ad.interview_date) }) : s.noDate}
         </td>
         <td>
           <ActionMenu

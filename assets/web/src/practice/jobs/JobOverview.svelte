@@ -8,6 +8,7 @@
   import { Resource } from '../../ui/resource.svelte.ts';
   import type { JobAd, JobAdList } from '../api/jobAds.ts';
   import { practiceOf, questionsApi } from '../api/questions.ts';
+  import { begin } from '../questions/begin.ts';
   import { onChange } from '../questions/onChange.svelte.ts';
   import Regraded from '../questions/Regraded.svelte';
   import { Today } from '../questions/today.ts';
@@ -52,9 +53,9 @@
     const all = plan.list.value?.items.slice(0, QUESTIONS_MAX) ?? [];
     if (all.length === 0) return [];
 
-    const startAll = () => starter.start(job, () => questionsApi.practise(practiceOf(all, job)));
+    const startAll = () => starter.start(job, () => begin(practiceOf(all, job)));
     return [
-      { label: weekText.startMock, run: () => today?.startMock() },
+      { label: today?.mockLabel ?? weekText.startMock, run: () => today?.startMock() },
       { label: weekText.practiseAll({ count: all.length }), run: () => void startAll() },
     ];
   });

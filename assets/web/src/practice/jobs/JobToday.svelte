@@ -10,7 +10,7 @@
   import TodayList from '../questions/TodayList.svelte';
   import TodayNote from '../questions/TodayNote.svelte';
   import { dailyText, weekText as s } from '#messages';
-  import { interviewIn, isOver } from './days.ts';
+  import { interviewIn } from './days.ts';
   import Reminder from './Reminder.svelte';
 
   // The questions that the card names before it is opened.
@@ -41,7 +41,7 @@
 </script>
 
 <section class="card" aria-labelledby={uid}>
-  {#if isOver(job)}
+  {#if job.is_over}
     <div class="top">
       <div class="words">
         <h2 id={uid}>{interviewIn(job.days_left ?? 0, true)}</h2>

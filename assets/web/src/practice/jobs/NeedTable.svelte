@@ -9,7 +9,7 @@
   import { practiceOf } from '../api/questions.ts';
   import { questionsUrl } from '../questions/address.svelte.ts';
   import Grade from '../questions/Grade.svelte';
-  import { startFrom } from '../questions/origin.ts';
+  import { startFrom } from '../questions/begin.ts';
   import CvChip from '../start/CvChip.svelte';
   import { Starter } from '../start/starter.svelte.ts';
   import { needsText as s } from '#messages';

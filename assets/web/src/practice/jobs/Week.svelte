@@ -1,4 +1,4 @@
-<!-- The days up to a job's interview: done, missed, today and planned. -->
+<!-- The days up to a job's interview: done, begun, missed, today and planned. -->
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
   import Ellipsis from '@lucide/svelte/icons/ellipsis';
@@ -41,6 +41,7 @@
     const what = isMock ? startText.styles.mock : jobs.questions({ count: questions });
     if (activity === 'interview') return { Icon: Flag, title: s.interview, detail: s.print };
     if (done) return { Icon: Check, title: dailyText.isDone, detail: what };
+    if (date < today && questions > 0) return { Icon: null, title: what, detail: '' };
     if (date < today) return { Icon: Minus, title: s.missed, detail: '' };
     return { Icon: isMock ? Mic : null, title: what, detail: s.minutes({ minutes }) };
   }
@@ -60,6 +61,7 @@
           {@const { Icon, title, detail } = contentOf(day)}
           <li
             class:past={day.date < today}
+            class:missed={day.date < today && day.questions === 0}
             class:done={day.done && day.activity !== 'interview'}
             aria-current={day.date === today ? 'date' : undefined}
           >
@@ -120,14 +122,14 @@
   strong {
     font-weight: 560;
   }
-  .past strong {
+  .past :is(strong, .sign) {
     color: var(--ink-soft);
   }
   li.done :is(strong, .sign),
   [aria-current] time {
     color: var(--accent);
   }
-  .past:not(.done),
+  .missed,
   .gap {
     border-style: dashed;
     border-color: var(--edge-soft);

@@ -7,9 +7,6 @@ interface Appointment {
   interview_time?: string | null;
 }
 
-// An interview is taken to be over this long after it began.
-const INTERVIEW_MS = 2 * 60 * 60 * 1000;
-
 // "Interview on Friday 15 January at 10:00". Empty without a date.
 export function interviewOn({ interview_date: day, interview_time: time }: Appointment): string {
   if (!day) return '';
@@ -27,12 +24,6 @@ export function interviewOn({ interview_date: day, interview_time: time }: Appoi
 
 export function interviewIn(days: number, isPast = days < 0): string {
   return dailyText.interview({ isPast, relativeDay: relativeDay(days) });
-}
-
-export function isOver(job: Appointment & { days_left: number | null }): boolean {
-  if (job.days_left !== 0 || !job.interview_time) return (job.days_left ?? 0) < 0;
-  const start = new Date(`${job.interview_date}T${job.interview_time}`);
-  return start.getTime() + INTERVIEW_MS < Date.now();
 }
 
 export function hasPassed(day: string): boolean {

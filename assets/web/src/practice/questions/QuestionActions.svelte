@@ -24,7 +24,7 @@
   import type { Address } from './address.svelte.ts';
   import EditQuestion from './EditQuestion.svelte';
   import { notesOf } from './notes.svelte.ts';
-  import { startFrom } from './origin.ts';
+  import { startFrom } from './begin.ts';
 
   interface Props {
     question: QuestionDetail;

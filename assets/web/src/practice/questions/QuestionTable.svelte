@@ -10,7 +10,7 @@
   import { questionsText as s } from '#messages';
   import type { Address } from './address.svelte.ts';
   import Grade from './Grade.svelte';
-  import { startFrom } from './origin.ts';
+  import { startFrom } from './begin.ts';
 
   interface Props {
     questions: PracticeQuestion[];

@@ -13,7 +13,7 @@
   }
   let { today, isSecondary, isShort = false }: Props = $props();
 
-  let { job, more, open_mock_id, today: picks } = $derived(today.preparation);
+  let { job, more, today: picks } = $derived(today.preparation);
   let { left, activity } = $derived(today);
   let variant = $derived(isSecondary ? ('plain' as const) : ('primary' as const));
   let busy = $derived(today.isStarting('coached'));
@@ -35,7 +35,7 @@
   {/if}
 {:else if activity === 'mock'}
   <Button {variant} busy={today.isStarting('mock')} onclick={() => today.startMock()}>
-    {open_mock_id ? weekText.resumeMock : weekText.startMock}
+    {today.mockLabel}
   </Button>
 {:else}
   <Button {variant} {busy} onclick={() => today.practise(left)}>{label}</Button>

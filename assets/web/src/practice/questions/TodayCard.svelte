@@ -33,9 +33,10 @@
   let today = $derived(new Today(preparation, questionsUrl({ job: jobParam }), starter));
   let status = $derived.by(() => {
     const { ready, questions } = job ?? totals;
-    if (!job && questions === 0) return s.welcome;
+    // Without a job there is no list to count against: today's untried questions are in no total.
+    if (!job) return questions === 0 ? s.welcome : s.readyCount({ ready });
     return [
-      ...(days === null ? [] : [interviewIn(days)]),
+      ...(days === null ? [] : [interviewIn(days, job.is_over)]),
       s.ready({ ready, total: questions }),
     ].join(' · ');
   });
@@ -70,7 +71,7 @@
   </div>
   {#if starter.problem}<Notice kind="bad" text={starter.problem} />{/if}
   {#if expanded ? !today.isDone : showsList}<TodayList questions={picks} job={jobParam} />{/if}
-  {#if days !== null && days < 0}
+  {#if job?.is_over}
     <p class="soft">
       <span>{s.passed}</span>
       <button type="button" onclick={() => (editsDate = true)}>{s.nextDate}</button>

@@ -1,24 +1,42 @@
-<!-- What the plan leaves out, and what else is worth doing once today is done. -->
+<!-- What the plan leaves out, and what else is worth doing today. -->
 <script lang="ts">
   import { dailyText as s, weekText } from '#messages';
   import type { Today } from './today.ts';
 
   let { today }: { today: Today } = $props();
 
-  let { job, more, extra_needed } = $derived(today.preparation);
+  let { job, more, extra_needed, open_mock_id } = $derived(today.preparation);
+  let { activity, isDone, left } = $derived(today);
   let weak = $derived(more.filter(({ reason }) => reason === 'weak').length);
+  let isEve = $derived(job?.days_left === 1);
+  let replacesMock = $derived(
+    isEve && activity === 'questions' && left.some(({ reason }) => reason === 'untried'),
+  );
+  // On its own day, the main button starts it.
+  let offersMock = $derived(
+    activity === 'mock' && !isDone
+      ? false
+      : open_mock_id !== null || (isEve && activity !== 'mock'),
+  );
+  let offersSheet = $derived(isEve && isDone);
+  let note = $derived.by(() => {
+    const parts = [
+      ...(extra_needed > 0 ? [s.leftOut({ count: extra_needed })] : []),
+      ...(replacesMock ? [weekText.insteadOfMock] : []),
+    ];
+    const namesWeak = isDone && !isEve && activity !== 'interview' && weak > 0;
+    return parts.join(' ') || (namesWeak ? s.weakNext({ count: weak }) : '');
+  });
 </script>
 
-{#if extra_needed > 0}<p class="small soft">{s.leftOut({ count: extra_needed })}</p>{/if}
-{#if today.isDone && job?.days_left === 1}
+{#if note}<p class="small soft">{note}</p>{/if}
+{#if offersMock || offersSheet}
   <p>
-    {#if today.activity !== 'mock'}
-      <button type="button" onclick={() => today.startMock()}>{weekText.startMock}</button>
+    {#if offersMock}
+      <button type="button" onclick={() => today.startMock()}>{today.mockLabel}</button>
     {/if}
-    <a href={today.sheetUrl}>{s.lastEvening}</a>
+    {#if offersSheet}<a href={today.sheetUrl}>{s.lastEvening}</a>{/if}
   </p>
-{:else if today.isDone && today.activity !== 'interview' && extra_needed === 0 && weak > 0}
-  <p class="small soft">{s.weakNext({ count: weak })}</p>
 {/if}
 
 <style>

@@ -1,43 +1,30 @@
-// Short practices that start from a list of questions, and the page to which each leads back.
+// The practices that this device began from a list of questions, and the page to which each leads
+// back.
 import { ownDrafts } from '../../lib/draft.svelte.ts';
-import { type NewPractice, questionsApi } from '../api/questions.ts';
-import { startApi } from '../api/start.ts';
+import type { NewPractice } from '../api/questions.ts';
 
-interface Origin {
+export interface Origin {
   id: string;
-  url: string;
+  // Missing for a practice that ends in its report.
+  url?: string | undefined;
   practice: NewPractice;
 }
 
-// An older practice ends in its report, as a full one does.
-const ORIGINS_MAX = 10;
+// An older practice ends in its report, and its drafts stay in it.
+const ORIGINS_MAX = 100;
 
 const slot = () => ownDrafts().slot<Origin[]>('question-origins');
-const stored = (): Origin[] => slot().read() ?? [];
+
+// Newest first.
+export const origins = (): Origin[] => slot().read() ?? [];
 
 export function questionsOrigin(interviewId: string): string | null {
-  return stored().find(({ id }) => id === interviewId)?.url ?? null;
+  return origins().find(({ id }) => id === interviewId)?.url ?? null;
 }
 
-// Reopens a practice that has just these questions left, because it may hold a half-typed answer.
-export async function startFrom(url: string, practice: NewPractice): Promise<{ id: string }> {
-  const earlier = await findUnfinished(practice);
-  const { id } = earlier ?? (await questionsApi.practise(practice));
-  const others = stored().filter((origin) => origin.id !== id);
+// A practice that is reopened keeps the questions that it began with.
+export function rememberOrigin({ id, url, practice }: Origin): void {
+  const earlier = origins().find((origin) => origin.id === id);
+  const others = origins().filter((origin) => origin.id !== id);
   slot().write([{ id, practice, ...earlier, url }, ...others].slice(0, ORIGINS_MAX));
-  return { id };
-}
-
-async function findUnfinished(wanted: NewPractice): Promise<Origin | undefined> {
-  const count = (practice: NewPractice) => practice.question_ids?.length ?? 0;
-  const candidates = stored().filter(({ practice }) => {
-    const question_ids = practice.question_ids?.slice(-count(wanted));
-    return JSON.stringify({ ...practice, question_ids }) === JSON.stringify(wanted);
-  });
-  if (candidates.length === 0) return undefined;
-  const { items } = await startApi.history(ORIGINS_MAX);
-  return candidates.find(({ id, practice }) => {
-    const open = items.find((one) => one.id === id && one.state !== 'finished');
-    return open?.answered === count(practice) - count(wanted);
-  });
 }

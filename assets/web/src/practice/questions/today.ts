@@ -1,7 +1,8 @@
 // Today's practice as the server planned it, and the ways to start it.
-import { practiceOf, type Preparation, questionsApi } from '../api/questions.ts';
+import { practiceOf, type Preparation } from '../api/questions.ts';
 import type { Starter } from '../start/starter.svelte.ts';
-import { startFrom } from './origin.ts';
+import { weekText } from '#messages';
+import { begin, startFrom } from './begin.ts';
 
 export class Today {
   readonly preparation: Preparation;
@@ -37,6 +38,10 @@ export class Today {
     return `/answer-sheet?job=${this.preparation.job?.id ?? ''}`;
   }
 
+  get mockLabel(): string {
+    return this.preparation.open_mock_id ? weekText.resumeMock : weekText.startMock;
+  }
+
   isStarting(kind: 'coached' | 'mock'): boolean {
     return this.starter.pending === `today-${kind}`;
   }
@@ -49,8 +54,6 @@ export class Today {
   startMock(): void {
     const { job, mock_question_ids: question_ids, open_mock_id: id } = this.preparation;
     const practice = { style: 'mock' as const, question_ids, job_id: job?.id ?? null };
-    void this.starter.start('today-mock', async () =>
-      id ? { id } : questionsApi.practise(practice),
-    );
+    void this.starter.start('today-mock', () => begin(practice, id));
   }
 }
