@@ -12,6 +12,7 @@ test('a text is cut after sentences, but not after titles, initials or "e.g."', 
     '“Why?”',
     'Tell me.',
   ]);
+  assert.deepEqual(sentencesOf('Thank you. 你为什么？'), ['Thank you.', '你为什么？']);
   assert.deepEqual(sentencesOf(' … 🙂'), []);
 });
 

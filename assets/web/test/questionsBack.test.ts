@@ -1,9 +1,16 @@
 // Questions to a mock interviewer, and the statements that it says back.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { confirms } from '../src/practice/room/closing.ts';
-import { isUnanswered, meantAs, questionBack } from '../src/practice/room/questionsBack.ts';
+import { closingOfQuestions, confirms } from '../src/practice/room/closing.ts';
+import {
+  endsAnswer,
+  isUnanswered,
+  meantAs,
+  questionBack,
+} from '../src/practice/room/questionsBack.ts';
 import { statementOf } from '../src/practice/room/reflection.ts';
+import { repetitionFor, replyTo } from '../src/practice/room/replies.ts';
+import { sift } from '../src/practice/room/requests.ts';
 import { testSeed } from './seed.ts';
 
 const ASKED = 'Tell me about a time when you showed leadership.';
@@ -22,11 +29,25 @@ const QUESTIONS = {
   meaning: ['What do you mean by leadership?', 'What does stakeholder mean here?'],
   invent: ['Can I make one up?', 'What if I have never led a team?'],
   count: ['How many examples do you want?'],
-  subject: ['Just to clarify, can I talk about my time in the army?'],
+  later: ['Can I go back to the previous question?'],
+  confidential: ['Can I share confidential client data?'],
+  aids: ['Can I use ChatGPT?', 'May I look at my notes?'],
+  privacy: ['Will my employer see this?', 'Who will see my answers?', 'Is this private?'],
+  stop: ['Can we stop here?', 'Can I have a break?', 'Can I start again later?'],
+  optional: ['Do I have to answer this?'],
+  cv: ['Have you read my CV?'],
+  smallTalk: ['How are you?'],
+  identity: ['What’s your name?'],
+  line: ['Which line do you mean?'],
+  pace: ['Could you slow down?'],
   either: ['Do you mean formal leadership?', 'Would you like a recent one or my best one?'],
   employer: ['How big is the team?', 'Is this a remote role?'],
-  choice: ['Should I name the people involved?'],
-  other: ['Have you read my CV?', 'Is five years ago too old?'],
+  choice: [
+    'Should I name the people involved?',
+    'Just to clarify, can I talk about my time in the army?',
+    'Should I tell the truth or make myself look good?',
+  ],
+  other: ['Do you like football?', 'Is five years ago too old?'],
 };
 const RHETORICAL = [
   'What is my biggest weakness?',
@@ -114,8 +135,72 @@ test('invited questions get a reply each, and are the answer', () => {
     assert.deepEqual([found?.topic, found?.isKept, found?.isClear], ['invited', true, isClear]);
   }
   assert.equal(questionBack(`${first} That helps.`, INVITATION, first.length), null);
-  assert.equal(questionBack('How long should I talk?', INVITATION)?.topic, 'length');
   assert.ok(!isUnanswered(first, INVITATION));
+});
+
+test('an invited question is for the employer, even if it could be about the practice', () => {
+  for (const text of [
+    'Is there a time limit on the probation period?',
+    'How many questions do you get from customers a day?',
+    'How long does this interview process take?',
+    'What do you mean by flexible hours in the ad?',
+    'When will I get feedback?',
+  ]) {
+    const found = questionBack(text, INVITATION);
+    assert.deepEqual([found?.topic, found?.isKept, sift(text).answer], ['invited', true, text]);
+  }
+  assert.equal(sift('Could you repeat the question?').open, 'repeat');
+});
+
+test('a "no" after invited questions belongs to the closing words, unless it is the answer', () => {
+  for (const example of [
+    'How big is the team? |No, that is all, thank you.',
+    'How big is the team? |No. That is all. Thank you.',
+    'No, |that is all.',
+    'Is it remote? No?|',
+  ]) {
+    assert.equal(closingOfQuestions(example.replace('|', '')), example.split('|')[1], example);
+  }
+});
+
+test('Done sends an answer that ends with a question, but not a question alone', () => {
+  for (const [text, isAnswer] of [
+    ['I am bad at delegating. Does that make sense?', true],
+    [`${STORY} How many questions are left?`, true],
+    ['I have not had a job yet. Can it be from my studies?', false],
+    ['Does that make sense?', false],
+  ] as const) {
+    const found = questionBack(text, ASKED);
+    assert.equal(found && endsAnswer(text, found), isAnswer, text);
+  }
+});
+
+test('a reply is true for what was asked', () => {
+  const cv = 'Your CV says: “Cut the codebase by 15%”. How did you achieve that?';
+  const setting = { speaks: true, isFollowUp: false, questionsLeft: 1, invitedBefore: 0 };
+  function reply(text: string, asked = ASKED, hasReader = false): string {
+    const found = questionBack(text, asked);
+    return found ? replyTo(found, { ...setting, asked, hasReader }) : '';
+  }
+
+  for (const text of Object.values(QUESTIONS).flat()) assert.doesNotMatch(reply(text), /^Yes|^$/);
+  assert.match(reply('Which line do you mean?', cv), /“Cut the codebase by 15%”/);
+  assert.match(reply('Can it be from my studies?', cv), /what your CV says/);
+  assert.match(reply('Who will see my answers?', ASKED, true), /private.+language model/);
+
+  assert.match(reply('What do you mean by “leadership” here?'), /other people to a goal/);
+  assert.match(reply('What does leadership mean?'), /other people to a goal/);
+  for (const text of ['What does lead time mean?', 'What do you mean by blood pressure?']) {
+    assert.match(reply(text, `${ASKED} Was there pressure?`), /no better wording/, text);
+  }
+
+  const requests = ['Can you rephrase that?', 'What do you mean?', 'Can you speak more slowly?'];
+  assert.deepEqual([...requests, 'Pardon?'].map(repetitionFor), [
+    'reword',
+    'reword',
+    'pace',
+    'repeat',
+  ]);
 });
 
 test('a statement is said back only if it is whole, a fact and not private', () => {

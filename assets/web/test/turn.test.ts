@@ -180,3 +180,34 @@ test('words that overlap the interviewer are kept, with headphones or a loudspea
   assert.equal(withoutEcho(PROMPT, [9.8, `and ${PROMPT} we left`]), 'and we left');
   assert.equal(withoutEcho(PROMPT, [11.1, 'No.']), 'No.');
 });
+
+test('figures, abbreviations and compounds are an echo however they are written', () => {
+  // The utterance lasts as long as its echo.
+  function left(text: string, heard: string): string {
+    const words = heard.split(' ').map((word, n): TimedWord => [word, n / 3, (n + 1) / 3]);
+    const echo = echoIn(words, { text, from: 0, to: words.length / 3 });
+    return words.flatMap(([word], at) => (echo.includes(at) ? [] : [word])).join(' ');
+  }
+
+  const saas = 'How have you used PostgreSQL and CI/CD in a SaaS with £2.5m ARR?';
+  const cv = 'So you optimized the codebase, reducing it by 15% or 300 lines.';
+  for (const [text, heard] of [
+    [
+      saas,
+      'How have you used PostgreSQL and CICD in a SaaS, with two point five million pounds ARR?',
+    ],
+    [saas, 'How have you used post gress Q L and C I C D in a sass with £2.5 million A R R?'],
+    [saas, 'two point five million pounds ARR?'],
+    [cv, 'So you optimized the code base, reducing it by fifteen percent or three hundred lines.'],
+    [cv, 'So you optimised the code bass, reducing it by 15 per cent or 300 lines.'],
+    ['Why £45k–£50k?', 'Why forty-five thousand to fifty thousand pounds?'],
+    ['Why C++ at AT&T in 2019?', 'Why C plus plus at A T and T in twenty nineteen?'],
+    ['Is $1,204.50 fair?', 'Is one thousand two hundred and four dollars fifty fair?'],
+  ] as const) {
+    assert.equal(left(text, heard), '', heard);
+  }
+
+  const over = 'we had twelve people and forty clients';
+  assert.equal(left(saas, over), over);
+  assert.equal(left(cv, `So you optimized the code base, ${over} reducing it by 15%`), over);
+});

@@ -30,7 +30,9 @@
     if (listening.trouble && !isThinking) return listening.trouble;
     if (!room.draftKept) return t.room.draftLost;
     if (warning && !dictation.waits && !room.sending) return s.time[warning];
-    return answering.voiceOn && aloud.problem === 'failed' ? s.voice.failedNow : '';
+    if (!answering.voiceOn) return '';
+    if (aloud.wasUnsupported) return s.voice.englishOnly;
+    return aloud.problem === 'failed' ? s.voice.failedNow : '';
   });
   let note = $derived.by(() => {
     if (interviewer?.isPrompting) return s.movingOn;

@@ -21,6 +21,8 @@ class Aloud {
   on = $state(deviceStore.read(ALOUD_KEY) === 'on');
   // Whether the server has a voice.
   isInstalled = $state(false);
+  // The last text was not English, and no voice could read it.
+  wasUnsupported = $state(false);
   private all = $state.raw<readonly SpeechSynthesisVoice[]>([]);
   private chosen = $state(deviceStore.read(VOICE_KEY));
   private hasWaited = $state(false);
@@ -122,16 +124,19 @@ class Aloud {
     this.hush();
     this.installed.forget();
     this.asking = null;
+    this.wasUnsupported = false;
     if (this.usesInstalled) this.hasFailed = false;
   }
 
   private begin(): AbortSignal {
     this.hush();
+    this.wasUnsupported = false;
     this.speaking = new AbortController();
     return this.speaking.signal;
   }
 
   private note(outcome: Outcome | 'unsupported'): void {
+    if (outcome === 'unsupported') this.wasUnsupported = true;
     if (outcome === 'spoken' || outcome === 'failed') this.hasFailed = outcome === 'failed';
   }
 

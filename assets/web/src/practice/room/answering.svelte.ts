@@ -22,6 +22,9 @@ import { prepareUpcoming } from './upcoming.svelte.ts';
 
 const LEVEL_BARS = 19;
 
+// What sends a draft: the end of the answer, Enter after a question back, or the end of the practice.
+export type Trigger = 'done' | 'enter' | 'finish';
+
 // Create it while a component initialises: its effects end with that component.
 export class Answering {
   readonly room: Room;
@@ -219,12 +222,12 @@ export class Answering {
     this.room.type(text);
   }
 
-  async submit(isFinishing = false): Promise<void> {
+  async submit(trigger: Trigger = 'done'): Promise<void> {
     const question = this.questionId;
     if (!question || this.room.sending) return;
     if (this.startingText) this.type(this.startingText);
     this.problem = await this.dictation.submit(() =>
-      this.conversation?.intercept(isFinishing)
+      this.conversation?.intercept(trigger)
         ? null
         : (this.interviewer?.take?.said ?? this.dictation.passages()),
     );
@@ -242,7 +245,7 @@ export class Answering {
     }
     if (this.questionId && this.dictation.soft === '') this.conversation?.undoIfEmpty();
     if (!this.questionId || this.text.trim() === '') return this.flow.finish();
-    await this.submit(true);
+    await this.submit('finish');
     // The draft was only a request.
     if (!this.room.sending && this.text.trim() === '') return this.flow.finish();
     this.finishesAfterAnswer = this.room.sending;

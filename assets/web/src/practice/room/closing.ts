@@ -38,6 +38,18 @@ export function closingOf(text: string): string {
   return start < 0 ? '' : text.slice(words[start]?.from);
 }
 
+// The same after a person's own questions, where a "no" before those words belongs to them.
+export function closingOfQuestions(text: string): string {
+  const closing = closingOf(text);
+  const words = wordsOf(text, 0);
+  const start = words.findIndex(
+    ({ before }, at) =>
+      at > 0 && before === 'sentence' && matches(DECLINE, words.slice(at, at + WORDS_MAX + 1)),
+  );
+  const declined = start < 0 ? '' : text.slice(words[start]?.from);
+  return closing !== '' && declined.length > closing.length ? declined : closing;
+}
+
 // Whether a whole reply says no more than "no", or no more than "yes".
 export const declines = (reply: string): boolean => matches(DECLINE, wordsOf(reply, 0));
 export const accepts = (reply: string): boolean => matches(ACCEPT, wordsOf(reply, 0));

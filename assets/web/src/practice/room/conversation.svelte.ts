@@ -1,18 +1,19 @@
 // What a person asks of the interviewer during one answer of a mock interview, and the replies.
 import { Drafts } from '../../lib/storage.ts';
+import { session } from '../../session.svelte.ts';
 import { joined } from '../../speech/measure.ts';
 import { interviewerText as s } from '#messages';
-import type { Answering } from './answering.svelte.ts';
+import type { Answering, Trigger } from './answering.svelte.ts';
 import type { Interviewer } from './interviewer.svelte.ts';
-import { meantAs, type QuestionBack, questionBack } from './questionsBack.ts';
-import { replyTo } from './replies.ts';
+import { endsAnswer, meantAs, type QuestionBack, questionBack } from './questionsBack.ts';
+import { repetitionFor, replyTo } from './replies.ts';
 import type { Request } from './requestPhrases.ts';
 import { completes, isStalling, sift } from './requests.ts';
 import { abandonedKey } from './storageKeys.ts';
 import type { Take } from './take.ts';
 
-// `overlap` repeats a question that the person talked over.
-type Granted = Exclude<Request, 'skip'> | 'overlap';
+// `overlap` repeats a question that the person talked over. `reword` and `pace` repeat it too.
+type Granted = Exclude<Request, 'skip'> | 'overlap' | 'reword' | 'pace';
 
 // A question back that has had its reply.
 interface Answered {
@@ -89,12 +90,13 @@ export class Conversation {
 
   request(request: Request): void {
     this.pending = request;
+    this.lastWords = '';
   }
 
   // Call it when the person has paused.
   grantPending(): void {
     if (this.pending === 'skip') void this.answering.submit();
-    else if (typeof this.pending === 'string') this.grant(this.pending);
+    else if (typeof this.pending === 'string') this.grantWorded(this.pending);
     else if (this.pending) this.answer(this.pending);
   }
 
@@ -136,7 +138,7 @@ export class Conversation {
   }
 
   // Takes the requests out of a draft that is about to be sent. True if it must not be sent.
-  intercept(isFinishing = false): boolean {
+  intercept(trigger: Trigger): boolean {
     const { take } = this.interviewer;
     const before = this.abandoned;
     const hasClosed = this.interviewer.takeClosing();
@@ -144,13 +146,13 @@ export class Conversation {
     const open = (take && this.takeRequests(take, 0)) ?? pending;
     this.pending = null;
 
-    if (isFinishing) {
+    if (trigger === 'finish') {
       this.undoIfEmpty();
       return false;
     }
     if (hasClosed || open === 'skip') return !this.moveOn();
-    const question = open ? null : this.question();
-    if (open) this.grant(open);
+    const question = open ? null : this.questionBefore(trigger);
+    if (open) this.grantWorded(open);
     else if (question) this.answer(question);
     // The person sees what a new start has removed while it can still be undone.
     return open !== null || question !== null || this.abandoned !== before;
@@ -160,7 +162,7 @@ export class Conversation {
   enter(): boolean {
     const { room, isBusy } = this.answering;
     if (isBusy || (sift(room.draft).open ?? this.question()) === null) return false;
-    void this.answering.submit();
+    void this.answering.submit('enter');
     return true;
   }
 
@@ -202,6 +204,15 @@ export class Conversation {
     return questionBack(room.draft, prompt, repliedTo);
   }
 
+  // Done sends a real answer whole. Of the invited questions, only the first waits for its reply.
+  private questionBefore(trigger: Trigger): QuestionBack | null {
+    const question = this.question();
+    if (!question || trigger === 'enter') return question;
+
+    const hasReplied = question.topic === 'invited' && this.invited > 0;
+    return hasReplied || endsAnswer(this.answering.room.draft, question) ? null : question;
+  }
+
   // A patient interviewer does not speak into a pause on a guess.
   private spokenQuestion(): QuestionBack | null {
     const question = this.question();
@@ -210,10 +221,12 @@ export class Conversation {
   }
 
   private answer(question: QuestionBack): void {
-    const { room, speaks } = this.answering;
+    const { room, speaks, prompt } = this.answering;
     const { take } = this.interviewer;
     const reply = replyTo(question, {
+      asked: prompt,
       speaks,
+      hasReader: !!session.me?.careful_reader,
       isFollowUp: !!room.question?.because?.about,
       questionsLeft: room.left.filter(({ asked_seq }) => asked_seq === null).length,
       invitedBefore: this.invited,
@@ -291,6 +304,10 @@ export class Conversation {
     return false;
   }
 
+  private grantWorded(request: Exclude<Request, 'skip'>): void {
+    this.grant(request === 'repeat' ? repetitionFor(this.lastWords) : request);
+  }
+
   grant(request: Granted | Answered): void {
     this.pending = null;
     this.granted = request;
@@ -300,7 +317,7 @@ export class Conversation {
 
   private replyTo(request: Granted | Answered): string {
     if (typeof request === 'object') return request.reply;
-    const repeats = request === 'repeat' || request === 'overlap';
+    const repeats = request !== 'think' && request !== 'restart';
     return joined(s.replies[request], repeats ? this.answering.prompt : '');
   }
 }

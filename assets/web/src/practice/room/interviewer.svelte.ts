@@ -6,11 +6,11 @@ import type { Talk } from '../../speech/voice.ts';
 import { interviewerText as s } from '#messages';
 import { aloud } from './aloud.svelte.ts';
 import type { Answering } from './answering.svelte.ts';
-import { accepts, closingOf, confirms, declines } from './closing.ts';
+import { accepts, closingOf, closingOfQuestions, confirms, declines } from './closing.ts';
 import { Conversation } from './conversation.svelte.ts';
 import { ECHO_S } from './echo.ts';
 import { letters } from './omissions.ts';
-import { isUnanswered } from './questionsBack.ts';
+import { invitesQuestions, isUnanswered } from './questionsBack.ts';
 import { Remarks } from './remarks.ts';
 import { isStalling } from './requests.ts';
 import { Take, textOf } from './take.ts';
@@ -59,6 +59,8 @@ export class Interviewer {
 
   private readonly answering: Answering;
   private readonly remarks: Remarks;
+  // The interview had begun before this page was loaded.
+  private readonly isResumed: boolean;
   private turn = new Turn(() => 0);
   // The questions during which it has remarked on faint talk.
   private faintIn: readonly Id[] = [];
@@ -97,7 +99,9 @@ export class Interviewer {
     const text = this.answering.text.trimEnd();
     const { remark, response } = this;
     if (remark?.isPrompt && declines(response) && text.endsWith(response)) return response;
-    const closing = closingOf(text);
+    const closing = (invitesQuestions(this.answering.prompt) ? closingOfQuestions : closingOf)(
+      text,
+    );
     return letters(textOf(this.words)).endsWith(letters(closing)) ? closing : '';
   });
   reply = $derived.by(() => {
@@ -115,6 +119,7 @@ export class Interviewer {
 
   constructor(answering: Answering) {
     this.answering = answering;
+    this.isResumed = answering.room.view.state === 'live';
     this.remarks = new Remarks(answering);
     this.conversation = new Conversation(answering, this);
     answering.dictation.onpassage = (at) => this.hearPassage(at);
@@ -313,12 +318,9 @@ export class Interviewer {
   }
 
   private chooseOpening(): string {
-    const { view, question, draft, left } = this.answering.room;
+    const { view, question } = this.answering.room;
     if (this.hasSkipped) return s.skipped;
-    if (!this.take) {
-      const isNew = left.length === view.questions.length && draft === '';
-      return isNew ? s.greeting : s.welcomeBack;
-    }
+    if (!this.take) return this.isResumed ? s.welcomeBack : s.greeting;
     if (question?.because?.rule === 'probe.declined') return s.noExample;
 
     const answer = view.answers.findLast(({ question_id }) => question_id === this.take?.question);

@@ -18,7 +18,15 @@ export type Topic =
   | 'hint'
   | 'later'
   | 'either'
-  | 'subject'
+  | 'line'
+  | 'privacy'
+  | 'confidential'
+  | 'aids'
+  | 'stop'
+  | 'optional'
+  | 'cv'
+  | 'smallTalk'
+  | 'pace'
   | 'employer'
   | 'choice'
   | 'other';
@@ -40,6 +48,8 @@ const TELL =
   '(talk|speak|use|give|tell|mention|pick|choose|start|begin|focus|describe|include|answer|draw|go (back|through|over|into)|cover|share)';
 const SETTING =
   '(work|job|jobs|professional|professionally|workplace|stud(y|ies)|school|college|uni|university|class|course|coursework|academic|internship|placement|volunteer\\w*|personal|private|home|life|sports?|hobb(y|ies)|club|anywhere|any (setting|context))';
+const MY_WORDS =
+  '(this( (interview|practice))?|it|(my|these|the) (answers?|results?|report)|what i (say|write|type))';
 const WORKPLACE =
   '(salary|pay|wage|hours|shifts?|benefits|team|company|organi[sz]ation|office|remote|hybrid|(full|part) time|contract|position|role|job|vacancy|training|holidays?|start date|report to)';
 
@@ -83,17 +93,48 @@ const ANYWHERE: [Topic, RegExp][] = [
 
 const AT_OPENING: [Topic, RegExp][] = [
   [
+    'line',
+    /^(which|what) (line|result|figure|quote|part of my (cv|resume))( (of|in|from) my \w+)?( (do|did) you mean| are you (asking|talking|referring) \w+| (is|was) (it|that))?$/,
+  ],
+  [
+    'privacy',
+    either(
+      `^(who( else)?|(will|can|could|does|do|would|is) (my|the|an?|any\\w*|other) ?(\\w+ ){0,2}?)( ?(will|can|is going to|going to|gets to|be able to))? ?(sees?|reads?|hears?|listens? to|ha(s|ve) access to) ${MY_WORDS}$`,
+      `^(is|are|will) ${MY_WORDS} (be |stay |kept )?(private|confidential|anonymous|shared|sent to|seen by)\\b`,
+    ),
+  ],
+  [
+    'confidential',
+    new RegExp(`^(${MUST_I}|${IS_IT_OK}|what if) .*\\b(confidential|classified|nda)\\b`),
+  ],
+  [
+    'aids',
+    new RegExp(
+      `^(${MUST_I}|${IS_IT_OK}) (use|ask|check|read( from)?|look at) (my |an? |some |the )?(notes|script|chat ?gpt|ai|google|internet|phone)( (for|to) .+)?$`,
+    ),
+  ],
+  [
+    'stop',
+    new RegExp(
+      `^((can|could|may|shall) we|(can|could|may|how do) i|${IS_IT_OK}) ((stop|pause|quit|finish|end|leave)( (here|now|early|for (now|today)|(the|this) interview))*|(have|take) a (short |quick )?break|(continue|carry on|finish|do this|start( again)?) (later|tomorrow|another (time|day)))$`,
+    ),
+  ],
+  ['optional', /^(do i (have|need) to|must i) answer( (this|that|it)( one| question)?)?$/],
+  ['cv', /^(have|did|do|can) you (already )?(read|seen?|got|have|look(ed)? at) my (cv|resume)/],
+  ['smallTalk', /^(how are you( doing)?|hows it going|how is your day)( today)?$/],
+  ['pace', /^(can|could|would) you (please )?(slow down|(speak|talk|read|go) .*(slow|loud|fast))/],
+  [
     'meaning',
     either(
       '^what does .+ (mean|stand for)( (here|exactly|in this \\w+))?$',
       '^((what is|whats) meant by|what counts as|(can|could) you be (a bit )?more specific)',
-      '^((can|could|would) you (please )?(define|explain|clarify)|how (do|would) you define) ',
+      '^((can|could|would) you (please )?(define|explain|clarify|rephrase|reword|simplify)|how (do|would) you define) ',
     ),
   ],
   [
     'invent',
     either(
-      `^(${MUST_I}|${IS_IT_OK}|${MUST_IT}|${YOU_WANT}) .*\\b(make \\w+( \\w+)? up|made up|invent\\w*|hypothetical|imaginary|(be|a) (real|true))\\b`,
+      `^(${MUST_I}|${IS_IT_OK}|${MUST_IT}|${YOU_WANT}) .*\\b(make \\w+( \\w+)? up|made up|lie|exaggerate|invent\\w*|hypothetical|imaginary|(be|a) (real|true))\\b`,
       '^what if (i (dont|do not|cant|havent|have (no|not|never)|never)|ive (never|not)|(that|it)( has|s)? never)',
     ),
   ],
@@ -124,7 +165,7 @@ const AT_OPENING: [Topic, RegExp][] = [
   ],
   [
     'identity',
-    /^(are you|is this|am i (talking|speaking) (to|with)) (an? )?(real|human|person|ai|robot|bot|computer|machine)/,
+    /^(are you|is this|am i (talking|speaking) (to|with)) (an? )?(real|human|person|ai|robot|bot|computer|machine)|^(who are you|(whats|what is) your name)$/,
   ],
   [
     'recording',
@@ -143,10 +184,13 @@ const AT_OPENING: [Topic, RegExp][] = [
       '^what (kind of \\w+ |sort of \\w+ |exactly )?(are you looking for|(do you want|would you like) (me to say|to (hear|know)))',
     ),
   ],
-  ['later', /^(can|could|may) (i|we) (come|go|get) back to (this|that|it)\b/],
+  [
+    'later',
+    /^(can|could|may) (i|we) ((come|go|get) back($| to (this|that|it|(the|an?|my) (\w+ )?(question|answer|one)|question)\b)|(change|redo) my (last|previous|earlier) answer)/,
+  ],
   ['either', /^((do |did )?you mean|are you (asking|referring|talking about)) /],
   [
-    'subject',
+    'choice',
     new RegExp(
       `^((can|may|could) i|${IS_IT_OK}|(do|would) you mind if i) (also |just )?${TELL}\\b(?!.* or )`,
     ),
@@ -174,9 +218,10 @@ export function knownTopic(sentence: string): Known | null {
 export function guessedTopic(sentence: string): Topic {
   if (new RegExp(`\\b${SETTING}\\b`).test(sentence) && /^(at|from|in) /.test(sentence))
     return 'source';
+  if (new RegExp(`^${MUST_I} `).test(sentence)) return 'choice';
   if (NARROWS.test(sentence) || / or (?!not\b)/.test(sentence) || sentence.endsWith('you mean'))
     return 'either';
-  if (ASKS_LEAVE.test(sentence)) return 'choice';
+  if (ASKS_LEAVE.test(sentence) && !sentence.startsWith('do you like ')) return 'choice';
   return new RegExp(`\\b(the|this|your) ${WORKPLACE}\\b`).test(sentence) ? 'employer' : 'other';
 }
 

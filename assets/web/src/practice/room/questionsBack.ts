@@ -26,7 +26,8 @@ const STEM_LETTERS = 5;
 const NO_SUBJECT =
   /^(about|would|could|should|which|where|there|think|thing\w*|somet\w+|examp\w+)$/;
 
-const INVITES = /\bquestions (do you have|for (us|me))\b|\bany questions\b|\bto ask (us|me)\b/i;
+const INVITES =
+  /\bquestions (do you have|for (us|me))\b|\bany questions\b(?! about (?!the |this |our |us\b))|\bto ask (us|me)\b/i;
 const ASKS_IF_IT_SUITS =
   / or\b| (ok|okay|alright|fine|counts?|enough|work|too (old|long|short|small))$/;
 // Its answer is made of questions to another person.
@@ -76,16 +77,16 @@ export function questionBack(text: string, asked: string, repliedTo = 0): Questi
     return { topic, from, text: text.slice(from), isKept, isClear };
   }
 
-  const isInvited = invitesQuestions(asked);
-  const isStrict = isInvited || ASKS_FOR_QUESTIONS.test(asked);
-  const known = lastKnown(text, words, sentences, asked, isStrict);
-  if (known) return found(known.start, known.topic, false, known.isClear);
-
-  if (isInvited) {
+  // Every invited question is for the employer, even if it sounds like one about this practice.
+  if (invitesQuestions(asked)) {
     const asks = (one: Sentence) => one.hasMark || isQuestion(one) || INDIRECT.test(one.plain);
     const first = sentences.find(asks);
     return first ? found(first.start, 'invited', true, asks(last)) : null;
   }
+
+  const isStrict = ASKS_FOR_QUESTIONS.test(asked);
+  const known = lastKnown(text, words, sentences, asked, isStrict);
+  if (known) return found(known.start, known.topic, false, known.isClear);
 
   const [first = last] = sentences;
   const hasBegun = !isOnlyQuestions(text.slice(0, fromOf(words, first.start)), true);
@@ -100,6 +101,13 @@ export function isUnanswered(text: string, asked: string): boolean {
   return (
     !invitesQuestions(asked) && !ASKS_FOR_QUESTIONS.test(asked) && isOnlyQuestions(text, false)
   );
+}
+
+// Whether a question only rounds off the answer before it, as "Does that make sense?" does.
+export function endsAnswer(text: string, { topic, from }: QuestionBack): boolean {
+  const before = text.slice(0, from);
+  if (topic === 'invited' || isOnlyQuestions(before, true)) return false;
+  return topic === 'verdict' || wordsOf(before, 0).length > PREAMBLE_WORDS_MAX;
 }
 
 // What the words after the reply show about a question that was not clear, if anything.

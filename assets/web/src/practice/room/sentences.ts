@@ -13,7 +13,7 @@ export function sentencesOf(text: string): string[] {
   for (const [at, word] of words.entries()) {
     open = open ? `${open} ${word}` : word;
     const hasEnd = /[.?!]["”’)]?$/.test(word) && !ABBREVIATION.test(word);
-    if (hasEnd && /^["“‘(]?\p{Lu}/u.test(words[at + 1] ?? '')) {
+    if (hasEnd && /^["“‘(¿¡]?[\p{Lu}\p{Lo}]/u.test(words[at + 1] ?? '')) {
       sentences.push(open);
       open = '';
     }
