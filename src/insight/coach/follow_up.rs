@@ -23,10 +23,10 @@ pub(super) fn find(question: &str, answer: &str, analysis: &Analysis) -> Option<
         let text = exchange.nearest().next()?;
         return probe(DECLINED, text.to_owned(), "The question was left open.");
     }
-    for_missing_part(question, analysis).filter(|probe| !exchange.has_told(&probe.text))
+    for_missing_part(question, &exchange, analysis).filter(|probe| !exchange.has_told(&probe.text))
 }
 
-fn for_missing_part(question: &str, analysis: &Analysis) -> Option<Probe> {
+fn for_missing_part(question: &str, exchange: &Exchange, analysis: &Analysis) -> Option<Probe> {
     let find_hint = |code: &str| analysis.hints.iter().find(|hint| hint.code == code);
     let words = super::hint::rules::words_of(question);
     let weighs = words.iter().any(|word| super::hint::rules::WEIGHING.contains(&word.as_str()));
@@ -49,7 +49,7 @@ fn for_missing_part(question: &str, analysis: &Analysis) -> Option<Probe> {
         let because = "The answer tells what happened, and hardly what you did.";
         return probe("probe.own_part", text.to_owned(), because);
     }
-    find_hint("structure.result")?;
+    find_hint("structure.result").filter(|_| !exchange.may_have_outcome())?;
     let text = "What came of it in the end, and how do you know?".to_owned();
     probe("probe.result", text, "The answer tells what was done, and hardly what came of it.")
 }

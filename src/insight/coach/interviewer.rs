@@ -1,6 +1,7 @@
 //! Chooses a follow-up question from the words of an answer, without a content check.
 //!
 //! **Invariant:** a question is a whole prepared sentence, and has no words from the answer.
+//! **Invariant:** a missing phrase is weak evidence, so only a sparse answer is asked for a point.
 
 mod script;
 
@@ -21,6 +22,9 @@ const EXCUSE_WORDS_MAX: usize = 5;
 
 /// A shorter answer gives a specific question nothing to refer to.
 const ANSWER_WORDS_MIN: usize = 8;
+
+/// A longer answer can make a point in words that no list of phrases has.
+const SPARSE_WORDS_MAX: usize = 40;
 
 /// Words are compared by this many letters, so that "measured" matches "measurement".
 const STEM_CHARS: usize = 5;
@@ -143,12 +147,13 @@ impl Exchange {
         }
 
         let is_met = |needs: Option<&str>| needs.is_none_or(|needs| has(&self.answer, needs));
+        let is_sparse = self.is_sparse();
         let mut found = Vec::new();
         for topic in topics.into_iter().filter(|topic| is_met(topic.needs.as_deref())) {
             let what_if = harder.filter(|text| topic.what_if && self.leads_to(text, rubric));
             found.extend(what_if.map(|text| FollowUp { text, point: None }));
 
-            for probe in &topic.probes {
+            for probe in topic.probes.iter().filter(|probe| is_sparse || probe.is_safe) {
                 if is_met(probe.needs.as_deref()) && !has(&self.answer, &probe.unless) {
                     let point = (0..rubric.looks_for.len()).find(|at| {
                         rubric.follow_up(*at).is_some_and(|own| has(&words(own), &probe.point))
@@ -160,8 +165,12 @@ impl Exchange {
         found
     }
 
-    /// The rubric's own questions for the key points that share no word with the answer.
+    /// The rubric's own questions for the key points that share no word with a sparse answer.
     pub fn untouched<'a>(&self, rubric: &'a KitQuestion) -> Vec<FollowUp<'a>> {
+        if !self.is_sparse() {
+            return Vec::new();
+        }
+
         let points = rubric.looks_for.iter().enumerate();
         points
             .filter(|(_, point)| self.shared_words(point) == 0)
@@ -172,6 +181,17 @@ impl Exchange {
     /// How many of a text's longer words the answer has.
     pub fn shared_words(&self, text: &str) -> usize {
         stems(&words(text)).intersection(&stems(&self.answer)).count()
+    }
+
+    /// Whether the answer has a figure, or any wording of an outcome or a change.
+    pub(super) fn may_have_outcome(&self) -> bool {
+        let has_figure = self.answer.iter().any(|word| word.contains(char::is_numeric));
+        has_figure || has(&self.answer, "@result, @change")
+    }
+
+    /// Whether the answer says so little that a point without its phrases is clearly missing.
+    fn is_sparse(&self) -> bool {
+        self.answer.len() <= SPARSE_WORDS_MAX && !self.may_have_outcome()
     }
 
     /// Whether one passage of the answer has every word that names a follow-up's subject.

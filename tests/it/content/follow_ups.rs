@@ -56,13 +56,37 @@ async fn a_follow_up_asks_for_something_new_and_repeats_nothing_private() {
         ("Tell me about yourself.", private, "Of the things that you have done so far"),
         (WEAKNESS, hesitant, "What is one step"),
         (CHALLENGE, OPEN_END, "How did things turn out?"),
-        (CHALLENGE, ended.as_str(), "If you were in that situation again"),
+        (CHALLENGE, ended.as_str(), "Which step, if any,"),
     ] {
         let asked = asked_after(&api, question, words).await;
         assert!(asked.starts_with(expected), "{words}: {asked}");
     }
 
     assert_eq!(asked_after(&api, CONFLICT, "I'd rather not talk about that.").await, "");
+}
+
+#[tokio::test]
+async fn only_a_sparse_answer_is_asked_for_a_point_and_any_other_gets_a_deeper_question() {
+    let api = shared().await.person("candidate").await.api;
+    let figure = "I removed the duplicate code. It was 300 lines lighter by cloc.";
+    let change = "I took three extra shifts last March. My colleagues now see me say no.";
+    let long = format!(
+        "{OPEN_END} While I waited I rang each shop on my round and told them when to expect me. \
+        The second van came at noon, and all the parcels were with their owners by five."
+    );
+    for (question, words, expected) in [
+        (CHALLENGE, figure, "least sure"),
+        (CHALLENGE, long.as_str(), "least sure"),
+        (WEAKNESS, change, "test you most"),
+        (
+            "Tell me about yourself.",
+            "I plan the rota, and conflicts fell by 40%.",
+            "least familiar",
+        ),
+    ] {
+        let asked = asked_after(&api, question, words).await;
+        assert!(asked.contains(expected), "{words}: {asked}");
+    }
 }
 
 #[tokio::test]

@@ -45,6 +45,8 @@ pub(super) struct Probe {
     pub(super) unless: String,
     #[serde(default)]
     pub(super) point: String,
+    #[serde(default)]
+    pub(super) is_safe: bool,
 }
 
 pub(super) const FILE: &str = include_str!("../../../../assets/questions/follow-ups.toml");
