@@ -2,6 +2,7 @@
 
 mod attempts;
 pub(super) mod cv_marks;
+pub(crate) mod cv_question;
 pub(crate) mod detail;
 pub(crate) mod job_list;
 pub(crate) mod job_role;

@@ -255,6 +255,25 @@ async fn a_job_practice_asks_about_the_chosen_lines_the_cv_and_the_nearest_kit()
 }
 
 #[tokio::test]
+async fn an_export_has_the_question_about_the_cv_with_its_line() {
+    let api = shared().await.person("candidate").await.api;
+    api.put("/api/v1/me/context", json!({"cv_text": CV})).await.ok(200);
+    let practice = for_ad(&api, &save(&api, AD).await, json!({})).await;
+    for question in practice.interview["questions"].as_array().unwrap() {
+        practice.answer(question, fixtures::ANSWER).await;
+    }
+    practice.finish().await;
+
+    let stored = practice.report(|_| true).await.to_string();
+    assert!(!stored.contains("Your CV says"), "a share link reads the stored report");
+    for format in ["json", "csv", "md", "html"] {
+        let path = fixtures::path(&practice.interview, &format!("/export?format={format}"));
+        let file = api.get(&path).await.text();
+        assert!(file.contains("Your CV says: “") && !file.contains("gives a figure"), "{file}");
+    }
+}
+
+#[tokio::test]
 async fn a_job_question_can_be_retried_with_its_key_points_after_the_ad_is_deleted() {
     let org = shared().await;
     let api = org.person("candidate").await.api;

@@ -3,6 +3,7 @@
   import RoleChoice from '../../shared/kits/RoleChoice.svelte';
   import Button from '../../ui/Button.svelte';
   import type { JobList, JobListItem } from '../api/jobAds.ts';
+  import { listedWording } from '../room/cvLine.svelte.ts';
   import { quotesLine } from '../room/quotedLine.ts';
   import { jobs as s } from '#messages';
   import { COMMON_KIT, type Plan } from './plan.svelte.ts';
@@ -33,7 +34,8 @@
 <ol aria-label={s.questions({ count: shown.length })}>
   <!-- Rows are keyed by place, so that the focus stays on the button after a change. -->
   {#each shown as item, at (at)}
-    {@const { reason, quote, text } = item}
+    {@const { reason, quote } = item}
+    {@const text = listedWording(item)}
     <li>
       <div>
         <p class="question" id="{uid}-{at}">{text}</p>

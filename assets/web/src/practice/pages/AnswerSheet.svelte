@@ -10,6 +10,7 @@
   import Loaded from '../../ui/Loaded.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';
   import Segmented from '../../ui/Segmented.svelte';
+  import { jobAds } from '../api/jobAds.ts';
   import { NO_JOB, questionsApi } from '../api/questions.ts';
   import { interviewOn } from '../jobs/days.ts';
   import { questionsUrl } from '../questions/address.svelte.ts';
@@ -18,6 +19,7 @@
   import { onChange } from '../questions/onChange.svelte.ts';
   import MarkedText from '../review/MarkedText.svelte';
   import { isWarning } from '../review/marks.ts';
+  import { listedWording } from '../room/cvLine.svelte.ts';
   import { questionsText, reviewText, sheetText as s, t } from '#messages';
   import { optionsOf } from '../../ui/options.ts';
 
@@ -25,7 +27,13 @@
   let notesOnly = $derived(queryParam('notes') !== null);
   const sheet = new Resource(async () => {
     const isCurrent = await sendUnsentNotes();
-    return { isCurrent, ...(await allPages((cursor) => questionsApi.sheet(jobParam, cursor))) };
+    const all = await allPages((cursor) => questionsApi.sheet(jobParam, cursor));
+
+    // Without the job's list, the questions are shown as they are stored.
+    const list = all.job ? await jobAds.questions(all.job.id).catch(() => null) : null;
+    const asked = new Map(list?.items.map((item) => [item.text, listedWording(item)]));
+    const items = all.items.map((item) => ({ ...item, text: asked.get(item.text) ?? item.text }));
+    return { isCurrent, ...all, items };
   });
   let job = $derived(sheet.value?.job);
   let items = $derived(sheet.value?.items ?? []);

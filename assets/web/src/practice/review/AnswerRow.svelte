@@ -18,13 +18,15 @@
 
   interface Props {
     answer: ReviewedAnswer;
+    // As it was asked.
+    question: string;
     reading: Reading | null;
     code: WrittenCode | undefined;
     own: ReviewLoader | null;
     coaching: Coaching | null;
     ondelete: ((answer: ReviewedAnswer) => void) | undefined;
   }
-  let { answer, reading, code, own, coaching, ondelete }: Props = $props();
+  let { answer, question, reading, code, own, coaching, ondelete }: Props = $props();
 
   let summary = $state<HTMLElement>();
   let ids = $derived([answer.answer_id, answer.follow_up?.answer_id]);
@@ -78,7 +80,7 @@
   <details class="on-paper" bind:open>
     <summary bind:this={summary}>
       <span class="question">
-        {answer.question}
+        {question}
         {#if hasComments}<span class="badge info">
             {s.comments({ count: comments.length })}
           </span>{/if}

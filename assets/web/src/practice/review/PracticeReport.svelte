@@ -1,11 +1,12 @@
 <!-- The report of a practice, for its owner and for anyone with the link. -->
 <script lang="ts">
-  import { onMount } from 'svelte';
+  import { onMount, untrack } from 'svelte';
   import type { Coaching, PracticeReview, ReviewedAnswer } from '../api/review.ts';
   import type { Reading, Report } from '../../api/types.ts';
   import { steps } from '../../parts/steps.ts';
   import Conflicts from '../../report/Conflicts.svelte';
   import { reportText, reviewText as s, t } from '#messages';
+  import { CvLine } from '../room/cvLine.svelte.ts';
   import AnswerCode from './AnswerCode.svelte';
   import AnswerRow from './AnswerRow.svelte';
   import { CodeLoader } from './codeLoader.svelte.ts';
@@ -49,6 +50,11 @@
   $effect(() => {
     if (ownId) void code.load(ownId);
   });
+  // Nor the line of the CV that a question was asked with.
+  const cvLine = new CvLine(
+    untrack(() => review.interview_id),
+    () => (own ? review.job_ad_id : null),
+  );
   let unexplained = $derived(review.unanswered.filter((one) => code.of(one.question_id)?.text));
   let unanswered = $derived(review.unanswered.filter((one) => !unexplained.includes(one)));
   let hasComments = $derived(coaching?.comments.some(({ answer_id }) => answer_id));
@@ -125,6 +131,7 @@
           <AnswerRow
             bind:this={rows[answer.answer_id]}
             {answer}
+            question={cvLine.wording(answer.question)}
             reading={readings[answer.answer_id] ?? null}
             code={code.of(answer.question_id)}
             {own}
@@ -155,7 +162,9 @@
     {#if unanswered.length > 0}
       <Disclosure title={s.unanswered({ count: unanswered.length })}>
         <ul class="unanswered">
-          {#each unanswered as { question_id, text } (question_id)}<li>{text}</li>{/each}
+          {#each unanswered as { question_id, text } (question_id)}
+            <li>{cvLine.wording(text)}</li>
+          {/each}
         </ul>
       </Disclosure>
     {/if}

@@ -2,35 +2,56 @@
 // cannot have that line: it is the question's id, and a job's list outlasts the CV.
 import { untrack } from 'svelte';
 import { interviewerText as s } from '#messages';
-import { jobAds } from '../api/jobAds.ts';
+import { jobAds, type JobListItem } from '../api/jobAds.ts';
 import { quotesLine } from './quotedLine.ts';
 
 // Create it while a component initialises: its effect ends with that component.
 export class CvLine {
-  private readonly job: () => string | null;
+  private readonly job: () => string | null | undefined;
+  private readonly loaded: Promise<void>;
   private found = $state.raw<{ question: string; line: string } | null>();
 
   isLoaded = $derived.by(() => this.job() === null || this.found !== undefined);
 
-  // `job` gives the id of the practice's job ad, once it is known to have one.
-  constructor(interview: string, job: () => string | null) {
+  // `job` gives the id of the practice's job ad: null without one, undefined until it is known.
+  constructor(interview: string, job: () => string | null | undefined) {
     this.job = job;
     const id = $derived(job());
     $effect(() => {
-      if (id === null) return;
+      if (!id) return;
       // Without the line, the question is asked as it is stored.
       untrack(() => find(interview, id)).then(
         (found) => (this.found = found),
         () => (this.found = null),
       );
     });
+    this.loaded = new Promise((resolve) => {
+      $effect(() => {
+        if (this.isLoaded) resolve();
+      });
+    });
   }
 
   // Any other question stays as it is.
   wording(question: string): string {
-    if (this.found?.question !== question) return question;
-    return s.aboutCvLine({ line: this.found.line.replaceAll('**', '').replace(/[.;,\s]+$/, '') });
+    return this.found?.question === question ? about(this.found.line) : question;
   }
+
+  // For text that is said once, and so must wait for the line.
+  async finalWording(question: string): Promise<string> {
+    await this.loaded;
+    return this.wording(question);
+  }
+}
+
+// A question of a job's list as the room asks it.
+export function listedWording({ text, reason, quote }: JobListItem): string {
+  return reason === 'cv_achievement' && quote && !quotesLine(text, quote) ? about(quote) : text;
+}
+
+// The server's exports have the same sentence.
+function about(line: string): string {
+  return s.aboutCvLine({ line: line.replaceAll('**', '').replace(/[.;,\s]+$/, '') });
 }
 
 async function find(interview: string, job: string) {

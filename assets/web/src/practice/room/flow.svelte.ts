@@ -67,7 +67,8 @@ export class Flow {
   constructor(room: Room) {
     this.room = room;
     this.coding = new Coding(room);
-    this.cvLine = new CvLine(room.id, () => this.loader.review?.job_ad_id ?? null);
+    this.cvLine = new CvLine(room.id, () => this.loader.review?.job_ad_id);
+    room.wording = (question) => this.cvLine.finalWording(question);
     room.pass(deviceStore.read(passedKey(room.id)) || null);
     onMount(() =>
       this.loader.watch(
