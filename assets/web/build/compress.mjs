@@ -8,8 +8,8 @@ const DIST = new URL('../dist/', import.meta.url).pathname;
 const TEXT = /\.(html|js|css|svg|webmanifest|json|txt)$/;
 // Smaller files do not fit into fewer network packets, compressed or not.
 const WORTHWHILE_BYTES = 512;
-// No first page loads pdf.js, and the best compression would add seconds to every build.
-const quality = (file) => (file.startsWith(`${DIST}assets/pdfjs-`) ? 9 : 11);
+// No first page loads these, so a second copy is not worth its place in the binary.
+const GZIP_ONLY = /^(help\/|assets\/pdfjs-)/;
 
 let plain = 0;
 let gzip = 0;
@@ -21,17 +21,16 @@ for (const file of files(DIST)) {
   if (/^(assets|help)\/|\.js$/.test(file.slice(DIST.length))) rmSync(file);
   if (existsSync(`${file}.gz`) && gunzipSync(readFileSync(`${file}.gz`)).equals(body)) continue;
   const gz = gzipSync(body, { level: 9 });
-  const br = brotliCompressSync(body, {
-    params: {
-      [constants.BROTLI_PARAM_QUALITY]: quality(file),
-      [constants.BROTLI_PARAM_SIZE_HINT]: body.length,
-    },
-  });
-  writeFileSync(`${file}.br`, br);
-  writeFileSync(`${file}.gz`, gz);
   plain += body.length;
   gzip += gz.length;
-  brotli += br.length;
+
+  if (!GZIP_ONLY.test(file.slice(DIST.length))) {
+    const params = { [constants.BROTLI_PARAM_SIZE_HINT]: body.length };
+    const br = brotliCompressSync(body, { params });
+    writeFileSync(`${file}.br`, br);
+    brotli += br.length;
+  }
+  writeFileSync(`${file}.gz`, gz);
 }
 console.log(`compressed: ${plain} bytes plain, ${gzip} gzip, ${brotli} brotli`);
 
