@@ -202,7 +202,8 @@ fn read_asset(name: &str) -> String {
 /// The size of a built file as served. The build leaves very small files uncompressed.
 fn served_bytes(name: &str) -> u64 {
     let path = format!("{}/{DIST}/{name}", env!("CARGO_WORKSPACE_DIR"));
-    let file = std::fs::metadata(format!("{path}.br")).or_else(|_| std::fs::metadata(&path));
+    let stored = |ending| std::fs::metadata(format!("{path}{ending}")).ok();
+    let file = [".br", ".gz", ""].into_iter().find_map(stored);
     file.expect("the build has written this file").len()
 }
 

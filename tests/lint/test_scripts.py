@@ -21,6 +21,7 @@ GENERATORS = {
     "tests/import/make.py": "writes large inputs for `greenroom import`",
     "tests/speech/lead_ins.py": "writes the committed phrases that precede a short reply",
     "tests/speech/ordinary_words.py": "writes the committed list of ordinary English words",
+    "tests/speech/voice_questions.py": "prints published questions that cannot be committed",
     "tests/speech/technical_names.py": "writes synthetic recordings for measure.mjs",
 }
 # Files that a runner finds by pattern: (the runner, the text with which it does).
