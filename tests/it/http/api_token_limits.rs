@@ -18,7 +18,7 @@ const DELETABLE: &str = "/nodes/{id} /ended-links /link /members/{person} /coach
     /invitations/{invitation} /start /shares/{share} /imports/{import} /recording /quotes/{quote}
     /claims/{point} /denials/{point} /dismissals/{conflict} /questions/{question_id} /calendar
     /kits/{id} /kits/{id}/draft /logo /holds/{id} /hand-in/comments/{comment}
-    /extensions/{person} /coach-comments/{id} /me/job-ads/{id} /me/questions/{id}";
+    /extensions/{person} /coach-comments/{id} /me/job-ads/{id} /me/questions/{id} /reminder";
 
 #[tokio::test]
 async fn every_route_treats_a_token_as_it_declares() {
