@@ -1,3 +1,5 @@
+DELETE FROM ended_link WHERE kind = 'application';
+
 DROP TABLE early_deletion;
 DROP TABLE retention_review;
 DROP TABLE application_end;

@@ -323,9 +323,12 @@ impl RunningNode {
         &self.app.replica
     }
 
-    /// Shuts down: notifies sockets, finishes running requests and stops Raft.
+    /// Shuts down: finishes deliveries, notifies sockets, finishes running requests and stops Raft.
     pub async fn stop(self) {
+        let pause = self.app.sends().pause().await;
         self.app.begin_stop();
+        drop(pause);
+
         // Transfer leadership first, so that writes continue elsewhere while this node drains.
         match self.app.replica.hand_over(None).await {
             Ok(Some(leader)) => tracing::info!(leader, "leadership was handed over"),

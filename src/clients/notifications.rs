@@ -162,7 +162,8 @@ impl Notifier {
 
     /// What an admin can do about an error from the mail server, wherever that was set up.
     pub fn mail_advice(&self, error: &str) -> &'static str {
-        let (for_file, for_form) = smtp::advice(error);
+        let is_outage = || self.mail_refusal().is_some_and(|refusal| refusal.is_outage);
+        let (for_file, for_form) = smtp::advice(error, is_outage);
         if self.has_operator_server() { for_file } else { for_form }
     }
 

@@ -8,7 +8,7 @@ use std::io::ErrorKind;
 use std::time::Duration;
 
 use futures_util::future::BoxFuture;
-use greenroom_domain::command::{CommandOutcome, Envelope};
+use greenroom_domain::command::{Batch, Command, CommandOutcome, Envelope};
 use greenroom_domain::limit::{CLOCK_HEARTBEAT_MS, CLOCK_LOOK_MS};
 use greenroom_domain::operations::clock_jump::{ADVICE, CONFIRM_COMMAND, ClockJump};
 use greenroom_domain::operations::restore_pause::RestorePause;
@@ -40,23 +40,31 @@ impl Replica {
     pub async fn pause_if_restored(&self) -> Result<(), Fault> {
         let marker = self.inner.directory.restore_marker();
         let unreadable = || format!("cannot read {}", marker.display());
-        let backup_at = match std::fs::read_to_string(&marker) {
+        let made_at = match std::fs::read_to_string(&marker) {
             Ok(text) => Time::parse(text.trim()).ok_or_else(|| Fault::plain(unreadable()))?,
             Err(error) if error.kind() == ErrorKind::NotFound => return Ok(()),
             Err(error) => return Err(Fault::new(unreadable(), error)),
         };
 
-        // The backup may have been made during an earlier pause.
         let earlier = self.read(query::operations::pause::after_restore).await?;
+        let backup_at = RestorePause::gap_start(made_at, earlier);
         let pause = RestorePause { backup_at, since: self.now() };
-        for step in earlier.map(RestorePause::clear).into_iter().chain([pause.record()]) {
-            let outcome = self.propose_command(Envelope::own(pause.since, step.into())).await;
-            if !matches!(outcome, Ok(CommandOutcome::Done)) {
-                return Err(Fault::plain(format!(
-                    "cannot pause emails and deletion after the restore: {outcome:?}; free up disk \
-                     space, and start again"
-                )));
+
+        // One command replaces an earlier pause, so that a crash cannot lose its time.
+        let main = Command::from(pause.record());
+        let command = match earlier {
+            Some(earlier) => {
+                let before = vec![earlier.clear().into()];
+                Command::Batch(Box::new(Batch { before, main, after: Vec::new() }))
             }
+            None => main,
+        };
+        let outcome = self.propose_command(Envelope::own(pause.since, command)).await;
+        if !matches!(outcome, Ok(CommandOutcome::Done)) {
+            return Err(Fault::plain(format!(
+                "cannot pause emails and deletion after the restore: {outcome:?}; free up disk \
+                 space, and start again"
+            )));
         }
 
         std::fs::remove_file(&marker)

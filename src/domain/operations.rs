@@ -155,6 +155,8 @@ pub enum OperationsCommand {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum EndedLinkKind {
+    /// Viewing, changing or withdrawing the applications that are in progress.
+    Application,
     /// Choosing an interview time.
     Booking,
     /// Joining or moving a scheduled interview.
@@ -169,6 +171,7 @@ impl EndedLinkKind {
     /// The name in the API and the database.
     pub const fn as_str(self) -> &'static str {
         match self {
+            EndedLinkKind::Application => "application",
             EndedLinkKind::Booking => "booking",
             EndedLinkKind::Interview => "interview",
             EndedLinkKind::Invitation => "invitation",

@@ -181,6 +181,13 @@ pub const PUBLIC_ADDRESS: u32 = 33;
 /// The schema version from which retention also counts from the end of an application.
 pub const APPLICATION_ENDS: u32 = 33;
 
+/// The schema version from which a restore lists applicants' links, and only one admin can take a
+/// waiting delivery out.
+pub const RESTORE_REVIEW: u32 = 33;
+
+/// The schema version from which a refused email becomes a task while it is still kept.
+pub const REFUSED_EMAILS: u32 = 33;
+
 /// A kit without the fields that a state of this schema version does not store.
 pub fn storable(mut kit: Kit, version: u32) -> Kit {
     for question in &mut kit.questions {

@@ -52,7 +52,7 @@ use greenroom_store::{Fault, disk_space, query};
 use http::HeaderValue;
 use idempotency::IdempotencyKeys;
 use serde_json::Value;
-use tokio::sync::{Semaphore, watch};
+use tokio::sync::Semaphore;
 
 use crate::jobs::backup::Backups;
 use crate::jobs::report::ReportBuilder;
@@ -192,7 +192,7 @@ pub struct App {
     pub keys: Arc<IdempotencyKeys>,
     pub(crate) started_at: Time,
     set_up: AtomicBool,
-    stopping: watch::Sender<bool>,
+    shutdown: shutdown::Shutdown,
 }
 
 /// A shared handle to the [`App`].
@@ -338,7 +338,7 @@ impl App {
             recording_imports: Default::default(),
             keys: Arc::default(),
             set_up: AtomicBool::new(identity.organisation.is_some()),
-            stopping: watch::Sender::new(false),
+            shutdown: Default::default(),
         }
     }
 

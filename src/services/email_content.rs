@@ -229,6 +229,18 @@ impl EmailContent {
         EmailContent { link: Some(EmailLink { label: label.into(), url: url.into() }), ..self }
     }
 
+    /// Moves its links to this address. An email that was stored may predate a change of it.
+    pub(crate) fn with_base_url(mut self, base_url: &str) -> EmailContent {
+        for link in self.button.iter_mut().chain(&mut self.link) {
+            if let ["http:" | "https:", "", _, path] =
+                link.url.splitn(4, '/').collect::<Vec<_>>()[..]
+            {
+                link.url = format!("{base_url}/{path}");
+            }
+        }
+        self
+    }
+
     /// Sets the small print.
     pub fn note(self, note: impl Into<String>) -> EmailContent {
         EmailContent { note: note.into(), ..self }

@@ -107,7 +107,7 @@ test('a drill from the copy says so on the app and in the handbook', async () =>
 test('after a restore, a task leads to resuming, and then to new links', async () => {
   const restored = await start('');
   const page = await signIn(restored, '/backups');
-  await page.getByText(/^The backup is from/).waitFor();
+  await page.getByText(/^Changes after .* may be missing/).waitFor();
   await restored.browser.look(page, 'backups-paused');
   const task = page.getByRole('listitem').filter({ hasText: 'paused after a restore' });
   const open = task.getByRole('link', { name: /^Open Backups/ });

@@ -30,12 +30,14 @@ email-sign-off = Mit freundlichen Grüßen
 email-reply = { $name } antworten
 email-open-greenroom = Greenroom öffnen
 email-new-link = Aus technischen Gründen funktioniert der Link aus unserer früheren E-Mail nicht mehr. Bitte verwenden Sie den Link in dieser E-Mail.
+email-new-link-subject = Neuer Link: { $title }
+email-new-link-application = Ihre Bewerbung bei { $organisation }
 email-reminder-subject = Erinnerung: { $title }
 
 ## Applying and booking
 
 email-application-continue = Bewerbung fortsetzen
-email-application-note = Dieser Link ist { $days } Tage gültig. Falls Sie sich nicht beworben haben, können Sie diese E-Mail ignorieren.
+email-application-note = Dieser Link ist { $days } Tage gültig. Falls Ihre Bewerbung bereits läuft, öffnet der Link sie. Falls Sie sich nicht beworben haben, können Sie diese E-Mail ignorieren.
 email-view-application = Bewerbung ansehen
 email-view-application-note = Über diesen Link können Sie Unterlagen nachreichen oder ersetzen und Ihre Bewerbung zurückziehen. Bitte geben Sie ihn nicht weiter.
 email-booking-choose = Termin wählen

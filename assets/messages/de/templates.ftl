@@ -4,7 +4,7 @@ template-application-confirmation-subject = Bitte schließen Sie Ihre Bewerbung 
 template-application-confirmation-text =
     Guten Tag,
 
-    es fehlt nur noch ein Schritt: Fügen Sie Ihren Lebenslauf hinzu, um Ihre Bewerbung abzusenden.
+    um Ihre Bewerbung abzusenden, öffnen Sie diesen Link und fügen Sie Ihren Lebenslauf hinzu.
 template-application-receipt-subject = Ihre Bewerbung ist eingegangen: { $position }
 template-application-receipt-text =
     Guten Tag { $name },

@@ -30,12 +30,14 @@ email-sign-off = Kind regards,
 email-reply = Reply to { $name }
 email-open-greenroom = Open Greenroom
 email-new-link = For technical reasons, the link in our earlier email has stopped working. Please use the one in this email.
+email-new-link-subject = New link: { $title }
+email-new-link-application = Your application to { $organisation }
 email-reminder-subject = Reminder: { $title }
 
 ## Applying and booking
 
 email-application-continue = Continue your application
-email-application-note = This link works for { $days } days. If you did not apply, ignore this email.
+email-application-note = This link works for { $days } days. If you have already applied and your application is in progress, the link opens it. If you did not apply, ignore this email.
 email-view-application = View your application
 email-view-application-note = With this link you can add or replace a file, or withdraw. Please do not share it.
 email-booking-choose = Choose a time

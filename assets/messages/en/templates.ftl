@@ -4,7 +4,7 @@ template-application-confirmation-subject = Complete your application for { $pos
 template-application-confirmation-text =
     Hello,
 
-    One step is left: add your CV to send your application to { $organisation }.
+    To send your application to { $organisation }, open this link and add your CV.
 template-application-receipt-subject = We received your application for { $position }
 template-application-receipt-text =
     Hello { $first_name },

@@ -30,12 +30,14 @@ email-sign-off = Un cordial saludo,
 email-reply = Responder a { $name }
 email-open-greenroom = Abrir Greenroom
 email-new-link = Por motivos técnicos, el enlace de nuestro correo anterior ha dejado de funcionar. Por favor, utilice el de este mensaje.
+email-new-link-subject = Enlace nuevo: { $title }
+email-new-link-application = Su candidatura en { $organisation }
 email-reminder-subject = Recordatorio: { $title }
 
 ## Applying and booking
 
 email-application-continue = Continuar con la candidatura
-email-application-note = Este enlace es válido durante { $days } días. Si no ha solicitado este puesto, puede ignorar este correo.
+email-application-note = Este enlace es válido durante { $days } días. Si ya tiene una candidatura en curso, el enlace la abre. Si no ha solicitado este puesto, puede ignorar este correo.
 email-view-application = Ver su candidatura
 email-view-application-note = Con este enlace puede añadir o sustituir un archivo, o retirar su candidatura. No lo comparta.
 email-booking-choose = Elegir fecha y hora

@@ -4,7 +4,7 @@ template-application-confirmation-subject = Complete su candidatura: { $position
 template-application-confirmation-text =
     Hola:
 
-    Solo falta un paso: añada su CV para enviar su candidatura.
+    Para enviar su candidatura, abra este enlace y añada su CV.
 template-application-receipt-subject = Hemos recibido su candidatura: { $position }
 template-application-receipt-text =
     Hola, { $name }:

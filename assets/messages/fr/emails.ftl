@@ -30,12 +30,14 @@ email-sign-off = Bien cordialement,
 email-reply = Répondre à { $name }
 email-open-greenroom = Ouvrir Greenroom
 email-new-link = Pour des raisons techniques, le lien de notre précédent e-mail ne fonctionne plus. Merci d’utiliser celui de ce message.
+email-new-link-subject = Nouveau lien : { $title }
+email-new-link-application = Votre candidature chez { $organisation }
 email-reminder-subject = Rappel : { $title }
 
 ## Applying and booking
 
 email-application-continue = Poursuivre ma candidature
-email-application-note = Ce lien est valable { $days } jours. Si vous n’avez pas postulé, vous pouvez ignorer cet e-mail.
+email-application-note = Ce lien est valable { $days } jours. Si votre candidature est déjà en cours, le lien l’ouvre. Si vous n’avez pas postulé, vous pouvez ignorer cet e-mail.
 email-view-application = Voir votre candidature
 email-view-application-note = Ce lien permet d’ajouter ou de remplacer un fichier, ou de retirer votre candidature. Merci de ne pas le partager.
 email-booking-choose = Choisir un créneau

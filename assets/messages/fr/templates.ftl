@@ -4,7 +4,7 @@ template-application-confirmation-subject = Finalisez votre candidature : { $po
 template-application-confirmation-text =
     Bonjour,
 
-    Il ne reste qu’une étape : ajoutez votre CV pour envoyer votre candidature.
+    Pour envoyer votre candidature, ouvrez ce lien et ajoutez votre CV.
 template-application-receipt-subject = Nous avons bien reçu votre candidature : { $position }
 template-application-receipt-text =
     Bonjour { $name },

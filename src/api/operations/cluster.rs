@@ -305,7 +305,7 @@ pub(crate) async fn step_down(
         let detail = format!("node {to} is not another voter of this cluster");
         return Err(Refusal::field("to", detail).with_key(ErrorKey::Stale).into());
     }
-    match app.replica.hand_over(write.body.to).await? {
+    match app.hand_over(write.body.to).await? {
         Some(leader) => Ok(Json(StepDownResponse { leader, before: app.replica.node() })),
         None => {
             let detail = "this is the only voter; add a node before this one steps down";
@@ -332,7 +332,7 @@ pub(crate) async fn remove(
     if id == replica.node() {
         // The removal needs a leader that stays. Nothing has been written yet, so the next leader
         // can handle the request from the start.
-        let _ = replica.hand_over(None).await;
+        let _ = app.hand_over(None).await;
         return Err(Unavailable::NoLeader.into());
     }
     if !replica.is_retired(id).await? {

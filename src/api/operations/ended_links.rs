@@ -42,7 +42,7 @@ pub(crate) struct EndedLinkResponse {
     name: String,
     email: String,
     kind: EndedLinkKind,
-    /// The id of its interview or booking link; empty for an invitation.
+    /// The id of its interview or booking link; empty for an invitation or application.
     subject: String,
 }
 

@@ -9,7 +9,7 @@ use greenroom_domain::schema_version::PUBLIC_ADDRESS;
 use greenroom_domain::time::Time;
 use greenroom_http::connection::info::host_of;
 use greenroom_http::error::ApiError;
-use greenroom_http::extract::base_url::BaseUrl;
+use greenroom_http::extract::base_url::{BaseUrl, ViaLoopback};
 use greenroom_http::router::reply::{NoContent, Reply};
 use greenroom_http::tls::is_private_host;
 use greenroom_http::write::{EmptyBody, WriteRequest};
@@ -22,9 +22,6 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::accounts::auth::oidc::redirect_uri;
-
-/// How long a change is listed if nobody dismisses it: long enough for an admin's leave.
-const CHANGE_LISTED_MS: i64 = 30 * 24 * 60 * 60 * 1_000;
 
 /// The address that links in emails start with.
 #[derive(Serialize, ToSchema)]
@@ -41,6 +38,8 @@ pub(crate) struct PublicAddressResponse {
 #[derive(Serialize, ToSchema)]
 pub(crate) struct AddressChange {
     from: String,
+    /// The addresses before that one whose change was not dismissed, oldest first.
+    earlier: Vec<String>,
     at: Time,
     /// What each sign-on provider has to allow now.
     redirect_uris: Vec<RedirectUri>,
@@ -127,14 +126,16 @@ pub(crate) async fn adopt_if_unset<T>(
     Ok(reload(app).await?)
 }
 
-/// The public address once the mail server is saved by this request.
+/// The public address once the mail server is saved by this request. A request over loopback says
+/// nothing about how others reach the node, so it replaces no address.
 pub(crate) async fn after_saving_mail(
     app: &App,
-    BaseUrl(url): BaseUrl,
+    (BaseUrl(url), ViaLoopback(is_loopback)): (BaseUrl, ViaLoopback),
 ) -> Result<String, ApiError> {
     reload(app).await?;
-    let is_explicit = app.replica.read(public_address::of).await?.is_explicit();
-    Ok(if is_explicit { base_url(app) } else { url })
+    let stored = app.replica.read(public_address::of).await?;
+    let stays = stored.is_explicit() || is_loopback && stored.url.is_some();
+    Ok(if stays { base_url(app) } else { url })
 }
 
 /// The warning about a recent change.
@@ -154,9 +155,10 @@ pub(crate) async fn notice(app: &App) -> Result<Option<ProxyNotice>, ApiError> {
         _ => affected.concat(),
     };
 
+    let from = [change.earlier, vec![change.from]].concat().join(" to ");
     Ok(Some(ProxyNotice {
         code: "address.changed",
-        what: format!("The public address changed from {} to {url}.", change.from),
+        what: format!("The public address changed from {from} to {url}."),
         fix: format!(
             "This affects {affected}. System status lists the steps under Public address."
         ),
@@ -169,10 +171,10 @@ async fn view(app: &App) -> Result<PublicAddressResponse, ApiError> {
     let set_by_operator =
         app.public_url.is_some() || stored.is_configured() && stored.url.as_ref() == Some(&url);
 
-    let now = app.replica.now();
-    let is_listed =
-        |(from, at): &(String, Time)| *from != url && now < at.plus_ms(CHANGE_LISTED_MS);
-    let Some((from, at)) = stored.previous.filter(is_listed) else {
+    let mut earlier = stored.recent(app.replica.now()).to_vec();
+    earlier.retain(|old| *old != url);
+    let certificate = earlier.iter().find_map(|old| certificate_step(app, old, &url));
+    let Some(from) = earlier.pop() else {
         return Ok(PublicAddressResponse { url, set_by_operator, change: None });
     };
 
@@ -182,10 +184,10 @@ async fn view(app: &App) -> Result<PublicAddressResponse, ApiError> {
         uri: redirect_uri(&base, client),
     });
     let redirect_uris = redirect_uris.collect();
+    let at = stored.changed_at;
     let calendar_feeds =
         app.replica.read(move |db| public_address::calendar_feeds_before(db, at)).await?;
-    let certificate = certificate_step(app, &from, &url);
-    let change = AddressChange { from, at, redirect_uris, calendar_feeds, certificate };
+    let change = AddressChange { from, earlier, at, redirect_uris, calendar_feeds, certificate };
     Ok(PublicAddressResponse { url, set_by_operator, change: Some(change) })
 }
 

@@ -7,10 +7,11 @@ use axum::extract::{Query, State};
 use greenroom_domain::command::Command;
 use greenroom_domain::id::PersonId;
 use greenroom_domain::limit;
-use greenroom_domain::operations::mail::lifecycle::{Attempt, Topic};
-use greenroom_domain::operations::mail::{DeliveryCommand, WrittenKind};
+use greenroom_domain::operations::mail::lifecycle::Attempt;
+use greenroom_domain::operations::mail::{DeliveryCommand, WrittenKind, not_waiting};
 use greenroom_domain::operations::restore_pause::RestorePause;
 use greenroom_domain::refusal::Refusal;
+use greenroom_domain::schema_version::RESTORE_REVIEW;
 use greenroom_domain::time::Time;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
@@ -21,7 +22,7 @@ use greenroom_http::write::{EmptyBody, WriteRequest};
 use greenroom_services::app::SharedApp;
 use greenroom_store::Fault;
 use greenroom_store::query::hiring::appointment::StoredDelivery;
-use greenroom_store::query::hiring::rejection_emails;
+use greenroom_store::query::hiring::{application_retention, rejection_emails, reminders};
 use greenroom_store::query::operations::{log_access, mail, outbox, pause, privacy};
 use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
@@ -34,7 +35,8 @@ const DISCARDED: &str = "an admin discarded it after a restore";
 /// The pause after a restore, with a page of the deliveries that wait.
 #[derive(Default, Serialize, ToSchema)]
 pub(crate) struct RestorePauseResponse {
-    /// When the restored backup was made. Null if nothing is paused.
+    /// When the restored backup was made, or the earlier one if it was made during a pause. Null if
+    /// nothing is paused.
     #[schema(required)]
     backup_at: Option<Time>,
     items: Vec<WaitingDeliveryResponse>,
@@ -77,7 +79,7 @@ pub(crate) struct WaitingDeliveryResponse {
 /// What the retention rules delete when the pause ends.
 #[derive(Default, Serialize, ToSchema)]
 pub(crate) struct ExpiredSinceBackup {
-    /// The positions with applications that are due.
+    /// The positions with applications that are due, or will be once their emails have left.
     positions: usize,
     /// Interviews and practices.
     interviews: usize,
@@ -153,8 +155,13 @@ pub(crate) async fn discard(
         let (all, _) = app.replica.read(move |db| visible(db, paused, viewer)).await?;
         let waiting: BTreeSet<Uuid> = all.iter().map(|delivery| delivery.id).collect();
         if let Some(id) = ids.difference(&waiting).next() {
-            let detail = format!("the delivery {id} is not waiting; list what waits again");
-            return Err(Refusal::conflict(detail).into());
+            return Err(not_waiting(*id).into());
+        }
+
+        // Earlier schema versions have only the check above, which a simultaneous request can pass.
+        if app.has_schema(RESTORE_REVIEW).await? {
+            let deliveries = ids.iter().copied().collect();
+            write.staged.before(DeliveryCommand::RequireWaiting { deliveries }.into());
         }
 
         write.staged.after(ids.iter().skip(1).map(record));
@@ -195,7 +202,7 @@ fn visible(
 ) -> Result<(Vec<StoredDelivery>, bool), Fault> {
     let (mut shown, mut has_hidden) = (Vec::new(), false);
     for delivery in pause::waiting(db, paused)? {
-        if is_void_reminder(db, &delivery)? {
+        if reminders::is_void(db, &delivery)? {
             continue;
         }
 
@@ -207,16 +214,6 @@ fn visible(
         }
     }
     Ok((shown, has_hidden))
-}
-
-/// Whether it reminds of an interview that has since been cancelled. The outbox skips those.
-fn is_void_reminder(db: &Connection, delivery: &StoredDelivery) -> Result<bool, Fault> {
-    if Topic::of(&delivery.event) != Topic::Reminder {
-        return Ok(false);
-    }
-
-    let room = query::interviews::room::load(db, delivery.interview)?;
-    Ok(room.is_none_or(|room| room.state.is_over()))
 }
 
 fn describe(
@@ -259,7 +256,7 @@ fn expired(db: &Connection, now: Time) -> Result<ExpiredSinceBackup, Fault> {
         && query::practice::saved_question::due(db, now)?.is_empty();
 
     Ok(ExpiredSinceBackup {
-        positions: due.positions.len(),
+        positions: application_retention::due_after_emails(db, now)?.len(),
         interviews: due.interviews.len(),
         has_others: !has_no_others,
     })

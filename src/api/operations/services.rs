@@ -37,6 +37,8 @@ pub(crate) enum ServiceKind {
 #[derive(Serialize, ToSchema)]
 pub(crate) struct ServiceListResponse {
     services: Vec<ServiceResponse>,
+    /// Whether emails are waiting because the mail server takes none. Its `failure` says why.
+    mail_outage: bool,
 }
 
 /// A configured external service.
@@ -67,6 +69,7 @@ pub(crate) async fn list(
 ) -> Result<Json<ServiceListResponse>, ApiError> {
     let viewer = caller.person_id();
     let outage = mail_delay::failure(&app, viewer).await?;
+    let mail_outage = outage.is_some() && mail_delay::is_outage(&app);
     let stalled =
         app.replica.read(move |db| query::operations::outbox::stalled_for(db, viewer)).await?;
     let stalled = |hook: Option<&str>| {
@@ -107,7 +110,7 @@ pub(crate) async fn list(
     if let Some(url) = &app.otlp_url {
         add(ServiceKind::Traces, None, url, None);
     }
-    Ok(Json(ServiceListResponse { services }))
+    Ok(Json(ServiceListResponse { services, mail_outage }))
 }
 
 /// One notice for the mail server and one for the webhooks, while deliveries are held up.

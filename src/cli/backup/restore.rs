@@ -85,7 +85,7 @@ pub(super) async fn run(context: &GlobalOptions, args: &RestoreArgs) -> Result<(
              the old cluster cannot rejoin: add new ones with `greenroom cluster token`.\n\n{}{}{}",
             new_keys(&begun),
             links::about_to_end(&directory)?,
-            resume::next_step(verdict.manifest.created_at)
+            resume::next_step(&directory, verdict.manifest.created_at)?
         )
     });
     Ok(())

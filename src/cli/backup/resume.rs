@@ -1,8 +1,12 @@
 //! `greenroom backup waiting`, `discard` and `resume`: review and end the pause after a restore.
 
 use greenroom_domain::limit;
-use greenroom_domain::operations::restore_pause::{REVIEW_COMMAND, to_the_minute};
+use greenroom_domain::operations::restore_pause::{REVIEW_COMMAND, RestorePause, to_the_minute};
 use greenroom_domain::time::Time;
+use greenroom_store::Fault;
+use greenroom_store::data_dir::DataDir;
+use greenroom_store::query::operations::pause;
+use greenroom_store::state::StateDb;
 use serde_json::{Value, json};
 
 use crate::exit::CliError;
@@ -13,13 +17,17 @@ const PATH: &str = "/api/v1/admin/restore";
 const NOT_PAUSED: &str = "Nothing is paused after a restore.\n";
 
 /// The paragraph with which a restore ends.
-pub(super) fn next_step(backup_at: Time) -> String {
-    format!(
+pub(super) fn next_step(directory: &DataDir, made_at: Time) -> Result<String, Fault> {
+    let state = StateDb::open(&directory.state())?;
+    let earlier = state.read(pause::after_restore)?;
+    state.close_cleanly()?;
+
+    Ok(format!(
         "\n\nEmails, webhooks and automatic deletion stay PAUSED until an admin resumes them, \
-         because whatever happened after {} is missing. Once the node runs, review what waits \
+         because changes after {} may be missing. Once the node runs, review what waits \
          under Administration > Backups, or with:\n\n  {REVIEW_COMMAND}",
-        to_the_minute(backup_at)
-    )
+        to_the_minute(RestorePause::gap_start(made_at, earlier))
+    ))
 }
 
 pub(super) async fn waiting(context: &GlobalOptions, json: bool) -> Result<(), CliError> {
@@ -33,8 +41,8 @@ pub(super) async fn waiting(context: &GlobalOptions, json: bool) -> Result<(), C
     }
 
     output::text(&format!(
-        "Restored from the backup of {}. Enter what happened since then again: decisions, \
-         withdrawals, moved or cancelled interviews, legal holds and erasures.\n\n{}{}",
+        "Changes after {} may be missing. Enter them again: decisions, withdrawals, moved or \
+         cancelled interviews, legal holds and erasures.\n\n{}{}",
         time(&pause["backup_at"]),
         deliveries(&pause),
         other_work(&pause)

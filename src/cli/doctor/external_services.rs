@@ -13,7 +13,7 @@ use greenroom_inference::models::speech;
 use greenroom_inference::speech::remote::RemoteTranscriber;
 use tokio::time::timeout;
 
-use super::finding::{CheckResult, CheckResults};
+use super::finding::{CheckResult, CheckResults, CheckStatus};
 use super::installation::Installation;
 use crate::client::url_probe::connects;
 use crate::serve;
@@ -26,14 +26,34 @@ const INSTALL: &str = "greenroom model install speech";
 /// Runs the tests of the Integrations page, except those that deliver an email or an event.
 pub(super) async fn run_checks(installation: &Installation, results: &CheckResults) {
     let settings = &installation.settings;
-    let mail = async { results.note("801", mail(settings).await) };
+    let mail = async { results.note("801", mail(installation).await) };
     tokio::join!(mail, async { results.note("802", others(settings).await) });
 }
 
-async fn mail(settings: &Settings) -> CheckResult {
-    let Some(host) = &settings.mail.host else {
-        return CheckResult::skipped("mail.host is not set; test email on the Integrations page");
+/// A server can pass the test and refuse every email, so an outage that the node reports wins.
+async fn mail(installation: &Installation) -> CheckResult {
+    let settings = &installation.settings;
+    let test = async { Some(test_mail(settings, settings.mail.host.as_ref()?).await) };
+    let (tested, services) = tokio::join!(test, installation.services());
+    let Some(services) = services else {
+        let why = "the node does not respond, and the settings name no mail server";
+        return tested.unwrap_or_else(|| CheckResult::skipped(why));
     };
+
+    let mut listed = services["services"].as_array().into_iter().flatten();
+    match (listed.find(|service| service["kind"] == "mail"), tested) {
+        (_, Some(tested)) if tested.status == CheckStatus::Fail => tested,
+        (Some(server), _) if services["mail_outage"] == true => {
+            let text = |field: &str| server["failure"][field].as_str().unwrap_or_default();
+            CheckResult::fail(text("what"), text("fix"))
+        }
+        (_, Some(tested)) => tested,
+        (Some(_), None) => CheckResult::skipped("no outage is known; test it under Integrations"),
+        (None, None) => CheckResult::skipped("no mail server is listed under Integrations"),
+    }
+}
+
+async fn test_mail(settings: &Settings, host: &str) -> CheckResult {
     let pinned = settings.mail_certificate_sha256.as_deref();
     let notifier = match Notifier::open_pinned(&settings.mail, pinned, &[]) {
         Ok(notifier) => notifier,

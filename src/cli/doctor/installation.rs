@@ -84,6 +84,11 @@ impl Installation {
         Value::Null
     }
 
+    /// The external services as the leader sees them, if it responds.
+    pub(super) async fn services(&self) -> Option<Value> {
+        timeout(RESPONSE_TIMEOUT, self.client.get("/api/v1/admin/services")).await.ok()?.ok()
+    }
+
     async fn metrics(&self) -> String {
         let mut page = Vec::new();
         let _ = timeout(RESPONSE_TIMEOUT, self.client.download("/metrics", &mut page)).await;
@@ -97,7 +102,7 @@ impl NodeDiagnostics {
         list(&self.overview["cluster"]["nodes"])
     }
 
-    /// The worst cluster warning whose id matches `about`, or a pass with the text `well`.
+    /// The cluster warnings whose id matches `about`, or a pass with the text `well`.
     pub(super) fn warns(
         &self,
         well: impl Into<String>,
@@ -107,17 +112,19 @@ impl NodeDiagnostics {
             return CheckResult::skipped("the node returned no overview");
         }
         let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
-        let mut found =
-            list(&self.overview["warnings"]).iter().filter(|one| about(&text(&one["id"])));
-        let Some(worst) = found.next() else { return CheckResult::ok(well) };
-        let (mut what, mut fix) = (text(&worst["what"]), text(&worst["fix"]));
-        if let more @ 1.. = found.count() {
-            what += &format!(" ({more} more under System status)");
+        let warnings = list(&self.overview["warnings"]).iter();
+        let found: Vec<&Value> = warnings.filter(|one| about(&text(&one["id"]))).collect();
+        if found.is_empty() {
+            return CheckResult::ok(well);
         }
-        if let Some(command) = worst["command"].as_str() {
-            fix += &format!(" Run: {command}");
-        }
-        if worst["level"] == "fail" {
+
+        let fix = |one: &Value| match one["command"].as_str() {
+            Some(command) => format!("{} Run: {command}", text(&one["fix"])),
+            None => text(&one["fix"]),
+        };
+        let what = numbered(found.iter().map(|one| text(&one["what"])).collect());
+        let fix = numbered(found.iter().copied().map(fix).collect());
+        if found.iter().any(|one| one["level"] == "fail") {
             CheckResult::fail(what, fix)
         } else {
             CheckResult::warn(what, fix)
@@ -127,6 +134,15 @@ impl NodeDiagnostics {
 
 fn list(value: &Value) -> &[Value] {
     value.as_array().map(Vec::as_slice).unwrap_or_default()
+}
+
+/// Joins texts. Several are numbered, so that each fix can be matched to its warning.
+fn numbered(texts: Vec<String>) -> String {
+    if texts.len() == 1 {
+        return texts.concat();
+    }
+    let texts = texts.into_iter().zip(1..).map(|(text, number)| format!("({number}) {text}"));
+    texts.collect::<Vec<_>>().join(" ")
 }
 
 fn in_a_line(text: &str) -> String {
@@ -148,7 +164,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn worst_warning_sets_the_status_and_suggests_its_command() {
+    fn every_warning_is_listed_and_the_worst_sets_the_status() {
         let overview = json!({"warnings": [
             {"id": "disk.full", "level": "fail", "what": "Full.", "fix": "Make room.",
              "command": null},
@@ -164,7 +180,8 @@ mod tests {
         let node = of(overview);
         let all = node.warns("well", |_| true);
         assert_eq!(all.status, CheckStatus::Fail);
-        assert_eq!(all.what, "Full. (1 more under System status)");
+        assert_eq!(all.what, "(1) Full. (2) Old.");
+        assert_eq!(all.fix.unwrap(), "(1) Make room. (2) Finish. Run: greenroom upgrade finalize");
         let one = node.warns("well", |id| id == "upgrade.waits");
         let fix = "Finish. Run: greenroom upgrade finalize";
         assert_eq!((one.status, one.fix.as_deref()), (CheckStatus::Warn, Some(fix)));

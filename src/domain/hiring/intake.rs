@@ -61,6 +61,9 @@ pub const CV_BYTES_COUNTED_MIN: usize = 256 << 10;
 /// How often one person can apply for one position.
 pub const FORMS_MAX: usize = 5;
 
+/// The event of the email that confirms an application, and has the link to it.
+pub const RECEIPT_EMAIL: &str = "application.receipt";
+
 /// What a position's public page shows besides its title and description.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ApplicationPage {

@@ -8,7 +8,7 @@ mod server;
 mod template;
 mod written;
 
-pub use delivery::{DeliveryCommand, OUTBOX};
+pub use delivery::{DeliveryCommand, OUTBOX, not_waiting};
 pub use greeting::{first_name, full_name};
 use serde::{Deserialize, Serialize};
 pub use server::{MailEncryption, MailLogin, MailOAuthLogin, MailSettings};

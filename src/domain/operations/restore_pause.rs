@@ -25,9 +25,8 @@ const TIMED_EVENTS: [&str; 4] = [
 const CATCH_UP_MS: i64 = 60_000;
 
 /// The admin's next step.
-pub const ADVICE: &str = "Decisions, withdrawals, legal holds and erasures since that backup are \
-    missing, and waiting emails may have been sent already. Review what waits on the Backups page, \
-    then resume.";
+pub const ADVICE: &str = "That includes decisions, withdrawals, legal holds and erasures. Waiting \
+    emails may have been sent already. Review what waits on the Backups page, then resume.";
 
 /// The command that lists what waits.
 pub const REVIEW_COMMAND: &str = "greenroom backup waiting";
@@ -35,13 +34,19 @@ pub const REVIEW_COMMAND: &str = "greenroom backup waiting";
 /// A restore that no admin has reviewed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RestorePause {
-    /// When the backup was made.
+    /// When the backup was made after which changes may be missing.
     pub backup_at: Time,
     /// When the restored node first started.
     pub since: Time,
 }
 
 impl RestorePause {
+    /// The time after which a backup may lack changes. One that was made during an earlier pause
+    /// still has the gap of that restore.
+    pub fn gap_start(made_at: Time, earlier: Option<RestorePause>) -> Time {
+        earlier.map_or(made_at, |earlier| earlier.backup_at.min(made_at))
+    }
+
     /// The events of the links that leave during the pause, if they were requested after it began.
     pub fn link_events() -> impl Iterator<Item = &'static str> {
         URGENT_EVENTS.into_iter().chain([ACCOUNT_INVITATION])
@@ -56,7 +61,8 @@ impl RestorePause {
     /// What the admin is told.
     pub fn describe(self) -> String {
         format!(
-            "Emails, webhooks and automatic deletion are paused: the backup of {} was restored.",
+            "Emails, webhooks and automatic deletion are paused after a restore. Changes after {} \
+             may be missing.",
             to_the_minute(self.backup_at)
         )
     }

@@ -25,17 +25,32 @@ impl FromRequestParts<SharedApp> for BaseUrl {
     }
 }
 
+/// Extractor for whether the caller used a loopback address, as through an SSH tunnel, or none.
+#[derive(Clone, Copy, Debug)]
+pub struct ViaLoopback(pub bool);
+
+impl FromRequestParts<SharedApp> for ViaLoopback {
+    type Rejection = ApiError;
+
+    async fn from_request_parts(parts: &mut Parts, _: &SharedApp) -> Result<ViaLoopback, ApiError> {
+        let used = used_url(&parts.headers, &parts.extensions);
+        Ok(ViaLoopback(used.is_none_or(|url| is_loopback(host_of(&url)))))
+    }
+}
+
 /// `public_url`, or else the URL that the caller used. Loopback is used only if the node has no
 /// other address.
 fn resolve(app: &App, headers: &HeaderMap, extensions: &Extensions) -> String {
     if let Some(public) = &app.public_url {
         return public.clone();
     }
-    let request_site =
-        extensions.get::<ConnectionInfo>().and_then(|request_site| request_site.site.clone());
     let own = &app.own_url;
     let useful = |base_url: &String| !is_loopback(host_of(base_url)) || is_loopback(host_of(own));
-    page_origin(headers).or(request_site).filter(useful).unwrap_or_else(|| own.clone())
+    used_url(headers, extensions).filter(useful).unwrap_or_else(|| own.clone())
+}
+
+fn used_url(headers: &HeaderMap, extensions: &Extensions) -> Option<String> {
+    page_origin(headers).or_else(|| extensions.get::<ConnectionInfo>()?.site.clone())
 }
 
 /// The `Origin` of a request from our own web app. Cookie requests have passed the CSRF check

@@ -5,6 +5,7 @@
 mod accounts;
 mod direct;
 mod groups;
+mod new_link;
 mod offers;
 mod practice;
 mod screening;
@@ -64,8 +65,7 @@ pub(super) async fn prepare(
         if let Ok(email) = &mut rendered
             && query::operations::ended_links::is_replacement(db, to, queued.at)?
         {
-            let notice = message!(email.content.language, "email-new-link");
-            email.content.body.extend(["\n\n", notice.as_str()]);
+            new_link::reword(db, email, &queued)?;
         }
         Ok(rendered)
     };
@@ -264,6 +264,9 @@ fn upcoming(
         data.room.state == InterviewState::Live || data.stored.appointment.starts_at <= now;
     if purpose == Purpose::Reminder && has_begun {
         return Ok(Err(Obsolete(TOO_LATE)));
+    }
+    if query::hiring::reminders::is_void(db, delivery)? {
+        return Ok(Err(Obsolete("the invitation changed before the reminder could be sent")));
     }
     if data.is_past(now) {
         return Ok(Err(Missed));

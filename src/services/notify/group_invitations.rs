@@ -78,6 +78,7 @@ async fn work(app: &App, retries_all: bool) -> Result<Duration, Fault> {
 
     for id in due {
         let turn = app.post.mail_turn(MailPriority::Normal).await;
+        let _permit = app.sends().permit().await;
         if !is_leader(app) || !app.post.sends_mail() {
             break;
         }

@@ -71,7 +71,7 @@ pub async fn is_on(app: &App) -> Result<bool, Fault> {
 pub(super) async fn hand_over_if_needed(app: &App) -> Result<(), Fault> {
     if has_unsendable_email(app).await?
         && let Some(successor) = app.replica.successor_with(HOST)
-        && let Ok(Some(leader)) = app.replica.hand_over(Some(successor)).await
+        && let Ok(Some(leader)) = app.hand_over(Some(successor)).await
     {
         tracing::warn!(leader, "this node has no mail server, so leadership was handed over");
     }

@@ -8,5 +8,6 @@ pub mod mail_server;
 pub mod outbox;
 pub mod reminders;
 pub mod sealed_queue;
+pub mod send_gate;
 pub mod templates;
 mod unsent;

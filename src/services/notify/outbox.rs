@@ -20,10 +20,12 @@ use greenroom_domain::command::{CommandOutcome, Envelope, OutboxCommand};
 use greenroom_domain::limit;
 use greenroom_domain::operations::mail::lifecycle::Attempt;
 use greenroom_domain::operations::mail::{DeliveryCommand, URGENT_EVENTS};
+use greenroom_domain::schema_version::REFUSED_EMAILS;
 use greenroom_domain::time::Time;
 use greenroom_store::query::hiring::appointment::StoredDelivery;
 use greenroom_store::{Fault, query};
 
+use super::send_gate::SendPermit;
 use super::unsent::Unsent;
 use crate::app::{App, SharedApp};
 use crate::wakeup::Wakeup;
@@ -157,31 +159,36 @@ async fn deliver_all(
             return;
         }
 
-        let result = match &guard.target {
+        let (result, _permit) = match &guard.target {
             DeliveryTarget::Webhook(hook) => {
-                send_webhook(&app, hook, queued).await.map_err(Unsent::Error)
+                let permit = app.sends().permit().await;
+                if !is_leader(&app) {
+                    return;
+                }
+                (send_webhook(&app, hook, queued).await.map_err(Unsent::Error), permit)
             }
             DeliveryTarget::Mail(_) if index >= email_batch(&app) => return,
             DeliveryTarget::Mail(priority) => {
                 early.spend(queued.id);
-                let Some(result) = send_in_turn(&app, queued, *priority).await else { continue };
-                result
+                let Some(sent) = send_in_turn(&app, queued, *priority).await else { continue };
+                sent
             }
         };
-        record_result(&app, queued, attempt(&app, queued, result)).await;
+        record_result(&app, queued, attempt(&app, queued, result).await).await;
     }
 }
 
 /// Sends an email at the server's pace. Returns `None` if it is no longer this node's to send.
 /// Throttling is not an attempt, and cannot repeat without end: it becomes an outage.
-async fn send_in_turn(
-    app: &SharedApp,
+async fn send_in_turn<'a>(
+    app: &'a SharedApp,
     queued: &StoredDelivery,
     priority: MailPriority,
-) -> Option<Result<(), Unsent>> {
+) -> Option<(Result<(), Unsent>, SendPermit<'a>)> {
     let id = queued.id;
     loop {
         let turn = app.post.mail_turn(priority).await;
+        let permit = app.sends().permit().await;
         let stored =
             app.replica.read(move |db| query::hiring::appointment::delivery_by_id(db, id)).await;
         let is_withdrawn = stored.is_ok_and(|found| found.is_none_or(|one| one.again_at.is_none()));
@@ -192,10 +199,10 @@ async fn send_in_turn(
         let result = send_email(app, turn, queued).await;
         let is_outdated = matches!(result, Err(Unsent::Missed | Unsent::Obsolete(_)));
         if is_outdated && !matches!(app.replica.clock_jump().await, Ok(None)) {
-            return Some(Err(Unsent::Error(DeliveryError::transient(CLOCK_JUMPED))));
+            return Some((Err(Unsent::Error(DeliveryError::transient(CLOCK_JUMPED))), permit));
         }
         if !matches!(&result, Err(Unsent::Error(error)) if error.cause == FailureCause::Throttled) {
-            return Some(result);
+            return Some((result, permit));
         }
     }
 }
@@ -217,17 +224,34 @@ async fn send_email(
     email.send(app, turn, queued.id).await.map_err(Unsent::Error)
 }
 
-fn attempt(app: &App, queued: &StoredDelivery, result: Result<(), Unsent>) -> Attempt {
+async fn attempt(app: &App, queued: &StoredDelivery, result: Result<(), Unsent>) -> Attempt {
     match result {
         Ok(()) => Attempt::Accepted {},
         Err(Unsent::Error(error)) => {
             let why = error.why.chars().take(limit::DELIVERY_ERROR_CHARS_MAX).collect();
             let may_expire = app.replica.is_time_settled();
-            Attempt::new(Some(why), next_attempt(queued, &error, app.replica.now(), may_expire))
+            match next_attempt(queued, &error, app.replica.now(), may_expire) {
+                Some(again_at) if needs_staff(app, queued, &error).await => {
+                    Attempt::Refused { error: why, again_at }
+                }
+                again_at => Attempt::new(Some(why), again_at),
+            }
         }
         Err(Unsent::Missed) => Attempt::Missed { error: super::emails::TOO_LATE.to_owned() },
         Err(Unsent::Obsolete(why)) => Attempt::Obsolete { error: why.to_owned() },
     }
+}
+
+/// Whether a kept email was refused again, and no outage explains it. By the second attempt an
+/// outage has usually shown, and is one task for the admins instead of one for each email.
+async fn needs_staff(app: &App, queued: &StoredDelivery, error: &DeliveryError) -> bool {
+    let is_singled_out = match error.cause {
+        // The client sets the pause only after a final refusal.
+        FailureCause::Recipient => error.retry_after.is_some(),
+        FailureCause::Refused => app.post.mail_refusal().is_none_or(|refusal| !refusal.is_outage),
+        _ => false,
+    };
+    is_singled_out && queued.attempts > 0 && app.has_schema(REFUSED_EMAILS).await.unwrap_or(false)
 }
 
 pub(super) fn is_leader(app: &App) -> bool {

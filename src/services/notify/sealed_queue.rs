@@ -164,7 +164,7 @@ async fn send_new(
     };
 
     let result = tokio::try_join!(async { Ok(delivery.await) }, store);
-    if result.is_ok_and(|(has_ended, is_stored)| has_ended && is_stored) {
+    if let Ok((Some(_permit), true)) = result {
         delete(&app, &slot).await;
     }
 }
@@ -186,7 +186,8 @@ async fn resume(app: &SharedApp) -> Result<(), Fault> {
         mail_server::reload(app).await?;
         let app = app.clone();
         spawn(app.clone(), async move {
-            if deliver(&app, &slot, &Email::Link(link), at, None).await {
+            let email = Email::Link(link);
+            if let Some(_permit) = deliver(&app, &slot, &email, at, None).await {
                 delete(&app, &slot).await;
             }
         });

@@ -61,7 +61,7 @@ pub(super) async fn set_page(api: &Api, position: &Value, page: Value) -> Reply 
 }
 
 /// Turns a page with one question on or off.
-pub(super) async fn publish(org: &Org, position: &Value, enabled: bool) {
+pub(crate) async fn publish(org: &Org, position: &Value, enabled: bool) {
     let page = json!({"enabled": enabled, "questions": [{"text": "Why?", "required": true}]});
     set_page(&org.admin.api, position, page).await.ok(200);
 }
@@ -79,7 +79,7 @@ pub(super) async fn link(
 }
 
 /// Applies on the page of `publish`, with an answer and a CV.
-pub(super) async fn apply((org, smtp): (&Org, &SmtpServer), position: &Value, email: &str) {
+pub(crate) async fn apply((org, smtp): (&Org, &SmtpServer), position: &Value, email: &str) {
     let token = link((org, smtp), position, email).await;
     let fields = [("token", &*token), ("answers", r#"[{"question": "Why?", "answer": "Bread"}]"#)];
     form(&org.node.api(), "/api/v1/applications/confirm", &fields, "Baker").send().await.ok(201);

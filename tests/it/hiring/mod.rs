@@ -13,7 +13,7 @@ mod guest_links;
 mod guests;
 mod held_elsewhere;
 mod identity;
-mod intake;
+pub(crate) mod intake;
 mod kit_code;
 mod kit_essential;
 mod kit_languages;

@@ -95,3 +95,40 @@ async fn a_changed_public_url_lists_what_follows_until_it_is_dismissed() {
         "{what}"
     );
 }
+
+#[tokio::test]
+async fn saving_the_mail_server_through_a_tunnel_keeps_the_address() {
+    let org = Org::start().await;
+    let smtp = mail_server(&org.admin.api).await;
+    let save_at = async |host: &str| {
+        let server = json!({"host": "127.0.0.1", "port": smtp.port, "security": "none",
+            "from": "jobs@example.org"});
+        let admin = org.admin.api.clone().with("host", host);
+        text(&admin.put("/api/v1/admin/mail", server).await.ok(200)["base_url"])
+    };
+
+    assert_eq!(save_at("localhost:9999").await, format!("http://{}", org.node.address()));
+    assert_eq!(save_at("rooms.internal").await, "http://rooms.internal");
+    assert_eq!(save_at("localhost:9999").await, "http://rooms.internal");
+}
+
+#[tokio::test]
+async fn every_old_address_is_listed_until_the_change_is_dismissed() {
+    let org = Org::start().await;
+    let admin = &org.admin.api;
+    let move_to = async |name: &str| {
+        let url = format!("https://{name}.example.org");
+        let change = admin.put(ADDRESS, json!({"url": url})).await.ok(200)["change"].take();
+        json!([change["earlier"], change["from"]])
+    };
+
+    move_to("a").await;
+    move_to("b").await;
+    assert_eq!(move_to("c").await, json!([["https://a.example.org"], "https://b.example.org"]));
+    let what = text(&warning(admin, CHANGED).await["what"]);
+    assert!(what.contains("from https://a.example.org to https://b.example.org to"), "{what}");
+    assert_eq!(move_to("a").await, json!([["https://b.example.org"], "https://c.example.org"]));
+
+    admin.delete(&format!("{ADDRESS}/change")).await.ok(204);
+    assert_eq!(move_to("d").await, json!([[], "https://a.example.org"]));
+}

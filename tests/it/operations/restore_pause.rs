@@ -11,6 +11,7 @@ use crate::deadline::until;
 use crate::http::delivery::smtp_server::SmtpServer;
 use crate::node::Node;
 use crate::org::{ADMIN, Org};
+use crate::scale::seed::in_hours;
 
 const PAUSE: &str = "/api/v1/admin/restore";
 const DISCARD: &str = "/api/v1/admin/restore/discard";
@@ -123,22 +124,117 @@ async fn a_restore_holds_emails_and_expiry_across_a_restart_until_an_admin_resum
 
 #[tokio::test]
 async fn one_resume_ends_the_pause_after_a_backup_of_a_paused_node_and_a_recovery() {
+    let clock = ShiftedClock::build();
     let org = Org::start().await;
     let (mut first, _) = restore_from(&org.admin.api).await;
+    clock.set(&mut first, 2);
     let admin = start_restored(&mut first).await;
     let earlier = admin.get(PAUSE).await.ok(200)["backup_at"].take();
 
-    let (mut second, _) = restore_from(&admin).await;
+    let (mut second, output) = restore_from(&admin).await;
+    assert!(output.contains(&format!("changes after {}", &text(&earlier)[..10])), "{output}");
+    clock.set(&mut second, 2);
     start_restored(&mut second).await;
     second.terminate();
     cli_ok(second.command(), &["cluster", "recover", "--accept-data-loss"]).await;
     let admin = start_restored(&mut second).await;
-    let later = admin.get(PAUSE).await.ok(200)["backup_at"].take();
-    assert!(text(&earlier) < text(&later), "{earlier} {later}");
+    assert_eq!(admin.get(PAUSE).await.ok(200)["backup_at"], earlier, "the first gap remains");
 
     assert!(cli_ok(second.command(), &["backup", "resume"]).await.contains("Resumed"));
     assert!(cli_ok(second.command(), &["backup", "resume"]).await.contains("Nothing is paused"));
     admin.post(RESUME, json!({})).await.refused(409, "conflict.state");
+}
+
+#[tokio::test]
+async fn the_pause_counts_applications_that_expire_once_their_rejection_has_left() {
+    let clock = ShiftedClock::build();
+    let org = Org::start().await;
+    let smtp = mail_server(&org.admin.api).await;
+    let rules = json!({"application_days": 30, "rules": []});
+    org.admin.api.put("/api/v1/admin/retention", rules.clone()).await.ok(200);
+    hold_rejections(&org.admin.api, &["late"]).await;
+
+    let (mut node, _) = restore_from(&org.admin.api).await;
+    clock.set(&mut node, 40);
+    let admin = start_restored(&mut node).await;
+    admin.post(CONFIRM, json!({"date": date(40)})).await.ok(204);
+    assert_eq!(admin.get(PAUSE).await.ok(200)["expired"]["positions"], 1);
+    assert!(cli_ok(node.command(), &["backup", "waiting"]).await.contains("will be deleted: 1"));
+
+    admin.post(RESUME, json!({})).await.ok(204);
+    emails_with(&smtp, &address("late"), "Sorry").await;
+    all_sent(&node).await;
+    admin.put("/api/v1/admin/retention", rules).await.ok(200);
+    assert!(!exists(&admin, &address("late")).await);
+}
+
+#[tokio::test]
+async fn a_waiting_reminder_of_a_moved_interview_is_neither_listed_nor_sent() {
+    let clock = ShiftedClock::build();
+    let org = Org::start().await;
+    let admin = &org.admin.api;
+    let smtp = mail_server(admin).await;
+    let round = json!({"id": "first", "title": "Screen", "minutes": 30,
+        "interviewers": [org.admin.id]});
+    let position = json!({"title": "Cook", "rounds": [round]});
+    let position = admin.post("/api/v1/positions", position).await.ok(201);
+    let path = format!("/api/v1/positions/{}", text(&position["id"]));
+    let people = ["moved", "kept"].map(|name| json!({"email": address(name), "name": name}));
+    admin.post(&format!("{path}/candidates"), json!({"candidates": people})).await.ok(200);
+
+    let rows = items(&admin.get(&format!("{path}/pipeline")).await.ok(200));
+    let schedule = async |name: &str, hours| {
+        let row = rows.iter().find(|row| row["display_name"] == name).unwrap();
+        let body = json!({"candidate": row["person_id"], "round": "first",
+            "starts_at": in_hours(hours), "time_zone": "UTC"});
+        text(&admin.post(&format!("{path}/interviews"), body).await.ok(201)["interview_id"])
+    };
+    let moved = schedule("moved", 36).await;
+    schedule("kept", 38).await;
+    all_sent(&org.node).await;
+
+    let (mut node, _) = restore_from(admin).await;
+    clock.set(&mut node, 1);
+    let admin = start_restored(&mut node).await;
+    let reminders = async || {
+        let waiting = items(&admin.get(PAUSE).await.ok(200));
+        waiting.iter().filter(|item| item["event"] == "interview.reminder").count()
+    };
+    until("the reminders", async || (reminders().await == 4).then_some(())).await;
+
+    let slot = json!({"starts_at": in_hours(36 + 6 * 24), "minutes": 30, "time_zone": "UTC"});
+    admin.put(&format!("/api/v1/interviews/{moved}/appointment"), slot).await.ok(200);
+    assert_eq!(reminders().await, 2);
+
+    // The new link replaces the waiting update, so it has to tell of the move.
+    cli_ok(node.command(), &["backup", "links", "--send"]).await;
+    emails_with(&smtp, &address("moved"), "For technical reasons").await;
+    assert_eq!(emails_with(&smtp, &address("moved"), "has been updated").await, 1);
+
+    admin.post(RESUME, json!({})).await.ok(204);
+    all_sent(&node).await;
+    assert!(!smtp.emails_to(&address("moved")).concat().contains("Reminder"));
+    assert_eq!(emails_with(&smtp, ADMIN, "Subject: Reminder").await, 1);
+}
+
+#[tokio::test]
+async fn of_two_simultaneous_decisions_on_a_waiting_email_one_is_refused() {
+    let org = Org::start().await;
+    let _smtp = mail_server(&org.admin.api).await;
+    hold_rejections(&org.admin.api, &["one", "two", "three", "four", "five"]).await;
+    let (mut node, _) = restore_from(&org.admin.api).await;
+    let admin = start_restored(&mut node).await;
+
+    let waiting = items(&admin.get(PAUSE).await.ok(200));
+    assert_eq!(waiting.len(), 5);
+    for item in waiting {
+        let decide = async |already_sent: bool| {
+            let body = json!({"ids": [item["id"]], "already_sent": already_sent});
+            admin.post(DISCARD, body).await.status
+        };
+        let statuses = tokio::join!(decide(true), decide(false));
+        assert!(matches!(statuses, (204, 409) | (409, 204)), "{statuses:?}");
+    }
 }
 
 #[tokio::test]

@@ -8,6 +8,7 @@ use serde_json::json;
 use super::{all_sent, cli_ok, emails_with, mail_server, start_restored, task};
 use crate::api::{Api, items, text};
 use crate::deadline::until;
+use crate::hiring::intake::{apply, publish};
 use crate::http::delivery::smtp_server::SmtpServer;
 use crate::node::Node;
 use crate::org::Org;
@@ -89,10 +90,63 @@ async fn a_restore_lists_the_ended_links_and_one_action_sends_working_ones() {
         assert!(opens(&node.api(), path, &newest_token(&smtp, to)).await, "{to}");
     }
     assert_ne!(newest_token(&smtp, GUEST), old);
+    for to in [GUEST, COLLEAGUE] {
+        let email = smtp.emails_to(to).pop().unwrap();
+        assert!(email.contains("Subject: New link: "), "{email}");
+        assert!(!email.contains("updated") && !email.contains("has invited you"), "{email}");
+    }
     for is_replayed in [false, true] {
         let reply = admin.call(Method::POST, &format!("{LINKS}/send")).key("k").send().await;
         assert_eq!((&reply.ok(200)["total"], reply.is_replayed()), (&json!(0), is_replayed));
     }
+}
+
+#[tokio::test]
+async fn an_applicant_gets_one_new_link_if_their_application_is_in_progress() {
+    const OWN: &str = "/api/v1/applications/own";
+    let org = Org::start().await;
+    let admin = &org.admin.api;
+    let smtp = mail_server(admin).await;
+    let position = admin.post("/api/v1/positions", json!({"title": "Baker"})).await.ok(201);
+    let pipeline = format!("/api/v1/positions/{}/pipeline", text(&position["id"]));
+    publish(&org, &position, true).await;
+
+    let [open, reinstated, rejected] =
+        ["open@example.org", "reinstated@example.org", "rejected@example.org"];
+    for email in [open, reinstated, rejected] {
+        apply((&org, &smtp), &position, email).await;
+    }
+    let rows = items(&admin.get(&pipeline).await.ok(200));
+    let set_status = async |admin: &Api, email: &str, status: Option<&str>| {
+        let row = rows.iter().find(|row| row.to_string().contains(email)).unwrap();
+        let body = json!({"people": [row["person_id"]], "status": status});
+        admin.put(&format!("{pipeline}/status"), body).await.ok(200);
+    };
+    set_status(admin, reinstated, Some("rejected")).await;
+    set_status(admin, rejected, Some("rejected")).await;
+    publish(&org, &position, false).await;
+    all_sent(&org.node).await;
+    let backup = text(&admin.post("/api/v1/admin/backups", json!({})).await.ok(201)["path"]);
+
+    let mut node = Node::on(|_| {});
+    let output = cli_ok(node.command(), &["backup", "restore", &backup]).await;
+    assert!(output.contains(open) && !output.contains(rejected), "{output}");
+    let admin = start_restored(&mut node).await;
+    assert!(!opens(&node.api(), OWN, &newest_token(&smtp, open)).await);
+
+    set_status(&admin, reinstated, None).await;
+    let listed = items(&admin.get(LINKS).await.ok(200));
+    assert_eq!(listed.iter().filter(|link| link["kind"] == "application").count(), 2);
+    for _ in 0..2 {
+        cli_ok(node.command(), &["backup", "links", "--send"]).await;
+    }
+    cli_ok(node.command(), &["backup", "resume"]).await;
+    for to in [open, reinstated] {
+        assert_eq!(emails_with(&smtp, to, "Subject: New link: Your application").await, 1);
+        assert!(!smtp.emails_to(to).pop().unwrap().contains("Thank you for applying"));
+        assert!(opens(&node.api(), OWN, &newest_token(&smtp, to)).await, "{to}");
+    }
+    assert!(!smtp.emails_to(rejected).concat().contains("New link"));
 }
 
 #[tokio::test]

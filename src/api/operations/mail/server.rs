@@ -17,7 +17,7 @@ use greenroom_domain::refusal::{FieldError, Refusal};
 use greenroom_domain::text_validation::{Email, wrong};
 use greenroom_http::connection::info::is_loopback;
 use greenroom_http::error::ApiError;
-use greenroom_http::extract::base_url::BaseUrl;
+use greenroom_http::extract::base_url::{BaseUrl, ViaLoopback};
 use greenroom_http::router::reply::{NoContent, Reply};
 use greenroom_http::write::{EmptyBody, WriteRequest};
 use greenroom_services::app::{App, SharedApp};
@@ -113,11 +113,11 @@ pub(crate) async fn show(
 
 pub(crate) async fn save(
     State(app): State<SharedApp>,
-    base_url: BaseUrl,
+    address: (BaseUrl, ViaLoopback),
     write: WriteRequest<MailServerBody>,
 ) -> Result<Reply<MailSetupResponse>, ApiError> {
     let command = async || {
-        let (settings, _) = resolve(&app, &write.body, base_url).await?;
+        let (settings, _) = resolve(&app, &write.body, address).await?;
         Ok(MailCommand::SetServer { settings: Some(settings) }.into())
     };
     let done = write.run(&app, command).await?;
@@ -141,10 +141,10 @@ pub(crate) async fn remove(
 /// Sends the caller an email with settings that are not saved.
 pub(crate) async fn test(
     State(app): State<SharedApp>,
-    base_url: BaseUrl,
+    address: (BaseUrl, ViaLoopback),
     write: WriteRequest<MailServerBody>,
 ) -> Result<Json<ServiceTestResponse>, ApiError> {
-    let (settings, notifier) = resolve(&app, &write.body, base_url).await?;
+    let (settings, notifier) = resolve(&app, &write.body, address).await?;
     let result = send_test_email(&app, &notifier, write.caller.person()?, &settings.base_url).await;
 
     let mut response = ServiceTestResponse::of(ServiceKind::Mail, result);
@@ -180,14 +180,14 @@ fn without_secrets(settings: MailSettings) -> StoredMailServer {
 async fn resolve(
     app: &App,
     body: &MailServerBody,
-    base_url: BaseUrl,
+    address: (BaseUrl, ViaLoopback),
 ) -> Result<(MailSettings, Notifier), ApiError> {
     if app.post.has_operator_server() {
         let detail = "mail.host is set in the settings file or the environment; change it there, \
              or remove the mail settings and restart";
         return Err(Refusal::conflict(detail).into());
     }
-    let base_url = crate::operations::public_address::after_saving_mail(app, base_url).await?;
+    let base_url = crate::operations::public_address::after_saving_mail(app, address).await?;
     let mut settings = validate_server(body, base_url)?;
     let stored = app.replica.read(query::operations::mail::server).await?;
     validate_security(body, &settings, stored.as_ref())?;

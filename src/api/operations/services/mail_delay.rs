@@ -39,6 +39,12 @@ pub(super) async fn failure(app: &App, viewer: Option<PersonId>) -> Result<Descr
     }
 }
 
+/// Whether the fault affects every email, as opposed to one address or the rate.
+pub(super) fn is_outage(app: &App) -> bool {
+    app.post.mail_delay().is_some_and(|delay| delay.is_outage)
+        || app.post.mail_refusal().is_some_and(|refusal| refusal.is_outage)
+}
+
 /// Such a fault is only a task, because an email about it could not leave.
 pub(crate) async fn task(app: &App, admin: PersonId) -> Result<Option<SystemTask>, Fault> {
     let Some((what, fix)) = failure(app, Some(admin)).await? else { return Ok(None) };

@@ -4,6 +4,7 @@
 use super::reply::{self, Status};
 
 pub(super) const RESPONDED: &str = "the mail server responded with ";
+pub(super) const RESPONDED_TO_RECIPIENT: &str = "the mail server responded to the recipient with ";
 pub(super) const UNREACHABLE: &str = "cannot send to the mail server";
 pub(super) const TOO_SLOW: &str = "the mail server took longer";
 pub(super) const NO_TOKEN: &str = "the OAuth token endpoint issued no token";
@@ -21,11 +22,25 @@ const USE_OAUTH: Advice = (
     "Choose OAuth as the sign-in method if this server does not accept passwords, or use a relay.",
 );
 
+const CHECK_RELAY: Advice = both(
+    "Check that the mail server lets this machine and this sender address send to anyone. Its log \
+     has the details.",
+);
+
+const CHECK_RECIPIENT: Advice = both(
+    "Check the recipient's address for a typo. If it is correct, check that the mail server lets \
+     this machine and this sender address send to anyone.",
+);
+
 const fn both(text: &'static str) -> Advice {
     (text, text)
 }
 
-pub(in crate::notifications) fn advice(error: &str) -> Advice {
+/// `is_outage` says whether the server has refused several emails in a row.
+pub(in crate::notifications) fn advice(error: &str, is_outage: impl FnOnce() -> bool) -> Advice {
+    if error.starts_with(RESPONDED_TO_RECIPIENT) {
+        return if is_outage() { CHECK_RELAY } else { CHECK_RECIPIENT };
+    }
     if let Some(reply) = error.strip_prefix(RESPONDED) {
         let (code, text) = reply.split_once(':').unwrap_or((reply, ""));
         return for_reply(code.parse().unwrap_or_default(), reply::status(text));
@@ -85,9 +100,6 @@ fn for_reply(code: u16, status: Option<Status>) -> Advice {
         (421 | 432, _) | (454, None) => {
             both("If the mail server has a rate limit, raise it or use a relay.")
         }
-        _ => both(
-            "Check that the mail server lets this machine and this sender address send to anyone. \
-             Its log has the details.",
-        ),
+        _ => CHECK_RELAY,
     }
 }

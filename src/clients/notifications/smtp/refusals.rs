@@ -6,6 +6,7 @@
 //! **Invariant:** a refusal of one email never delays the first attempt at another.
 
 use std::collections::HashMap;
+use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 use std::time::{Duration, Instant};
 
 use uuid::Uuid;
@@ -42,6 +43,8 @@ const KEPT_MAX: usize = 50_000;
 pub(super) struct Profile {
     /// The same for each attempt.
     key: Uuid,
+    /// A hash of the address, which staff may correct between attempts.
+    recipient: u64,
     /// Whether the recipient is outside the sender's domain.
     is_outside: bool,
     priority: MailPriority,
@@ -93,7 +96,8 @@ impl Profile {
     pub(super) fn new(key: Uuid, to: &str, own_domain: &str, priority: MailPriority) -> Profile {
         let domain = to.rsplit('@').next();
         let is_inside = domain.is_some_and(|domain| domain.eq_ignore_ascii_case(own_domain));
-        Profile { key, is_outside: !is_inside, priority }
+        let recipient = BuildHasherDefault::<DefaultHasher>::default().hash_one(to);
+        Profile { key, recipient, is_outside: !is_inside, priority }
     }
 
     /// Whether its success shows that the server would take the other. A relay may take only local
@@ -104,11 +108,11 @@ impl Profile {
 }
 
 impl Refusals {
-    /// Repeats the email's last refusal while its pause lasts.
+    /// Repeats the email's last refusal while its pause lasts, unless its address has changed.
     pub(super) fn check(&self, email: Profile, now: Instant) -> Result<(), DeliveryError> {
         let Some(kept) = self.kept.get(&email.key) else { return Ok(()) };
         let rest = (kept.last_at + kept.pause).saturating_duration_since(now);
-        if kept.is_released || rest.is_zero() {
+        if kept.is_released || rest.is_zero() || kept.profile.recipient != email.recipient {
             return Ok(());
         }
         Err(DeliveryError { retry_after: Some(rest), ..kept.error.clone() })

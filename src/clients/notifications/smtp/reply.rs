@@ -34,6 +34,11 @@ impl Reply {
         matches!(self.status, Some((7, _)))
     }
 
+    /// Whether it has no status, or one that names no cause.
+    pub(super) fn is_unspecific(self) -> bool {
+        matches!(self.status, None | Some((0 | 5, 0)))
+    }
+
     /// Whether the code is for a missing or refused login (RFC 4954).
     pub(super) fn names_login(self) -> bool {
         matches!(self.code, 530..=538)

@@ -8,7 +8,7 @@ use lettre::transport::smtp::commands::{Data, Mail, Rcpt, Rset};
 use lettre::transport::smtp::extension::{Extension, MailBodyParameter, MailParameter};
 use tokio::time::timeout;
 
-use super::advice::{TOO_SLOW, UNREACHABLE};
+use super::advice::{RESPONDED, RESPONDED_TO_RECIPIENT, TOO_SLOW, UNREACHABLE};
 use super::refusals::Evidence;
 use super::reply::Reply;
 use super::{Connection, DeliveryError, FailureCause, OutgoingEmail, SmtpClient, SmtpError, quit};
@@ -98,7 +98,7 @@ impl SmtpClient {
             for to in recipients {
                 if let Err(error) = connection.command(Rcpt::new(to.clone(), Vec::new())).await {
                     let evidence = self.examine(&mut connection, &error).await;
-                    return Err(self.classify(&error, evidence));
+                    return Err(self.recipient_refused(&error, evidence));
                 }
             }
             self.send_body(&mut connection, content).await
@@ -181,6 +181,16 @@ impl SmtpClient {
     ) -> bool {
         let Ok(postmaster) = Address::new("postmaster", self.from.domain()) else { return false };
         treats_differently(connection, &postmaster, refusal).await
+    }
+
+    /// Where the codes name no cause, the error names the step, which is the best hint.
+    fn recipient_refused(&self, error: &SmtpError, evidence: Evidence) -> Failure {
+        match self.classify(error, evidence) {
+            Failure::Final(why, _) if Reply::of(error).is_some_and(Reply::is_unspecific) => {
+                Failure::Final(why.replacen(RESPONDED, RESPONDED_TO_RECIPIENT, 1), evidence)
+            }
+            failure => failure,
+        }
     }
 
     /// Classifies a failure of the recipient or the body.

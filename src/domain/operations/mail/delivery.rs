@@ -7,7 +7,8 @@ use super::lifecycle::Attempt;
 use crate::budget::Budget;
 use crate::command_policy::Policy;
 use crate::id::PersonId;
-use crate::schema_version::{DELETION_DATES, PLAN_CHANGES};
+use crate::refusal::Refusal;
+use crate::schema_version::{DELETION_DATES, PLAN_CHANGES, REFUSED_EMAILS, RESTORE_REVIEW};
 
 /// Waiting emails and webhook calls, by the person who caused them. One person can queue 25,000,
 /// enough to close the largest position while the mail server is down.
@@ -50,16 +51,30 @@ pub enum DeliveryCommand {
         /// The email.
         id: Uuid,
     },
+    /// Precedes an admin's `Record` commands in a batch, and refuses it unless all these still wait.
+    RequireWaiting {
+        /// The deliveries.
+        deliveries: Vec<Uuid>,
+    },
+}
+
+/// The refusal to end a delivery that has ended already.
+pub fn not_waiting(delivery: Uuid) -> Refusal {
+    Refusal::conflict(format!("the delivery {delivery} is not waiting; list what waits again"))
 }
 
 impl DeliveryCommand {
     /// The outbox stops until a result is recorded.
     pub(crate) fn policy(&self) -> Policy {
         match self {
+            Self::Record { attempt: Attempt::Refused { .. }, .. } => {
+                Policy::since(REFUSED_EMAILS).vital()
+            }
             Self::Record { .. } => Policy::since(PLAN_CHANGES).vital(),
             Self::ReportZone { .. } | Self::ChooseZone { .. } => Policy::since(PLAN_CHANGES),
             Self::StoreSealed { .. } => Policy::since(DELETION_DATES),
             Self::DeleteSealed { .. } => Policy::since(DELETION_DATES).vital(),
+            Self::RequireWaiting { .. } => Policy::since(RESTORE_REVIEW).vital(),
         }
     }
 }

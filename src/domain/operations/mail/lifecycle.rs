@@ -87,6 +87,13 @@ pub enum Attempt {
         /// The time of the next attempt.
         again_at: Time,
     },
+    /// The receiver keeps refusing it. It stays queued, in case the fault is on our side.
+    Refused {
+        /// The cause.
+        error: String,
+        /// The time of the next attempt.
+        again_at: Time,
+    },
     /// It was refused, cannot be built, or was deferred for too long.
     Failed {
         /// The cause.
@@ -121,6 +128,7 @@ impl Attempt {
         match self {
             Attempt::Accepted {} => None,
             Attempt::Deferred { error, .. }
+            | Attempt::Refused { error, .. }
             | Attempt::Failed { error }
             | Attempt::Missed { error }
             | Attempt::Obsolete { error } => Some(error),
@@ -130,7 +138,9 @@ impl Attempt {
     /// The time of the next attempt.
     pub fn again_at(&self) -> Option<Time> {
         match self {
-            Attempt::Deferred { again_at, .. } => Some(*again_at),
+            Attempt::Deferred { again_at, .. } | Attempt::Refused { again_at, .. } => {
+                Some(*again_at)
+            }
             _ => None,
         }
     }
@@ -272,6 +282,7 @@ impl Email {
             Attempt::Deferred { .. } => {
                 (EmailState::Waiting, self.is_stuck(now).then_some(EmailEffect::RaiseTaskOnce))
             }
+            Attempt::Refused { .. } => (EmailState::Waiting, Some(EmailEffect::RaiseTaskOnce)),
             Attempt::Failed { .. } => (EmailState::Failed, Some(EmailEffect::RaiseTask)),
             Attempt::Missed { .. } => (EmailState::Failed, Some(EmailEffect::RaiseTaskOnce)),
             Attempt::Obsolete { .. } => (EmailState::Skipped, Some(EmailEffect::ClearTask)),

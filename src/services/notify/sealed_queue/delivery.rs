@@ -2,15 +2,16 @@
 
 use std::time::{Duration, Instant};
 
-use greenroom_clients::notifications::{DeliveryError, FailureCause, MailPriority};
+use greenroom_clients::notifications::{DeliveryError, FailureCause, MailPriority, MailTurn};
 use greenroom_domain::time::Time;
 use tokio::sync::oneshot;
 
 use super::slots::Slot;
 use crate::app::App;
-use crate::email_content::EmailContent;
+use crate::email_content::{EmailContent, base_url};
 use crate::notify::emails::{PreparedEmail, send_to};
 use crate::notify::outbox::is_leader;
+use crate::notify::send_gate::SendPermit;
 
 /// How long an email waits: through a weekend's outage, and as long as an application link works.
 const LIFETIME: Duration = Duration::from_millis(greenroom_domain::hiring::intake::LINK_MS as u64);
@@ -27,24 +28,28 @@ pub(super) enum Email {
     Cancellation(Box<PreparedEmail>),
 }
 
-/// Reports the result of the first attempt. Returns false if the email is left to the next leader.
-pub(super) async fn deliver(
-    app: &App,
+/// Reports the result of the first attempt. Returns the permit of the last, or `None` if the email
+/// is left to the next leader.
+pub(super) async fn deliver<'a>(
+    app: &'a App,
     slot: &Slot,
     email: &Email,
     queued_at: Time,
     mut report: Option<oneshot::Sender<Result<(), DeliveryError>>>,
-) -> bool {
+) -> Option<SendPermit<'a>> {
     let started = Instant::now();
     let mut own_pause = FIRST_RETRY;
     let mut retries = app.post.watch_mail_retries();
     let mut first = slot.first().await;
 
-    while let Some(result) = attempt(app, slot, email).await {
+    loop {
+        let turn = app.post.mail_turn(MailPriority::Urgent).await;
+        let permit = app.sends().permit().await;
+        let result = attempt(app, turn, slot, email).await?;
         if let Some(report) = report.take() {
             let _ = report.send(result.clone());
         }
-        let Err(error) = result else { return true };
+        let Err(error) = result else { return Some(permit) };
 
         let pause = error.retry_after.unwrap_or(own_pause);
         let next_at = app.replica.now().plus_ms(pause.as_millis() as i64);
@@ -53,8 +58,9 @@ pub(super) async fn deliver(
                 && app.replica.is_time_settled();
         if !error.is_transient || is_old {
             tracing::warn!(why = error.why, "cannot send a link or a cancellation");
-            return true;
+            return Some(permit);
         }
+        drop(permit);
 
         match error.cause {
             FailureCause::Throttled => continue,
@@ -80,12 +86,15 @@ pub(super) async fn deliver(
         }
         first = slot.first().await;
     }
-    false
 }
 
 /// `None` if this node must not send the email.
-async fn attempt(app: &App, slot: &Slot, email: &Email) -> Option<Result<(), DeliveryError>> {
-    let turn = app.post.mail_turn(MailPriority::Urgent).await;
+async fn attempt(
+    app: &App,
+    turn: MailTurn,
+    slot: &Slot,
+    email: &Email,
+) -> Option<Result<(), DeliveryError>> {
     match email {
         Email::Cancellation(email) => Some(email.send(app, turn, slot.id).await),
         Email::Link(_) if !is_leader(app) => None,
@@ -96,7 +105,8 @@ async fn attempt(app: &App, slot: &Slot, email: &Email) -> Option<Result<(), Del
         }
         Email::Link(link) => {
             let (address, content) = &**link;
-            let sent = send_to(app, turn, slot.id, ("", address.as_str()), content).await;
+            let content = content.clone().with_base_url(&base_url(app));
+            let sent = send_to(app, turn, slot.id, ("", address.as_str()), &content).await;
             Some(sent.unwrap_or_else(|fault| Err(DeliveryError::transient(fault.to_string()))))
         }
     }

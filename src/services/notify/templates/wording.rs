@@ -88,7 +88,7 @@ impl InvitationData {
     }
 
     /// The title for subject lines and calendar events.
-    pub(super) fn summary_line(&self, language: Language, part: MemberRole) -> String {
+    pub(crate) fn summary_line(&self, language: Language, part: MemberRole) -> String {
         let with = match part {
             MemberRole::Candidate => self.organisation.clone(),
             MemberRole::Interviewer | MemberRole::Observer => {

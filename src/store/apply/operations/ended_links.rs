@@ -2,6 +2,7 @@
 
 use greenroom_domain::command::Envelope;
 use greenroom_domain::hiring::booking::LINK_EMAIL;
+use greenroom_domain::hiring::intake::RECEIPT_EMAIL;
 use greenroom_domain::limit;
 use greenroom_domain::operations::mail::QueuedEmail;
 use greenroom_domain::operations::{EndedLinkKind, RESENT_LINKS_MAX, clock_jump};
@@ -26,7 +27,7 @@ pub(super) fn record(db: &Connection, at: Time) -> ApplyResult<()> {
     db.execute("DELETE FROM system_alert WHERE instr(key, ?1) <> 1", [clock_jump::KEY_PREFIX])?;
     let mut insert =
         db.prepare("INSERT OR REPLACE INTO ended_link VALUES (?1, ?2, ?3, ?4, NULL)")?;
-    for EndedLink { person, kind, subject, until, .. } in ended_links::in_use(db, at)? {
+    for EndedLink { person, kind, subject, until, .. } in ended_links::issued(db, at)? {
         insert.execute(params![person, kind.as_str(), subject, until.0])?;
     }
     Ok(())
@@ -56,6 +57,16 @@ pub(super) fn dismiss(db: &Connection, envelope: &Envelope) -> ApplyResult<()> {
 /// Queues the email that carried the link, unless the link is not needed any more.
 fn send(db: &Connection, envelope: &Envelope, link: &EndedLink) -> ApplyResult<()> {
     match link.kind {
+        EndedLinkKind::Application => {
+            ended_links::applications(db, link)?.into_iter().try_for_each(|position| {
+                let receipt = QueuedEmail {
+                    position: Some(position),
+                    candidate: Some(link.person),
+                    ..QueuedEmail::new(RECEIPT_EMAIL, link.person)
+                };
+                outbox::emails::queue(db, envelope.at, &receipt)
+            })
+        }
         EndedLinkKind::Invitation => {
             // The person may have been invited again since the restore.
             let person = accounts::existing(db, link.person)?;

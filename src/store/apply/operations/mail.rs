@@ -77,6 +77,7 @@ pub(in crate::apply) fn apply_delivery(
 ) -> ApplyResult<CommandOutcome> {
     match step {
         DeliveryCommand::Record { delivery, attempt } => outbox::record(db, *delivery, attempt, at),
+        DeliveryCommand::RequireWaiting { deliveries } => outbox::require_waiting(db, deliveries),
         DeliveryCommand::ReportZone { person, time_zone } => {
             set_zone(db, *person, "reported", time_zone)
         }

@@ -9,6 +9,7 @@ mod undelivered;
 use greenroom_domain::command::{CommandOutcome, Delivery, Envelope, OutboxCommand};
 use greenroom_domain::limit;
 use greenroom_domain::operations::mail::lifecycle::{Attempt, EmailEvent};
+use greenroom_domain::operations::mail::not_waiting;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, Params, params};
@@ -48,6 +49,16 @@ fn retry(db: &Connection, envelope: &Envelope, delivery: Uuid) -> ApplyResult<()
         db.execute("UPDATE delivery SET again_at = ?2 WHERE id = ?1", params![id, envelope.at.0])?;
     }
     audit::record(db, envelope, "delivery.retry", &id)?;
+    Ok(())
+}
+
+pub(super) fn require_waiting(db: &Connection, deliveries: &[Uuid]) -> ApplyResult<()> {
+    for &id in deliveries {
+        let stored = query::hiring::appointment::delivery_by_id(db, id)?;
+        if stored.is_none_or(|stored| stored.again_at.is_none()) {
+            return Err(not_waiting(id).into());
+        }
+    }
     Ok(())
 }
 

@@ -32,7 +32,7 @@ pub(super) fn infer(db: &Connection, at: Time, url: &str) -> ApplyResult<()> {
     Ok(())
 }
 
-/// Forgets the address, but keeps it as the previous one.
+/// Forgets the address, but keeps it among the previous ones.
 pub(super) fn forget(db: &Connection, at: Time) -> ApplyResult<()> {
     if schema_version::current(db)? >= PUBLIC_ADDRESS {
         store(db, at, None, AddressSource::Request)?;
@@ -46,15 +46,19 @@ fn store(db: &Connection, at: Time, url: Option<&str>, source: AddressSource) ->
     let is_same = before.url.as_deref() == url;
     // The first `public_url` after an upgrade may have overridden the mail server's for years.
     let was_in_use = source != AddressSource::Setting || public_address::is_recorded(db)?;
-    let replaced = before.url.filter(|_| !is_same && was_in_use).map(|old| (old, at));
+    let replaced = before.url.clone().filter(|_| !is_same && was_in_use);
     let is_change = replaced.is_some();
 
     // A restore forgets the address. If the same one is then set, nothing has changed.
-    let previous = replaced.or(before.previous).filter(|(old, _)| Some(old.as_str()) != url);
-    let (previous, changed_at) = previous.unzip();
+    let mut previous = before.recent(at).to_vec();
+    previous.extend(replaced);
+    previous.retain(|old| Some(old.as_str()) != url);
+
+    let previous = (!previous.is_empty()).then(|| previous.join(" "));
+    let changed_at = if is_change || previous.is_none() { at } else { before.changed_at };
     db.execute(
         "INSERT OR REPLACE INTO public_address VALUES (1, ?1, ?2, ?3, ?4)",
-        params![url, source.name(), previous, changed_at.unwrap_or(at).0],
+        params![url, source.name(), previous, changed_at.0],
     )?;
     Ok(is_change)
 }

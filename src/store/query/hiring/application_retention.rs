@@ -242,6 +242,19 @@ pub(crate) fn is_over(db: &Connection, position: PositionId, now: Time) -> Resul
 
 /// The positions that have an application whose date has come, and no legal hold.
 pub fn due(db: &Connection, now: Time) -> Result<Vec<PositionId>, Fault> {
+    due_with(db, now, |terms| terms)
+}
+
+/// The same once the emails that wait for their candidates have left.
+pub fn due_after_emails(db: &Connection, now: Time) -> Result<Vec<PositionId>, Fault> {
+    due_with(db, now, |terms| Terms { email_due_at: None, ..terms })
+}
+
+fn due_with(
+    db: &Connection,
+    now: Time,
+    adjust: fn(Terms) -> Terms,
+) -> Result<Vec<PositionId>, Fault> {
     // Older nodes keep the interviews of withdrawn candidates, and all nodes must decide alike.
     let with_withdrawn = schema_version::current(db)? >= OPERATIONS;
     let candidates = candidates_table(db)?;
@@ -261,7 +274,9 @@ pub fn due(db: &Connection, now: Time) -> Result<Vec<PositionId>, Fault> {
     let holds = Holds::read(db)?;
     let mut due = Vec::new();
     for position in counting {
-        let has_due = is_over(db, position, now)? || !due_people(db, position, now)?.is_empty();
+        let period = period(db, position)?;
+        let has_due = is_over(db, position, now)?
+            || own_terms(db, position)?.into_values().any(|one| adjust(one).is_due(period, now));
         if has_due && !holds.cover(db, position)? {
             due.push(position);
         }

@@ -1,9 +1,11 @@
-//! Finds the reminders that are due.
+//! Finds the reminders that are due, and those that have become void.
 
+use greenroom_domain::hiring::appointment::invitation::EmailKind;
 use greenroom_domain::limit;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
+use super::appointment::StoredDelivery;
 use super::appointment::invitation::Recipient;
 use super::hiring_todos;
 use crate::query::Fault;
@@ -30,6 +32,19 @@ pub fn interview_reminders(
         Ok(!hiring_todos::is_moot(db, interview)?
             && !super::staffing::vacancies::has_declined(db, interview, member)?)
     })
+}
+
+/// Whether this is the reminder of an invitation that has since been changed or has ended. A moved
+/// interview gets a new reminder when its time comes.
+pub fn is_void(db: &Connection, delivery: &StoredDelivery) -> Result<bool, Fault> {
+    if EmailKind::parse(&delivery.event) != Some(EmailKind::InterviewReminder) {
+        return Ok(false);
+    }
+
+    let sql = "SELECT 1 FROM invitation
+               WHERE interview = ?1 AND person = ?2 AND reminded AND changed_at <= ?3";
+    let values = params![delivery.interview, delivery.person, delivery.at.0];
+    Ok(!db.prepare_cached(sql)?.exists(values)?)
 }
 
 /// The interviews that finished between `?1` and `?2`.

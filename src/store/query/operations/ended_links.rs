@@ -1,16 +1,21 @@
 //! Queries for the emailed links that a restore or recovery ends.
 //!
-//! They ignore statuses and decisions, which can be undone. The email of a suspended booking link
-//! is skipped when it is rendered.
+//! What is recorded ignores statuses and decisions, which can be undone. An applicant is listed
+//! while an application is in progress. The email of a suspended booking link is skipped when it is
+//! rendered.
 
 use greenroom_domain::accounts::person::BY_INTERVIEW;
-use greenroom_domain::id::PersonId;
+use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::limit;
 use greenroom_domain::operations::EndedLinkKind;
+use greenroom_domain::schema_version::RESTORE_REVIEW;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
-use crate::query::{Fault, time, word};
+use crate::query::{Fault, schema_version, time, word};
+
+/// How long a link without an end of its own stays on the list.
+const LISTED_MS: i64 = limit::INVITE_SECONDS * 1_000;
 
 /// One person's link.
 #[derive(Clone, Debug)]
@@ -23,7 +28,7 @@ pub struct EndedLink {
     pub email: String,
     /// What it is for.
     pub kind: EndedLinkKind,
-    /// The id of its interview or booking link; empty for an invitation.
+    /// The id of its interview or booking link; empty for an invitation or application.
     pub subject: String,
     /// When a new one is of no more use.
     pub until: Time,
@@ -31,7 +36,16 @@ pub struct EndedLink {
 
 /// The links that people rely on now.
 pub fn in_use(db: &Connection, now: Time) -> Result<Vec<EndedLink>, Fault> {
-    let week = now.plus_ms(limit::INVITE_SECONDS * 1_000).0;
+    select_needed(db, &issued_sql(db, now)?, now, crate::query::ALL)
+}
+
+/// Those, and the links to applications that have ended but can be reinstated.
+pub(crate) fn issued(db: &Connection, now: Time) -> Result<Vec<EndedLink>, Fault> {
+    select(db, &issued_sql(db, now)?, now, crate::query::ALL)
+}
+
+fn issued_sql(db: &Connection, now: Time) -> Result<String, Fault> {
+    let week = now.plus_ms(LISTED_MS).0;
     let end = "(SELECT starts_at + minutes * 60000 FROM appointment WHERE interview = i.id)";
     let links = format!(
         "SELECT id AS person, 'invitation' AS kind, '' AS subject, {week} AS until FROM person
@@ -48,7 +62,40 @@ pub fn in_use(db: &Connection, now: Time) -> Result<Vec<EndedLink>, Fault> {
          WHERE ended_at IS NULL AND booked_at IS NULL AND withdrawn_at IS NULL",
         never = BY_INTERVIEW.0
     );
-    select(db, &links, now, crate::query::ALL)
+    if !lists_applicants(db)? {
+        return Ok(links);
+    }
+
+    Ok(format!(
+        "{links} UNION ALL SELECT DISTINCT person, 'application', '', {week} FROM application_form
+         WHERE position IN (SELECT id FROM position WHERE closed_at IS NULL)"
+    ))
+}
+
+fn lists_applicants(db: &Connection) -> Result<bool, Fault> {
+    Ok(schema_version::current(db)? >= RESTORE_REVIEW)
+}
+
+/// The positions of the applications for which this link's holder needs a new one.
+pub(crate) fn applications(db: &Connection, link: &EndedLink) -> Result<Vec<PositionId>, Fault> {
+    let sql = format!("{} ORDER BY 1", applications_sql("?1", "?2"));
+    let found = db
+        .prepare_cached(&sql)?
+        .query_map(params![link.person, link.until.0], |row| row.get(0))?
+        .collect::<Result<_, _>>()?;
+    Ok(found)
+}
+
+/// A person's applications that are in progress, and were sent before their link was listed.
+fn applications_sql(person: &str, until: &str) -> String {
+    let own = "person = a.person AND position = a.position";
+    format!(
+        "SELECT a.position FROM applicant AS a CROSS JOIN position AS o
+         WHERE a.person = {person} AND o.id = a.position AND o.closed_at IS NULL
+         AND (SELECT max(at) FROM application_form WHERE {own}) <= {until} - {LISTED_MS}
+         AND NOT EXISTS (SELECT 1 FROM application_end WHERE {own})
+         AND NOT EXISTS (SELECT 1 FROM applicant_status WHERE {own} AND status = 'hired')"
+    )
 }
 
 /// The ended links that have not been sent again, except those to an interview that is over or
@@ -57,19 +104,37 @@ pub fn unsent(db: &Connection, now: Time) -> Result<Vec<EndedLink>, Fault> {
     let links = "SELECT * FROM ended_link WHERE sent_at IS NULL
         AND (kind NOT IN ('interview', 'unscheduled') OR EXISTS (
             SELECT 1 FROM interview WHERE id = subject AND state IN ('scheduled', 'lobby', 'live')))";
-    select(db, links, now, crate::query::ALL)
+    select_needed(db, links, now, crate::query::ALL)
 }
 
 /// The next unsent links of the kinds that an email can replace, needed or not.
 pub fn to_send(db: &Connection, now: Time, items_max: usize) -> Result<Vec<EndedLink>, Fault> {
     let links = "SELECT * FROM ended_link WHERE sent_at IS NULL AND kind <> 'unscheduled'";
-    select(db, links, now, items_max)
+    select_needed(db, links, now, items_max)
 }
 
 /// Whether the email that was queued for this person at this time replaces an ended link.
 pub fn is_replacement(db: &Connection, person: PersonId, queued_at: Time) -> Result<bool, Fault> {
     let sql = "SELECT 1 FROM ended_link WHERE person = ?1 AND sent_at = ?2";
     Ok(db.prepare_cached(sql)?.exists(params![person, queued_at.0])?)
+}
+
+/// Leaves out the applicants who have no application in progress.
+fn select_needed(
+    db: &Connection,
+    links: &str,
+    now: Time,
+    items_max: usize,
+) -> Result<Vec<EndedLink>, Fault> {
+    if !lists_applicants(db)? {
+        return select(db, links, now, items_max);
+    }
+
+    let applications = applications_sql("n.person", "n.until");
+    let needed = format!(
+        "SELECT * FROM ({links}) AS n WHERE n.kind <> 'application' OR EXISTS ({applications})"
+    );
+    select(db, &needed, now, items_max)
 }
 
 fn select(

@@ -7,6 +7,9 @@ use rusqlite::{Connection, OptionalExtension};
 use super::mail;
 use crate::Fault;
 
+/// How long a change is listed if nobody dismisses it: long enough for an admin's leave.
+const CHANGE_LISTED_MS: i64 = 30 * 24 * 60 * 60 * 1_000;
+
 /// The address that links start with.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PublicAddress {
@@ -14,11 +17,18 @@ pub struct PublicAddress {
     pub url: Option<String>,
     /// Where it comes from.
     pub source: AddressSource,
-    /// The address before it and the time of the change, until an admin dismisses that.
-    pub previous: Option<(String, Time)>,
+    /// The addresses before it, oldest first, until an admin dismisses the change.
+    pub previous: Vec<String>,
+    /// The time of the last change.
+    pub changed_at: Time,
 }
 
 impl PublicAddress {
+    /// The previous addresses, unless the last change is too old to be listed.
+    pub fn recent(&self, now: Time) -> &[String] {
+        if now < self.changed_at.plus_ms(CHANGE_LISTED_MS) { &self.previous } else { &[] }
+    }
+
     /// Whether the operator or an admin set it, so that saving the mail server does not change it.
     pub fn is_explicit(&self) -> bool {
         self.url.is_some() && self.source != AddressSource::Request
@@ -53,11 +63,18 @@ pub fn calendar_feeds_before(db: &Connection, at: Time) -> Result<u32, Fault> {
 fn row(db: &Connection) -> Result<Option<PublicAddress>, Fault> {
     let sql = "SELECT url, source, previous, changed_at FROM public_address";
     let address = |row: &rusqlite::Row<'_>| {
-        let (previous, changed_at): (Option<String>, i64) = (row.get(2)?, row.get(3)?);
-        let previous = previous.map(|url| (url, Time(changed_at)));
+        // Spaces separate the addresses, which contain none.
+        let previous = row.get::<_, Option<String>>(2)?.unwrap_or_default();
+        let previous = previous.split_whitespace().map(str::to_owned).collect();
+        let changed_at = Time(row.get(3)?);
         let name: String = row.get(1)?;
         let source = AddressSource::ALL.into_iter().find(|source| source.name() == name);
-        Ok(PublicAddress { url: row.get(0)?, source: source.unwrap_or_default(), previous })
+        Ok(PublicAddress {
+            url: row.get(0)?,
+            source: source.unwrap_or_default(),
+            previous,
+            changed_at,
+        })
     };
     Ok(db.prepare_cached(sql)?.query_row([], address).optional()?)
 }

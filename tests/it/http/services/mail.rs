@@ -1,6 +1,7 @@
 //! Email through Microsoft 365 and Google.
 
 mod form;
+mod handover;
 mod queue;
 mod refusals;
 

@@ -10,10 +10,14 @@ use tokio::net::{TcpListener, TcpStream};
 /// The only mailbox that can sign in.
 pub(super) const MAILBOX: &str = "interviews@example.org";
 
+const ACCEPTED: &str = "250 2.0.0 Queued";
+
 #[derive(Clone)]
 pub(super) struct SmtpMock {
     pub(super) port: u16,
     state: Arc<Mutex<SmtpState>>,
+    /// While a test holds this, an email is recorded but not acknowledged.
+    pub(super) acknowledgement: Arc<tokio::sync::Mutex<()>>,
 }
 
 #[derive(Default)]
@@ -67,7 +71,8 @@ fn recipient_reply(recipient: &str) -> &'static str {
 impl SmtpMock {
     pub(super) async fn start() -> SmtpMock {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-        let mock = SmtpMock { port: listener.local_addr().unwrap().port(), state: Arc::default() };
+        let port = listener.local_addr().unwrap().port();
+        let mock = SmtpMock { port, state: Arc::default(), acknowledgement: Arc::default() };
         let server = mock.clone();
         tokio::spawn(async move {
             loop {
@@ -85,6 +90,9 @@ impl SmtpMock {
         let mut stream = BufReader::new(stream);
         let (mut reply, mut is_signed_in, mut to) = ("220 ready".to_owned(), false, String::new());
         loop {
+            if reply == ACCEPTED {
+                drop(self.acknowledgement.lock().await);
+            }
             stream.write_all(format!("{reply}\r\n").as_bytes()).await.ok()?;
             if reply.starts_with("421") {
                 return None;
@@ -109,7 +117,7 @@ impl SmtpMock {
                 }
                 _ if end != "\r\n" => {
                     state.emails.push((to.clone(), input.clone()));
-                    "250 2.0.0 OK"
+                    ACCEPTED
                 }
                 ["EHLO", ..] if state.takes_passwords => "250-hello\r\n250 AUTH PLAIN",
                 ["AUTH", "PLAIN", _] if state.takes_passwords => {

@@ -56,9 +56,13 @@
     {/if}
 
     {#if change}
+      {@const old = [...change.earlier, change.from]}
       <h3>{s.changed({ from: change.from, when: date(change.at) })}</h3>
       <ul>
-        <ListItem title={s.links} detail={s.linksStep} />
+        <ListItem
+          title={s.links}
+          detail={s.linksStep({ count: old.length, addresses: old.join(', ') })}
+        />
         {#if change.calendar_feeds > 0}
           <ListItem title={s.feeds} detail={s.feedsStep({ count: change.calendar_feeds })} />
         {/if}
@@ -101,6 +105,7 @@
 
 <style>
   p,
+  ul,
   h3 {
     overflow-wrap: anywhere;
   }

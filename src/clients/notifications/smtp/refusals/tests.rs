@@ -7,7 +7,12 @@ const SELECTIVE: Evidence = Evidence { names_recipient: false, is_selective: tru
 const UNKNOWN: Evidence = Evidence { names_recipient: true, is_selective: true };
 
 fn email(key: u128) -> Profile {
-    Profile { key: Uuid::from_u128(key), is_outside: true, priority: MailPriority::Normal }
+    Profile {
+        key: Uuid::from_u128(key),
+        recipient: 0,
+        is_outside: true,
+        priority: MailPriority::Normal,
+    }
 }
 
 fn is_kept(refusals: &mut Refusals, email: Profile, evidence: Evidence, now: Instant) -> bool {

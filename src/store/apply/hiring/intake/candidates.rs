@@ -9,7 +9,9 @@ use greenroom_domain::hiring::application::ProfileScope;
 use greenroom_domain::hiring::application_lifecycle::ApplicationChange;
 use greenroom_domain::hiring::candidate_profile::ImportedProfile;
 use greenroom_domain::hiring::document::NewDocument;
-use greenroom_domain::hiring::intake::{ApplicationAnswer, CandidateWithCv, no_page};
+use greenroom_domain::hiring::intake::{
+    ApplicationAnswer, CandidateWithCv, RECEIPT_EMAIL, no_page,
+};
 use greenroom_domain::id::PersonId;
 use greenroom_domain::operations::mail::QueuedEmail;
 use greenroom_domain::text_coverage::TextCoverage;
@@ -92,7 +94,7 @@ pub(super) fn apply(
     let receipt = QueuedEmail {
         position: Some(position),
         candidate: Some(person),
-        ..QueuedEmail::new("application.receipt", person)
+        ..QueuedEmail::new(RECEIPT_EMAIL, person)
     };
     outbox::emails::queue(db, envelope.at, &receipt)
 }

@@ -15,19 +15,22 @@ pub(super) struct Employer {
     position: String,
 }
 
+pub(super) fn settings_of(server: &SmtpMock) -> Value {
+    json!({"host": "127.0.0.1", "port": server.port, "security": "none", "from": MAILBOX,
+        "username": MAILBOX, "password": "open-sesame"})
+}
+
 impl Employer {
     pub(super) async fn start() -> Employer {
         Employer::of(Org::start().await).await
     }
 
-    async fn of(org: Org) -> Employer {
+    pub(super) async fn of(org: Org) -> Employer {
         let server = SmtpMock::start().await;
         server.state().takes_passwords = true;
 
         let admin = &org.admin.api;
-        let settings = json!({"host": "127.0.0.1", "port": server.port, "security": "none",
-            "from": MAILBOX, "username": MAILBOX, "password": "open-sesame"});
-        admin.put(MAIL, settings).await.ok(200);
+        admin.put(MAIL, settings_of(&server)).await.ok(200);
 
         let position = admin.post("/api/v1/positions", json!({"title": "Porter"})).await.ok(201);
         let position = text(&position["id"]);
@@ -207,6 +210,24 @@ async fn delayed_link_survives_a_crash_and_a_change_of_leader() {
     let count = |to| employer.server.state().emails.iter().filter(|it| it.0.contains(to)).count();
     until("the second link", async || (count("bo@") == 1).then_some(())).await;
     assert_eq!(count("ann@"), 1);
+}
+
+#[tokio::test]
+async fn delayed_link_leads_to_the_address_at_the_time_of_sending() {
+    let employer = Employer::start().await;
+    let admin = &employer.org.admin.api;
+    employer.server.state().body_refusal = Some(DAILY_LIMIT);
+    assert_eq!(employer.apply("ann@example.net").await["delayed"], true);
+
+    let address = json!({"url": "https://new.example.org"});
+    admin.put("/api/v1/admin/public-address", address).await.ok(200);
+    employer.server.state().body_refusal = None;
+    test(admin, json!({"kind": "mail", "send_email": true})).await;
+
+    let index = employer.recipients(2).await.iter().position(|to| to.contains("ann@")).unwrap();
+    let email = employer.server.state().emails[index].1.replace("=\r\n", "");
+    assert_has(&email, &[&format!("https://new.example.org/apply/{}#", employer.position)]);
+    assert!(!email.contains(&employer.org.node.address().to_string()), "{email}");
 }
 
 #[tokio::test]

@@ -3,8 +3,8 @@
 use serde_json::json;
 
 use super::queue::Employer;
-use super::{assert_has, delivery, test};
-use crate::api::items;
+use super::{assert_has, delivery, doctor, retry_path, test};
+use crate::api::{items, text};
 use crate::deadline::until;
 
 const POSTFIX: &str = "550 5.1.0 <interviews@example.org>: Sender address rejected: User unknown \
@@ -13,7 +13,7 @@ const SES: &str = "554 Access denied: User `arn:aws:iam::123456789012:user/jobs'
     to perform `ses:SendRawEmail' on resource `arn:aws:ses:eu-west-1:123456789012:identity/example.org'";
 
 /// Waits until the log has this many deliveries in this state after an attempt.
-async fn count(employer: &Employer, state: &str, count: usize) {
+pub(super) async fn count(employer: &Employer, state: &str, count: usize) {
     until(state, async || {
         let log = items(&employer.org.admin.api.get("/api/v1/admin/deliveries").await.ok(200));
         let found = log.iter().filter(|one| one["state"] == state && one["attempts"] != 0);
@@ -80,6 +80,48 @@ async fn three_mistyped_addresses_stop_no_other_email_on_a_quiet_site() {
     assert_has(employer.recipients(1).await.concat(), &["ann@"]);
     count(&employer, "failed", 3).await;
     is_quiet(&employer).await;
+}
+
+#[tokio::test]
+async fn mistyped_address_becomes_a_task_although_no_other_email_follows() {
+    let employer = Employer::start().await;
+    let admin = &employer.org.admin.api;
+    employer.email_addresses(["mistyped@example.net".to_owned()].into_iter()).await;
+    let refused = delivery(admin, |one| one["attempts"] == 1).await;
+    assert!(text(&refused["fix"]).starts_with("Check the recipient's address"), "{refused}");
+
+    // In place of the retry after half a minute.
+    admin.post(&retry_path(&refused), json!({})).await.ok(200);
+    let alert = until("the task", async || {
+        admin.get("/api/v1/me/today").await.ok(200)["alerts"].get(0).cloned()
+    })
+    .await;
+    assert_eq!((&alert["kind"], &alert["queued"]), (&json!("bounce"), &json!(true)));
+
+    let person = format!("/api/v1/people/{}", text(&alert["person_id"]));
+    admin.patch(&person, json!({"email": "sam@example.net"})).await.ok(200);
+    delivery(admin, |one| one["id"] == refused["id"] && one["state"] == "sent").await;
+    assert_eq!(admin.get("/api/v1/me/today").await.ok(200)["alerts"], json!([]));
+}
+
+#[tokio::test]
+async fn doctor_fails_in_an_outage_and_lists_every_warning() {
+    let employer = Employer::start().await;
+    let (node, admin) = (&employer.org.node, &employer.org.admin.api);
+    let (status, what) = doctor(node, &vec![], "801").await;
+    assert_eq!(status, "skipped");
+    assert_has(what, &["no outage is known"]);
+
+    let address = json!({"url": "https://new.example.org"});
+    admin.put("/api/v1/admin/public-address", address).await.ok(200);
+    employer.server.state().recipient_refusal = Some("554 Access denied");
+    employer.email_candidates(3).await;
+    count(&employer, "waiting", 3).await;
+
+    let (status, what) = doctor(node, &vec![], "801").await;
+    assert_eq!(status, "fail");
+    assert_has(what, &["Access denied", "\"Check that the mail server lets this machine"]);
+    assert_has(doctor(node, &vec![], "408").await.1, &["address changed", "Access denied"]);
 }
 
 #[tokio::test]
