@@ -5,7 +5,8 @@
 //! - Time never goes back by ten seconds or less: it runs at half speed until the clock catches up.
 //! - If the log is further ahead, the leader turns the cluster's time back (`clock_monitor`).
 //! - After a long jump in either direction, nothing expires (`expiry_gate`).
-//! - The same holds for a step of a day that a running node sees, on its clock or at a failover.
+//! - The same holds for a step of a day that a running node sees, on its clock or at a failover,
+//!   and for one that it finds when it starts again without a reboot (`boot_time`).
 //! - After a gap of a few days, nothing expires for a grace period: an hour without a restart.
 
 use std::sync::atomic::{AtomicI64, Ordering};
@@ -114,6 +115,11 @@ impl ClusterClock {
         self.with(|tracker, now, _| tracker.note_gap(now - last_ran.0, self.monotonic()));
     }
 
+    /// Counts a step that the clock made while the node was stopped.
+    pub(super) fn note_step_while_stopped(&self, step: i64) {
+        self.with(|tracker, _, _| tracker.unexplained += step);
+    }
+
     /// Begins a grace period again that the last run did not finish.
     pub(super) fn restart_grace(&self) {
         self.with(|tracker, _, _| tracker.grace_until = self.monotonic() + CLOCK_REST_MS);
@@ -178,7 +184,7 @@ fn wall() -> i64 {
     since.map_or(0, |since| since.as_millis() as i64) - demo_clock::behind_ms()
 }
 
-fn uptime() -> Option<i64> {
+pub(super) fn uptime() -> Option<i64> {
     let text = std::fs::read_to_string("/proc/uptime").ok()?;
     let seconds: i64 = text.split('.').next()?.parse().ok()?;
     Some(seconds * 1_000)

@@ -18,6 +18,7 @@ mod state_machine;
 pub mod certificate_authority;
 pub mod identity;
 
+mod boot_time;
 mod clock;
 pub mod demo_clock;
 mod run;

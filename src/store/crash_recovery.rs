@@ -102,7 +102,7 @@ fn file_identity(path: &Path) -> Result<Option<String>, Fault> {
 }
 
 /// The machine's boot id.
-pub(super) fn boot_id() -> Option<String> {
+pub fn boot_id() -> Option<String> {
     let id = fs::read_to_string("/proc/sys/kernel/random/boot_id").ok()?;
     Some(id.trim().to_owned()).filter(|id| !id.is_empty())
 }

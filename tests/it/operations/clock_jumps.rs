@@ -192,6 +192,26 @@ async fn a_clock_that_is_a_few_days_ahead_can_be_corrected_before_anything_expir
 }
 
 #[tokio::test]
+async fn a_clock_that_is_set_days_ahead_between_two_starts_is_not_taken_for_a_weekend() {
+    let clock = ShiftedClock::build();
+    let Org { mut node, admin } = Org::start().await;
+    let candidate = closed_position(&admin.api, 2).await;
+
+    for _ in 0..2 {
+        clock.set_without_reboot(&mut node, 3);
+        let admin = start_restored(&mut node).await;
+        sweep(&admin).await;
+        warning(&admin, PAUSED).await;
+        assert!(exists(&admin, &candidate).await);
+    }
+
+    clock.set_without_reboot(&mut node, 0);
+    let admin = start_restored(&mut node).await;
+    no_warning(&admin, PAUSED).await;
+    assert!(exists(&admin, &candidate).await);
+}
+
+#[tokio::test]
 async fn after_a_jump_back_that_was_right_periods_count_from_the_earlier_date() {
     let clock = ShiftedClock::build();
     let Org { mut node, .. } = Org::start().await;

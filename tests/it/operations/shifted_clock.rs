@@ -42,8 +42,14 @@ impl ShiftedClock {
         ShiftedClock(folder)
     }
 
-    /// Kills the node. From its next start, its clock is this many days from the real one.
+    /// Kills the node. It next starts as after a reboot, with its clock this many days from the real
+    /// one.
     pub(super) fn set(&self, node: &mut Node, days: i64) {
+        self.set_without_reboot(node, days);
+        std::fs::remove_file(node.data_dir().join("boot-time")).ok();
+    }
+
+    pub(super) fn set_without_reboot(&self, node: &mut Node, days: i64) {
         if node.is_running() {
             node.kill();
         }
