@@ -14,6 +14,8 @@ pub(super) struct JournalDb {
     db: Connection,
     meta: JournalMeta,
     counter: CommitCounter,
+    /// Whether purged entries may still wait for their deletion.
+    has_purged_rows: bool,
 }
 
 /// Indices of the first and the last entry, if there is one.
@@ -78,7 +80,7 @@ impl JournalDb {
         let (bounds, bytes) = check(&db, meta)?;
         counter.record(meta.written);
         counter.sync();
-        Ok((JournalDb { db, meta, counter }, bounds, bytes))
+        Ok((JournalDb { db, meta, counter, has_purged_rows: true }, bounds, bytes))
     }
 
     /// Writes in one transaction and makes it durable.
@@ -90,15 +92,14 @@ impl JournalDb {
         let mut journal_tx = JournalTx { tx, meta: self.meta, added: 0 };
         fill(&mut journal_tx)?;
         let JournalTx { tx, mut meta, added } = journal_tx;
+
+        let has_purged_rows = (self.has_purged_rows || meta.purged != self.meta.purged)
+            && delete_purged(&tx, meta.purged, REMOVED_PER_WRITE.max(2 * added))?;
         meta.written += 1;
-        tx.prepare_cached(
-            "DELETE FROM entry WHERE idx IN
-                (SELECT idx FROM entry WHERE idx <= ?1 ORDER BY idx LIMIT ?2)",
-        )?
-        .execute(params![meta.purged, REMOVED_PER_WRITE.max(2 * added)])?;
         rows::put_marker(&tx, META_MARKER, &meta.encode())?;
         tx.commit()?;
-        self.meta = meta;
+
+        (self.meta, self.has_purged_rows) = (meta, has_purged_rows);
         self.counter.record(meta.written);
         Ok(())
     }
@@ -128,6 +129,17 @@ impl JournalDb {
         self.counter.sync();
         Ok(())
     }
+}
+
+/// Deletes up to `limit` purged entries. Returns whether more may be left.
+fn delete_purged(db: &Connection, purged: i64, limit: i64) -> Result<bool, rusqlite::Error> {
+    let deleted = db
+        .prepare_cached(
+            "DELETE FROM entry WHERE idx IN
+                (SELECT idx FROM entry WHERE idx <= ?1 ORDER BY idx LIMIT ?2)",
+        )?
+        .execute(params![purged, limit])?;
+    Ok(deleted as i64 == limit)
 }
 
 /// Checkpoints the write-ahead log; an active reader only postpones it.

@@ -93,8 +93,8 @@ pub fn given_out(db: &Connection, now: Time) -> Result<CredentialCounts, Fault> 
 
 /// The time of the newest command that was applied.
 pub fn newest_time(db: &Connection) -> Result<Time, Fault> {
-    let newest: Option<i64> =
-        db.query_row("SELECT newest_at FROM clock", [], |row| row.get(0)).optional()?;
+    let mut statement = db.prepare_cached("SELECT newest_at FROM clock")?;
+    let newest: Option<i64> = statement.query_row([], |row| row.get(0)).optional()?;
     Ok(Time(newest.unwrap_or(0)))
 }
 
