@@ -70,7 +70,7 @@ pub(super) fn watch(
     raft: &Raft<RaftTypes, MachineAdapter>,
     leader_contact: LeaderContact,
 ) -> watch::Receiver<LeaderLocation> {
-    let mut metrics = raft.metrics();
+    let (mut metrics, mut roles) = (raft.metrics(), raft.server_metrics());
     let node = *raft.node_id();
     let (sender, receiver) = watch::channel(LeaderLocation::Nowhere);
     tokio::spawn(async move {
@@ -100,8 +100,13 @@ pub(super) fn watch(
                 leader_contact.lock().last_had_leader = Instant::now();
             }
             sender.send_if_modified(|before| std::mem::replace(before, location) != location);
+
+            // The full metrics change with every write, so they are awaited only while in doubt.
+            let is_settled = location != LeaderLocation::Nowhere
+                && roles.borrow_watched().current_leader == leader;
             tokio::select! {
-                changed = metrics.changed() => if changed.is_err() { return },
+                changed = roles.changed(), if is_settled => if changed.is_err() { return },
+                changed = metrics.changed(), if !is_settled => if changed.is_err() { return },
                 () = tokio::time::sleep(POLL_INTERVAL) => {}
             }
         }

@@ -40,7 +40,8 @@ impl Replica {
 
     /// Waits until this node must stop, after a disk fault, a fence or its removal.
     pub async fn stopped(&self) -> StopReason {
-        let mut metrics = self.inner.raft.metrics();
+        // This channel closes when Raft stops. The full metrics would wake the caller at every write.
+        let mut metrics = self.inner.raft.server_metrics();
         let mut fence = self.inner.runs.watch_own_fence();
         loop {
             // Subscribe before checking, so that no notification is missed.
@@ -58,7 +59,8 @@ impl Replica {
             }
             tokio::select! {
                 changed = metrics.changed() => if changed.is_err() {
-                    return StopReason::Fault("Raft has stopped".to_owned());
+                    let why = self.status().stopped;
+                    return StopReason::Fault(why.unwrap_or_else(|| "Raft has stopped".to_owned()));
                 },
                 () = &mut notified => {}
                 _ = fence.changed() => {}

@@ -27,6 +27,9 @@ type RaftSnapshotMeta = openraft::alias::SnapshotMetaOf<RaftTypes>;
 type Snapshot = openraft::alias::SnapshotOf<RaftTypes, PathBuf>;
 type Membership = openraft::alias::StoredMembershipOf<RaftTypes>;
 
+/// The most small edits that are applied on an async thread. They take about a millisecond.
+const QUICK_ENTRIES_MAX: usize = 32;
+
 /// Called after each command is applied, in log order. It must not block.
 pub type OnApplied = Box<dyn Fn(&Envelope, &Applied) + Send + Sync>;
 
@@ -65,8 +68,12 @@ impl<R: RaftRuntime> RaftStateMachine<RaftTypesOn<R>> for MachineAdapter<R> {
             batch.push(entry);
             responders.push(responder);
         }
-        let machine = self.clone();
-        let results = in_place(self.runtime, move || machine.apply_and_check(&batch)).await?;
+        let results = if self.is_quick(&batch) {
+            self.apply_batch(&batch).map_err(Fault::into_io)?
+        } else {
+            let machine = self.clone();
+            in_place(self.runtime, move || machine.apply_and_check(&batch)).await?
+        };
         for (responder, outcome) in responders.into_iter().zip(results) {
             if let Some(responder) = responder {
                 responder.send(RaftResponse(outcome));
@@ -164,6 +171,15 @@ impl<R: RaftRuntime> MachineAdapter<R> {
             }
             found => Ok(found),
         }
+    }
+
+    /// Whether a batch is applied sooner than another thread could take over this one's tasks.
+    fn is_quick(&self, batch: &[Entry]) -> bool {
+        let is_quick = |entry: &Entry| match &entry.payload {
+            EntryPayload::Normal(proposal) => self.state.is_quick(&proposal.0.command),
+            _ => false,
+        };
+        batch.len() <= QUICK_ENTRIES_MAX && batch.iter().all(is_quick)
     }
 
     /// Applies a batch, and pauses where the leader has asked for a checksum.

@@ -164,6 +164,12 @@ impl StateDb {
         self.mark_if_damaged(applied)
     }
 
+    /// Whether this command would be applied in a moment: it is a small edit, and nothing else holds
+    /// the writer.
+    pub fn is_quick(&self, command: &Command) -> bool {
+        apply::is_small_edit(command) && self.writer.try_lock().is_ok()
+    }
+
     /// On a corruption error, marks the state for the next start.
     fn mark_if_damaged<T>(&self, result: Result<T, Fault>) -> Result<T, Fault> {
         if result.as_ref().is_err_and(Fault::is_damage) {

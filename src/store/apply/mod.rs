@@ -26,9 +26,10 @@ mod schema_version;
 mod tests;
 mod uploaded_files;
 
-use greenroom_domain::command::{Command, CommandOutcome, ENVELOPE_VERSION, Envelope};
+use greenroom_domain::command::{Command, CommandOutcome, CvCommand, ENVELOPE_VERSION, Envelope};
 use greenroom_domain::id::InterviewId;
 use greenroom_domain::interviews::event::Event;
+use greenroom_domain::interviews::room::RoomCommand;
 use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, Transaction};
 
@@ -109,6 +110,18 @@ pub(super) fn apply(
         undo(tx)?;
     }
     Ok(Some(Applied { outcome: Some(CommandOutcome::Refused { refusal }), events: None }))
+}
+
+/// Whether a command only saves a text. These are frequent, write a few rows, and never change an
+/// invitation.
+pub(super) fn is_small_edit(command: &Command) -> bool {
+    use RoomCommand::{Answer, Ask, Note, Say};
+    match command {
+        Command::Room { act: room_command, .. } => {
+            matches!(**room_command, Ask { .. } | Say { .. } | Answer { .. } | Note { .. })
+        }
+        command => matches!(command, Command::Pad(_) | Command::Cv(CvCommand::SetContext { .. })),
+    }
 }
 
 fn undo(db: &Connection) -> Result<(), Fault> {

@@ -6,18 +6,17 @@
 //!
 //! **Invariant:** a command that changes none of these facts queues nothing.
 
-use greenroom_domain::command::{Command, CvCommand, Delivery, Envelope, InterviewCommand};
+use greenroom_domain::command::{Command, Delivery, Envelope, InterviewCommand};
 use greenroom_domain::hiring::appointment::invitation::{EmailKind, Invitation, InvitationDetails};
 use greenroom_domain::id::InterviewId;
 use greenroom_domain::interviews::interview::{InterviewKind, InterviewState};
-use greenroom_domain::interviews::room::RoomCommand;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 use sha2::{Digest, Sha256};
 use uuid::Builder;
 
-use crate::apply::ApplyResult;
 use crate::apply::operations::{mail, outbox};
+use crate::apply::{ApplyResult, is_small_edit};
 use crate::query;
 use crate::query::hiring::appointment::invitation::{self, Recipient};
 
@@ -29,7 +28,7 @@ type Notice = (Delivery, Option<Time>);
 
 /// Queues the emails that the command just applied calls for, and accounts for all that it queued.
 pub(in crate::apply) fn reconcile(db: &Connection, envelope: &Envelope) -> ApplyResult<()> {
-    if is_unrelated(&envelope.command) || !invitation::is_tracked(db)? {
+    if is_small_edit(&envelope.command) || !invitation::is_tracked(db)? {
         return Ok(());
     }
     announce_changes(db, envelope)?;
@@ -76,17 +75,6 @@ fn record_scheduler(db: &Connection, envelope: &Envelope) -> ApplyResult<()> {
         }
     }
     Ok(())
-}
-
-/// Whether this is one of the frequent commands that cannot change an invitation.
-fn is_unrelated(command: &Command) -> bool {
-    use RoomCommand::{Answer, Ask, Note, Say};
-    match command {
-        Command::Room { act: room_command, .. } => {
-            matches!(**room_command, Ask { .. } | Say { .. } | Answer { .. } | Note { .. })
-        }
-        command => matches!(command, Command::Pad(_) | Command::Cv(CvCommand::SetContext { .. })),
-    }
 }
 
 /// Brings one interview's invitations up to date, and returns the emails that announce it.
