@@ -7,7 +7,7 @@
 #   bash tests/nightly.sh --failed   resumes: only the tests and steps that have not passed
 #   bash tests/nightly.sh --list     the steps as JSON, for the workflow
 #
-# On the quick build:
+# On the quick build. Those that start nodes take GREENROOM_BIN instead, except `seeds`:
 #   clippy               builds and lints the benchmarks
 #   rust                 the Rust tests in tests/nightly.txt; some run only as root
 #   browser              pseudo-language tours, Firefox, clusters, backups, proxies, sign-on, the demo,
@@ -72,8 +72,8 @@ scenario=(node --experimental-websocket --test-reporter=spec)
 
 # Each step builds what it needs, so a failed build fails only the steps that depend on it.
 use_quick_build() {
-  cargo build --locked --bins
-  binary=$PWD/target/debug/greenroom
+  if [ -z "$given_binary" ]; then cargo build --locked --bins; fi
+  binary=${given_binary:-$PWD/target/debug/greenroom}
 }
 
 use_release_build() {
