@@ -113,6 +113,13 @@ impl Directory {
         let is_replaced = is_another_directory(accounts, &answers);
         let is_mass_loss = is_mass_loss(accounts, &answers);
         let present = present_people(accounts, &answers);
+        let recreated = match self.with_new_entries(app, accounts, &answers).await? {
+            Ok(people) => people,
+            Err(failure) => {
+                self.set_failure(Some(failure));
+                return Ok(None);
+            }
+        };
 
         let mut doubtful = DoubtfulAccounts::default();
         let (mut failure, mut changed) = (None, Vec::new());
@@ -149,7 +156,11 @@ impl Directory {
                     doubtful.unexplained.push(account.person);
                 }
                 Answer::Disabled(_) => set_left(app, account).await?,
-                Answer::Missing(Absence::Proven) if !is_mass_loss => set_left(app, account).await?,
+                Answer::Missing(Absence::Proven)
+                    if !is_mass_loss && !recreated.contains(&account.person) =>
+                {
+                    set_left(app, account).await?;
+                }
                 Answer::Missing(_) => {
                     sign_out(app, account.person).await?;
                     doubtful.signed_out.push(account.person);
