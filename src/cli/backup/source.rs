@@ -58,6 +58,9 @@ pub(super) struct Fetched {
 /// The size limit of a key file or a CA certificate.
 const TEXT_BYTES_MAX: u64 = 1 << 20;
 
+/// How often the lists of erasures may be replaced while they are read.
+const RELISTINGS_MAX: usize = 5;
+
 impl SourceArgs {
     /// The file, if it needs neither a download nor decrypting.
     pub(super) fn plain_file(&self) -> Option<&Path> {
@@ -118,8 +121,7 @@ impl SourceArgs {
         keys: &Option<String>,
     ) -> Result<Vec<PersonId>, CliError> {
         let mut erased = Vec::new();
-        for StoredFile { name, bytes } in listed.iter().filter(|it| names::is_erasures(&it.name)) {
-            let text = read(store, (name, Some(*bytes)), keys.clone(), Vec::new()).await;
+        for (name, text) in read_erasures(store, listed.to_vec(), keys).await {
             let is_for_others =
                 matches!(text, Err(ReadError::Open(OpenError::WrongKey | OpenError::NeedsKey)));
             let text = text.map_err(|error| error.to_string());
@@ -141,6 +143,33 @@ impl SourceArgs {
             }
         }
         Ok(erased)
+    }
+}
+
+/// Reads each list of erasures. A running node replaces its list after every erasure, so one that
+/// has gone since the listing is a reason to start again.
+async fn read_erasures(
+    store: &OffsiteStore,
+    mut listed: Vec<StoredFile>,
+    keys: &Option<String>,
+) -> Vec<(String, Result<Vec<u8>, ReadError>)> {
+    let mut retries = 0..RELISTINGS_MAX;
+    loop {
+        let mut texts = Vec::new();
+        for StoredFile { name, bytes } in listed.iter().filter(|it| names::is_erasures(&it.name)) {
+            let text = read(store, (name, Some(*bytes)), keys.clone(), Vec::new()).await;
+            texts.push((name.clone(), text));
+        }
+        if texts.iter().all(|(_, text)| text.is_ok()) || retries.next().is_none() {
+            return texts;
+        }
+
+        let Ok(current) = store.list().await else { return texts };
+        let is_gone = |name: &String| current.iter().all(|file| file.name != *name);
+        if !texts.iter().any(|(name, text)| text.is_err() && is_gone(name)) {
+            return texts;
+        }
+        listed = current;
     }
 }
 

@@ -144,6 +144,19 @@ async fn a_restore_stops_if_it_cannot_learn_who_was_erased() {
 }
 
 #[tokio::test]
+async fn a_list_of_erasures_that_is_replaced_during_a_restore_is_read_under_its_new_name() {
+    let site = Site::with_a_copy().await;
+    let erased = site.org.person("candidate").await;
+    let copy = text(&copy_now(&site.org.admin.api).await["newest"]["name"]);
+    site.erase(&erased.id).await;
+
+    site.s3.fail(&[Fault::ReplacesErasures], 1);
+    let mut node = site.restore(&copy).await;
+    let admin = start_restored(&mut node).await;
+    assert_eq!(admin.get(&format!("/api/v1/people/{}", erased.id)).await.status, 404);
+}
+
+#[tokio::test]
 async fn a_node_that_is_reverted_between_two_erasures_replaces_no_list() {
     let mut site = Site::start().await;
     let people = [site.org.person("candidate").await, site.org.person("candidate").await];

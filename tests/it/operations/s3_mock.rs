@@ -33,6 +33,8 @@ pub(super) enum Fault {
     ThrottlesList,
     ThrottlesCompletion,
     ThrottlesErasures,
+    /// A list of one erasure gets a new name just before it is read.
+    ReplacesErasures,
     /// Parts need a checksum, as with Object Lock.
     Locked,
     RefusesDelete,
@@ -170,6 +172,10 @@ impl Bucket {
     }
 
     fn download(&mut self, key: &str, headers: &HeaderMap) -> Response {
+        if key.starts_with("erasures-") && self.has(Fault::ReplacesErasures) {
+            let list = self.objects.remove(key).unwrap();
+            self.objects.insert(key.replace("-1-", "-2-"), list);
+        }
         let Some(mut bytes) = self.objects.get(key).cloned() else {
             return error(404, "NoSuchKey", "");
         };
