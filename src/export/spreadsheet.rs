@@ -30,7 +30,7 @@ const DAY_MS: f64 = 86_400_000.0;
 
 const DECLARATION: &str = "<?xml version=\"1.0\" encoding=\"UTF-8\" standalone=\"yes\"?>\n";
 
-/// Stands in a part for its entry for each sheet.
+/// The placeholder in a part for its list of sheets.
 const SHEETS: &str = "<!-- sheets -->";
 
 /// The parts that every file has, with that entry. `{n}` is the sheet's number.
