@@ -101,7 +101,9 @@ impl fmt::Display for Proposal {
 
 /// Encodes a value for storage.
 pub(super) fn encode<T: Serialize>(value: &T) -> io::Result<Vec<u8>> {
-    let mut bytes = vec![FORMAT];
+    // Enough for a log id, which is the most frequent value.
+    let mut bytes = Vec::with_capacity(128);
+    bytes.push(FORMAT);
     serde_json::to_writer(&mut bytes, value).map_err(io::Error::other)?;
     Ok(bytes)
 }

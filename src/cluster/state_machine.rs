@@ -27,8 +27,8 @@ type RaftSnapshotMeta = openraft::alias::SnapshotMetaOf<RaftTypes>;
 type Snapshot = openraft::alias::SnapshotOf<RaftTypes, PathBuf>;
 type Membership = openraft::alias::StoredMembershipOf<RaftTypes>;
 
-/// The most small edits that are applied on an async thread. They take about a millisecond.
-const QUICK_ENTRIES_MAX: usize = 32;
+/// The most small edits that are applied on an async thread. They take a millisecond or two.
+const QUICK_ENTRIES_MAX: usize = 64;
 
 /// Called after each command is applied, in log order. It must not block.
 pub type OnApplied = Box<dyn Fn(&Envelope, &Applied) + Send + Sync>;
