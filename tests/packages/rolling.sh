@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Two releases in one cluster: three nodes of the former one take the new one in turn, as the handbook says, while
-# somebody writes. Nothing that was acknowledged may be missing, and the data go up at the end.
+# eight clients write. Nothing that was acknowledged may be missing, and the data go up at the end.
 #
 #   tests/packages/rolling.sh FORMER NEW     two programs; FORMER may be a commit, which is built first
 set -euo pipefail
@@ -68,12 +68,12 @@ sys.exit(not (len(nodes) == 3 and all(node["role"] in ("leader", "voter") for no
   done
 }
 
-# One person after the other, by whatever node is there; each that was answered is noted.
+# Writer $1 adds one person after the other, by whatever node is there; each that was answered is noted.
 write() {
-  local n=0
+  local n count=0
   while [ -e "$work/writing" ]; do
-    n=$((n + 1))
-    for node in 1 2 3; do
+    n=$1-$((++count))
+    for node in $(($1 % 3 + 1)) 1 2 3; do
       if "$new" --data-dir "$work/$node" person add --email "p$n@example.org" --name "P $n" --role candidate \
         >/dev/null 2>&1; then
         echo "p$n@example.org" >>"$work/acknowledged"
@@ -94,8 +94,11 @@ together
 level() { on 1 upgrade status | sed -n '1s/^level *//p'; }
 before=$(level)
 touch "$work/writing"
-write &
-writer=$!
+writers=()
+for writer in {1..8}; do
+  write "$writer" &
+  writers+=($!)
+done
 # The first node leads, and comes last.
 for node in 3 2 1; do
   stop "$node"
@@ -104,7 +107,7 @@ for node in 3 2 1; do
   [ "$(level)" = "$before" ] || fail "the data went up before anybody said so"
 done
 rm "$work/writing"
-wait "$writer"
+wait "${writers[@]}"
 on 1 upgrade check
 on 1 upgrade finalize
 on 2 person list --json >"$work/people"
