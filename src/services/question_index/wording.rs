@@ -35,17 +35,20 @@ pub struct Wording {
     /// As it is asked.
     pub text: String,
     pub(super) folded: String,
+    is_about_employer: bool,
 }
 
 impl Wording {
     /// Prepares a text for look-up and search.
     pub fn of(text: &str) -> Arc<Wording> {
-        Arc::new(Wording { id: key_of(text), text: text.to_owned(), folded: fold(text) })
+        let folded = fold(text);
+        let is_about_employer = names_employer(&folded);
+        Arc::new(Wording { id: key_of(text), text: text.to_owned(), folded, is_about_employer })
     }
 
     /// Whether an answer for one job would be wrong for another.
     pub fn is_about_employer(&self) -> bool {
-        names_employer(&self.folded)
+        self.is_about_employer
     }
 }
 
