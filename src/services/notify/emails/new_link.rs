@@ -11,7 +11,8 @@ use super::{PreparedEmail, calendar_emails, was_invited};
 use crate::email_content::{greet_by_first_name, organisation};
 use crate::notify::templates::invitation_data_for;
 
-/// Says that the earlier link has ended. A message that would announce something anew is left out.
+/// Says that the earlier link has ended. This replaces a text that would repeat old news, such as
+/// "Your interview has moved", and is appended to any other.
 pub(super) fn reword(
     db: &Connection,
     email: &mut PreparedEmail,
