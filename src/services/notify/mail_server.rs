@@ -69,13 +69,23 @@ pub async fn is_on(app: &App) -> Result<bool, Fault> {
 
 /// Hands the leadership to a node with a mail server, if this leader has none and an email waits.
 pub(super) async fn hand_over_if_needed(app: &App) -> Result<(), Fault> {
-    if has_unsendable_email(app).await?
+    if has_unsendable_email(app).await? {
+        hand_over_to_sender(app).await;
+    }
+    Ok(())
+}
+
+/// Hands the leadership to a node with a mail server, if this leader has none. Returns whether it
+/// did.
+pub async fn hand_over_to_sender(app: &App) -> bool {
+    if !app.post.sends_mail()
         && let Some(successor) = app.replica.successor_with(HOST)
         && let Ok(Some(leader)) = app.hand_over(Some(successor)).await
     {
         tracing::warn!(leader, "this node has no mail server, so leadership was handed over");
+        return true;
     }
-    Ok(())
+    false
 }
 
 /// Whether an email waits for a node with a mail server, and no such node can take over.

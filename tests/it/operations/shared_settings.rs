@@ -4,7 +4,7 @@ use std::fs;
 
 use serde_json::json;
 
-use super::{cli, cli_ok, emails_with, no_warning, warning};
+use super::{all_sent, cli, cli_ok, emails_with, no_warning, warning};
 use crate::api::{Api, text};
 use crate::cluster::Cluster;
 use crate::deadline::until;
@@ -92,6 +92,36 @@ async fn a_leader_without_a_mail_server_queues_and_lets_the_node_with_one_send()
 
     cluster.restart(0);
     assert_eq!(emails_with(&smtp, "cy@example.org", "/invite#").await, 1);
+}
+
+#[tokio::test]
+async fn an_erasure_cancels_the_interview_although_the_leader_has_no_mail_server() {
+    let smtp = SmtpServer::open().await;
+    let mut cluster = Cluster::start(3).await;
+    let (admin, lead) = (cluster.at(1, &cluster.org.admin.api), cluster.org.admin.id.clone());
+    cluster.kill(0);
+    configure(cluster.node(0), &smtp);
+    cluster.restart(0);
+    lead_from(&cluster, 0).await;
+
+    let round = json!({"id": "first", "title": "First", "minutes": 60, "interviewers": [lead]});
+    let plan = json!({"title": "Cook", "rounds": [round]});
+    let position = admin.post("/api/v1/positions", plan).await.ok(201);
+    let path = |rest: &str| format!("/api/v1/positions/{}/{rest}", text(&position["id"]));
+    let list = json!({"candidates": [{"email": "cy@example.org", "name": "Cy"}]});
+    admin.post(&path("candidates"), list).await.ok(200);
+    let cy = text(&admin.get(&path("pipeline")).await.ok(200)["items"][0]["person_id"]);
+    let slot = json!({"candidate": cy, "round": "first", "lead": lead, "minutes": 60,
+        "starts_at": "2035-06-15T10:00:00Z", "time_zone": "UTC"});
+    admin.post(&path("interviews"), slot).await.ok(201);
+    emails_with(&smtp, "cy@example.org", "METHOD:REQUEST").await;
+    all_sent(cluster.node(0)).await;
+
+    lead_from(&cluster, 1).await;
+    warning(&admin, DIFFERENCE).await;
+    admin.delete(&format!("/api/v1/people/{cy}")).await.ok(204);
+
+    assert_eq!(emails_with(&smtp, "cy@example.org", "METHOD:CANCEL").await, 1);
 }
 
 #[tokio::test]

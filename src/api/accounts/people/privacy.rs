@@ -6,7 +6,7 @@ use axum::Json;
 use axum::extract::{Path, State};
 use axum::http::{Extensions, header};
 use axum::response::{IntoResponse, Response};
-use greenroom_cluster::fresh;
+use greenroom_cluster::{Unavailable, fresh};
 use greenroom_domain::command::{AuditedAction, Command, CommandOutcome, PrivacyCommand};
 use greenroom_domain::id::PersonId;
 use greenroom_domain::interviews::pad::MaskCode;
@@ -23,6 +23,7 @@ use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::{NoContent, Reply};
 use greenroom_http::write::{EmptyBody, WriteOutcome, WriteRequest};
 use greenroom_services::app::SharedApp;
+use greenroom_services::notify::mail_server;
 use greenroom_store::{Fault, query};
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -179,6 +180,11 @@ async fn erase(
     write: &WriteRequest<EmptyBody>,
     person: PersonId,
 ) -> Result<WriteOutcome, ApiError> {
+    // The cancellations are never stored, so the request is repeated on a node that can send them.
+    if mail_server::hand_over_to_sender(app).await {
+        return Err(Unavailable::NoLeader.into());
+    }
+
     let records = records(app, person).await?;
     let mut cancellations = Vec::new();
     for record in &records {
