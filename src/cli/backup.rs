@@ -4,7 +4,7 @@
 mod links;
 mod place;
 mod restore;
-mod resume;
+pub(crate) mod resume;
 mod source;
 
 use std::io::{BufWriter, Write};

@@ -36,7 +36,7 @@ impl Replica {
         !matches!(self.inner.state.read(query::operations::pause::after_restore), Ok(None))
     }
 
-    /// Stores the pause that `backup restore` asked for. Call it before any worker starts.
+    /// Stores the pause that a restore or recovery asked for. Call it before any worker starts.
     pub async fn pause_if_restored(&self) -> Result<(), Fault> {
         let marker = self.inner.directory.restore_marker();
         let unreadable = || format!("cannot read {}", marker.display());

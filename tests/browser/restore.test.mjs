@@ -108,7 +108,7 @@ step('the admin sees what waits, and a manager is asked to repeat their changes'
   await browser.look(pages.admin, 'restore-waiting');
 
   pages.manager = await signIn(MANAGER, '/');
-  await pages.manager.getByText(/^Greenroom was restored from a backup of/).waitFor();
+  await pages.manager.getByText(/^Greenroom was restored from a copy of/).waitFor();
   await browser.look(pages.manager, 'restore-manager');
 });
 

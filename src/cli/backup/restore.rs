@@ -114,8 +114,7 @@ fn place(
     // First, so that no state is ever here without it. A drill cannot send, and is thrown away.
     let created_at = verdict.manifest.created_at;
     if !is_drill {
-        directory.write_secret(&directory.restore_marker(), &format!("{created_at}\n"))?;
-        backup::sync_folder(directory.root())?;
+        super::resume::request_pause(directory, created_at)?;
     }
 
     let state =

@@ -16,8 +16,14 @@ const PATH: &str = "/api/v1/admin/restore";
 
 const NOT_PAUSED: &str = "Nothing is paused after a restore.\n";
 
-/// The paragraph with which a restore ends.
-pub(super) fn next_step(directory: &DataDir, made_at: Time) -> Result<String, Fault> {
+/// Has the next start pause, because changes after this time may be missing.
+pub(crate) fn request_pause(directory: &DataDir, made_at: Time) -> Result<(), Fault> {
+    directory.write_secret(&directory.restore_marker(), &format!("{made_at}\n"))?;
+    greenroom_store::backup::sync_folder(directory.root())
+}
+
+/// The paragraph with which a restore or recovery ends.
+pub(crate) fn next_step(directory: &DataDir, made_at: Time) -> Result<String, Fault> {
     let state = StateDb::open(&directory.state())?;
     let earlier = state.read(pause::after_restore)?;
     state.close_cleanly()?;

@@ -7,6 +7,7 @@ use greenroom_store::data_dir::DataDir;
 use greenroom_store::query::operations::cluster::CredentialCounts;
 use serde_json::json;
 
+use super::super::backup::resume;
 use super::super::exit::CliError;
 use super::super::output;
 
@@ -48,6 +49,13 @@ pub(super) fn run(settings: &Settings, args: &RecoverArgs) -> Result<(), CliErro
     if remains.damage.is_some() {
         loss.push_str("; the journal was damaged, and what only it had is lost too");
     }
+
+    // Like a backup, this copy may lack decisions, and hold emails that the others have sent.
+    let may_be_behind = !lost.is_empty() || remains.damage.is_some();
+    if may_be_behind {
+        resume::request_pause(&directory, remains.newest)?;
+    }
+
     let begun =
         reinitialize::reinitialize_cluster(&directory, "recover", &loss).map_err(recovery_error)?;
     if let absent @ 1.. = reinitialize::count_absent_files(&directory)? {
@@ -70,8 +78,11 @@ pub(super) fn run(settings: &Settings, args: &RecoverArgs) -> Result<(), CliErro
         ("up to entry", begun.index.to_string()),
         ("newest write", begun.newest.to_string()),
     ]))?;
+
+    let pause =
+        if may_be_behind { resume::next_step(&directory, remains.newest)? } else { String::new() };
     output::note(&format!(
-        "Start it with `greenroom serve`. New nodes join it with new tokens.\n\n{}",
+        "Start it with `greenroom serve`. New nodes join it with new tokens.\n\n{}{pause}",
         new_keys(&begun)
     ));
     Ok(())

@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 use super::shifted_clock::{CONFIRM, ShiftedClock, closed_position, date, exists, sweep};
 use super::{all_sent, cli, cli_ok, emails_with, mail_server, no_warning, start_restored, task};
 use crate::api::{Api, items, text};
+use crate::cluster::Cluster;
 use crate::deadline::until;
 use crate::http::delivery::smtp_server::SmtpServer;
 use crate::node::Node;
@@ -143,6 +144,41 @@ async fn one_resume_ends_the_pause_after_a_backup_of_a_paused_node_and_a_recover
     assert!(cli_ok(second.command(), &["backup", "resume"]).await.contains("Resumed"));
     assert!(cli_ok(second.command(), &["backup", "resume"]).await.contains("Nothing is paused"));
     admin.post(RESUME, json!({})).await.refused(409, "conflict.state");
+}
+
+#[tokio::test]
+async fn a_node_that_missed_a_hire_holds_the_rejection_after_a_recovery() {
+    let mut cluster = Cluster::start(3).await;
+    let admin = cluster.org.admin.api.clone();
+    let smtp = mail_server(&admin).await;
+    let position = hold_rejections(&admin, &["hired"]).await;
+    let pipeline = format!("{position}/pipeline");
+    let person = admin.get(&pipeline).await.ok(200)["items"][0]["person_id"].take();
+    let later = admin.post("/api/v1/positions", json!({"title": "Baker"})).await.ok(201);
+    until("node 3 to have the email", async || {
+        let path = format!("/api/v1/positions/{}?stale=ok", text(&later["id"]));
+        (cluster.at(2, &admin).get(&path).await.status == 200).then_some(())
+    })
+    .await;
+
+    cluster.kill(2);
+    cluster.leader().await;
+    let hire = json!({"people": [person], "status": "hired"});
+    admin.put(&format!("{pipeline}/status"), hire).await.ok(200);
+    cluster.kill(0);
+    cluster.kill(1);
+
+    let node = cluster.node_mut(2);
+    let output = cli_ok(node.command(), &["cluster", "recover", "--accept-data-loss"]).await;
+    assert!(output.contains("greenroom backup waiting"), "{output}");
+    ShiftedClock::build().set(node, 2);
+    let admin = start_restored(node).await;
+    admin.post(CONFIRM, json!({"date": date(2)})).await.ok(204);
+    invite_and_wait(&admin, &smtp, "colleague").await;
+
+    let pause = admin.get(PAUSE).await.ok(200);
+    assert!(items(&pause).iter().any(|item| item["person_name"] == "hired"), "{pause}");
+    assert!(smtp.emails_to(&address("hired")).is_empty());
 }
 
 #[tokio::test]
