@@ -1,4 +1,5 @@
-//! Builds the web app and the handbook, which the binary embeds, and passes on the commit id.
+//! Builds the web app and the handbook, which the binary embeds, and passes on the commit id and a
+//! linker script.
 //!
 //! Each step runs only if its inputs changed. Their hash is kept in `node_modules`, so this script
 //! never writes a file that it watches. `GREENROOM_UI=skip` builds neither, for work on the server
@@ -28,6 +29,8 @@ const INDEX: &str = "docs/handbook/index.md";
 
 fn main() {
     commit();
+    discard_unwind_tables();
+
     let dist = Path::new(WEB).join("dist");
     let built = dist.join("index.html").exists();
     println!("cargo::rerun-if-env-changed=GREENROOM_UI");
@@ -105,6 +108,24 @@ fn watch(paths: impl IntoIterator<Item = PathBuf>) -> String {
     let mut hasher = DefaultHasher::new();
     files.hash(&mut hasher);
     format!("{:016x}", hasher.finish())
+}
+
+/// Saves 7 MB. An optimised binary aborts on a panic and has no symbols for a backtrace, so only a
+/// profiler or debugger would use the tables. `CARGO_PROFILE_RELEASE_DEBUG=true` keeps them.
+fn discard_unwind_tables() {
+    let variable = |name: &str| std::env::var(name).unwrap_or_default();
+    let is_optimised = variable("PROFILE") == "release" && variable("DEBUG") == "false";
+    // The default linkers, GNU ld and LLD, understand the script. Mold and gold do not.
+    let flags = variable("CARGO_ENCODED_RUSTFLAGS");
+    let has_own_linker = !variable("RUSTC_LINKER").is_empty() || flags.contains("link");
+    if !is_optimised || has_own_linker || variable("CARGO_CFG_TARGET_OS") != "linux" {
+        return;
+    }
+
+    let script = Path::new(&variable("OUT_DIR")).join("no-unwind-tables.ld");
+    fs::write(&script, "SECTIONS { /DISCARD/ : { *(.eh_frame) } } INSERT AFTER .text;\n")
+        .expect("the linker script can be written");
+    println!("cargo::rustc-link-arg-bins=-T{}", script.display());
 }
 
 /// Sets `BUILD_COMMIT` for `--version`: `SOURCE_COMMIT` if the builder set it, else the checked-out
