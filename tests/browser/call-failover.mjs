@@ -152,8 +152,9 @@ test('the call is back within five seconds after the leader is killed', async (c
   assert.equal(members[0].role, 'leader', 'the first node still leads');
   for (const page of pages) await page.evaluate(() => (window.old = window.connection));
   const speaking = say(SCRIPT.failover);
-  // In the middle of the sentence.
-  await sleep(3_000);
+  // Two seconds before the sentence ends. A call that returned during it would echo its last words
+  // from the middle of one, and such a scrap stays in the transcript if the model mishears it.
+  await sleep(5_000);
   const killed = Date.now();
   await nodes[0].kill();
   const times = await Promise.all(
