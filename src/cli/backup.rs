@@ -1,7 +1,7 @@
 //! `greenroom backup`: creates a single-file backup from a running node, and verifies or restores
 //! it offline.
 
-mod links;
+pub(crate) mod links;
 mod place;
 mod restore;
 pub(crate) mod resume;

@@ -53,18 +53,21 @@ pub(super) async fn run(context: &GlobalOptions, send: bool, json: bool) -> Resu
     Ok(())
 }
 
-/// The paragraphs on the public address, and on the links that the first start of a restored node will end.
-pub(super) fn about_to_end(directory: &DataDir) -> Result<String, Fault> {
+/// The paragraphs on the public address, and on the links that end at the first start after a
+/// restore or recovery.
+pub(crate) fn about_to_end(directory: &DataDir) -> Result<String, Fault> {
     let now = Time(jiff::Timestamp::now().as_millisecond());
     let state = StateDb::open(&directory.state())?;
     let links = state.read(|db| ended_links::in_use(db, now))?;
-    let address = state.read(public_address::of)?.url;
+    let mut stored = state.read(public_address::of)?;
     state.close_cleanly()?;
 
-    let address = address.map_or_else(String::new, |url| {
+    // A backup that was made during a pause has already forgotten its address.
+    let address = stored.url.or(stored.previous.pop()).map_or_else(String::new, |url| {
         format!(
             "\n\nThe public address was {url}. Set public_url to the one that people will use now. \
-             Without it, links in emails use the address at which an admin resumes."
+             Without it, links in emails use the address at which an admin next resumes or \
+             sends new links."
         )
     });
     if links.is_empty() {
@@ -78,8 +81,8 @@ pub(super) fn about_to_end(directory: &DataDir) -> Result<String, Fault> {
         more => format!("and {more} more; `greenroom backup links` lists all\n"),
     };
     Ok(format!(
-        "{address}\n\nThese people need a new link:\n\n{}{more}\nAfter you have resumed, send them \
-         on the Backups page or with `greenroom backup links --send`.",
+        "{address}\n\nThese people need a new link:\n\n{}{more}\nOnce the node runs and is not \
+         paused, send them on the Backups page or with `greenroom backup links --send`.",
         output::table(HEADER, &rows)
     ))
 }

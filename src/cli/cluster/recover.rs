@@ -7,7 +7,7 @@ use greenroom_store::data_dir::DataDir;
 use greenroom_store::query::operations::cluster::CredentialCounts;
 use serde_json::json;
 
-use super::super::backup::resume;
+use super::super::backup::{links, resume};
 use super::super::exit::CliError;
 use super::super::output;
 
@@ -82,8 +82,9 @@ pub(super) fn run(settings: &Settings, args: &RecoverArgs) -> Result<(), CliErro
     let pause =
         if may_be_behind { resume::next_step(&directory, remains.newest)? } else { String::new() };
     output::note(&format!(
-        "Start it with `greenroom serve`. New nodes join it with new tokens.\n\n{}{pause}",
-        new_keys(&begun)
+        "Start it with `greenroom serve`. New nodes join it with new tokens.\n\n{}{}{pause}",
+        new_keys(&begun),
+        links::about_to_end(&directory)?
     ));
     Ok(())
 }
@@ -128,14 +129,20 @@ fn statement(remains: &RecoverableData) -> String {
     });
     let others: Vec<String> =
         abandoned_nodes(remains).map(|(id, address)| format!("  node {id} ({address})")).collect();
+    let lost = if others.is_empty() {
+        String::new()
+    } else {
+        format!(
+            "LOST: all later writes held only by these nodes, even if they were acknowledged:\n{}\n\
+             Those nodes can never rejoin.\n",
+            others.join("\n")
+        )
+    };
+
     format!(
         "This turns the data in this directory into a new single-node cluster.\nIt has everything \
-         up to log entry {}; its newest write is from {}.\nLOST: all later writes held only by \
-         these nodes, even if they were acknowledged:\n{}\n{damage}Those nodes can never \
-         rejoin. All sessions, tokens and links are revoked, rooms start a new epoch, and the \
-         audit log records the recovery.\n",
-        remains.index,
-        remains.newest,
-        if others.is_empty() { "  (no other node is known)".to_owned() } else { others.join("\n") },
+         up to log entry {}; its newest write is from {}.\n{lost}{damage}All sessions, tokens and \
+         links are revoked, rooms start a new epoch, and the audit log records the recovery.\n",
+        remains.index, remains.newest,
     )
 }

@@ -95,10 +95,38 @@ async fn a_restore_lists_the_ended_links_and_one_action_sends_working_ones() {
         assert!(email.contains("Subject: New link: "), "{email}");
         assert!(!email.contains("updated") && !email.contains("has invited you"), "{email}");
     }
+    let email = smtp.emails_to(GUEST).pop().unwrap().replace("=\r\n", "").replace("=\n", "");
+    let sequence = email.lines().find_map(|line| line.strip_prefix("SEQUENCE:")).unwrap();
+    let digits: String = sequence.chars().take_while(char::is_ascii_digit).collect();
+    assert!(digits.parse::<i32>().unwrap() > 1_000, "above all that the lost server sent: {email}");
+
     for is_replayed in [false, true] {
         let reply = admin.call(Method::POST, &format!("{LINKS}/send")).key("k").send().await;
         assert_eq!((&reply.ok(200)["total"], reply.is_replayed()), (&json!(0), is_replayed));
     }
+}
+
+#[tokio::test]
+async fn a_hired_persons_booking_link_is_not_listed_and_a_recovery_names_the_others() {
+    let org = Org::start().await;
+    let smtp = mail_server(&org.admin.api).await;
+    let backup = send_links_and_back_up(&org, &smtp).await;
+    let mut node = Node::on(|_| {});
+    cli_ok(node.command(), &["backup", "restore", &backup]).await;
+    let admin = start_restored(&mut node).await;
+
+    let links = items(&admin.get(LINKS).await.ok(200));
+    let booker = &links.iter().find(|link| link["email"] == BOOKER).unwrap()["person_id"];
+    let position = text(&admin.get("/api/v1/positions").await.ok(200)["items"][0]["id"]);
+    let hire = json!({"people": [booker], "status": "hired"});
+    admin.put(&format!("/api/v1/positions/{position}/pipeline/status"), hire).await.ok(200);
+    assert_eq!(admin.get(LINKS).await.ok(200)["sendable"], 2);
+
+    node.terminate();
+    let output = cli_ok(node.command(), &["cluster", "recover", "--accept-data-loss"]).await;
+    let counts = [GUEST, BOOKER, COLLEAGUE].map(|to| output.matches(to).count());
+    assert_eq!(counts, [1, 0, 1], "{output}");
+    assert!(output.contains("The public address was"), "{output}");
 }
 
 #[tokio::test]

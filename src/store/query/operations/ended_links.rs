@@ -1,8 +1,8 @@
 //! Queries for the emailed links that a restore or recovery ends.
 //!
 //! What is recorded ignores statuses and decisions, which can be undone. An applicant is listed
-//! while an application is in progress. The email of a suspended booking link is skipped when it is
-//! rendered.
+//! while an application is in progress, and a booking link while it can be used. The email of a
+//! suspended one is skipped when it is rendered.
 
 use greenroom_domain::accounts::person::BY_INTERVIEW;
 use greenroom_domain::id::{PersonId, PositionId};
@@ -34,12 +34,20 @@ pub struct EndedLink {
     pub until: Time,
 }
 
-/// The links that people rely on now.
+/// The links that people rely on now, or still lack since an earlier restore.
 pub fn in_use(db: &Connection, now: Time) -> Result<Vec<EndedLink>, Fault> {
-    select_needed(db, &issued_sql(db, now)?, now, crate::query::ALL)
+    let mut links = usable(db, select_needed(db, &issued_sql(db, now)?, now, crate::query::ALL)?)?;
+    if crate::query::stored_files::known(db)? {
+        links.extend(unsent(db, now)?);
+    }
+
+    let key = |link: &EndedLink| (link.person, link.kind.as_str(), link.subject.clone());
+    links.sort_by_cached_key(key);
+    links.dedup_by_key(|link| key(link));
+    Ok(links)
 }
 
-/// Those, and the links to applications that have ended but can be reinstated.
+/// The links that work now, or would after a candidate is reinstated.
 pub(crate) fn issued(db: &Connection, now: Time) -> Result<Vec<EndedLink>, Fault> {
     select(db, &issued_sql(db, now)?, now, crate::query::ALL)
 }
@@ -104,7 +112,7 @@ pub fn unsent(db: &Connection, now: Time) -> Result<Vec<EndedLink>, Fault> {
     let links = "SELECT * FROM ended_link WHERE sent_at IS NULL
         AND (kind NOT IN ('interview', 'unscheduled') OR EXISTS (
             SELECT 1 FROM interview WHERE id = subject AND state IN ('scheduled', 'lobby', 'live')))";
-    select_needed(db, links, now, crate::query::ALL)
+    usable(db, select_needed(db, links, now, crate::query::ALL)?)
 }
 
 /// The next unsent links of the kinds that an email can replace, needed or not.
@@ -117,6 +125,22 @@ pub fn to_send(db: &Connection, now: Time, items_max: usize) -> Result<Vec<Ended
 pub fn is_replacement(db: &Connection, person: PersonId, queued_at: Time) -> Result<bool, Fault> {
     let sql = "SELECT 1 FROM ended_link WHERE person = ?1 AND sent_at = ?2";
     Ok(db.prepare_cached(sql)?.exists(params![person, queued_at.0])?)
+}
+
+/// Leaves out the booking links that cannot be used, as after a rejection or a hire.
+fn usable(db: &Connection, links: Vec<EndedLink>) -> Result<Vec<EndedLink>, Fault> {
+    let mut kept = Vec::new();
+    for link in links {
+        if link.kind == EndedLinkKind::Booking
+            && let Ok(id) = link.subject.parse()
+            && let Some(booking) = crate::query::hiring::booking::by_id(db, id)?
+            && booking.if_active(db)?.is_none()
+        {
+            continue;
+        }
+        kept.push(link);
+    }
+    Ok(kept)
 }
 
 /// Leaves out the applicants who have no application in progress.

@@ -129,7 +129,11 @@ impl WarningList {
             1 => "The restore ended a link that is still needed.".to_owned(),
             count => format!("The restore ended {count} links that are still needed."),
         };
-        let fix = "Send new links on the Backups page, which lists who is affected.";
+        let fix = if facts.recovery.restore_pause.is_some() {
+            "First review what waits, and resume. The Backups page then lists who needs a new link."
+        } else {
+            "Send new links on the Backups page, which lists who is affected."
+        };
         self.add(Fail, "restore.links", what, fix);
     }
 }
