@@ -27,6 +27,7 @@ const A_DAY_LATER = `UPDATE decision_email SET send_at = at;
   UPDATE invitation SET changed_at = changed_at - ${48 * HOUR_MS}`;
 
 const [lost, restored] = [new Server(), new Server()];
+const moved = new Server({ GREENROOM_PUBLIC_URL: 'http://lost.example.org' });
 const mail = new MailServer();
 const pages = {};
 const step = story(pages);
@@ -37,9 +38,9 @@ const address = (key) => `${key}@example.net`;
 const inHours = (hours) => new Date(Date.now() + hours * HOUR_MS).toISOString();
 const waiting = (page, name, kind = '') => page.getByRole('checkbox', { name: new RegExp(`${kind} to ${name}`) });
 
-async function signIn(email, path) {
+async function signIn(email, path, server = restored) {
   const page = await browser.person();
-  await page.goto(`${restored.url}/signin?next=${path}`);
+  await page.goto(`${server.url}/signin?next=${path}`);
   await page.getByLabel(/^E-?mail/).fill(email);
   await page.getByLabel('Password', { exact: true }).fill(PASSWORD);
   await button(page, 'Sign in').click();
@@ -54,7 +55,7 @@ async function confirm(page, action) {
 before(() => mail.start());
 after(async () => {
   await browser?.close();
-  await Promise.all([lost.remove(), restored.remove()]);
+  await Promise.all([lost.remove(), restored.remove(), moved.remove()]);
   mail.stop();
 });
 
@@ -143,10 +144,16 @@ step('the admin takes out what the lost machine sent, and only the rest leaves',
   await confirm(page, 'Mark as sent');
   assert.deepEqual(mail.emails.filter(({ to }) => to !== ADMIN), []);
 
+  const late = await signIn(ADMIN, '/backups');
+  await waiting(late, NAMES.untold).check();
+  await button(late, 'Discard').click();
+
   await button(page, 'Resume').click();
   await button(page.getByRole('dialog'), 'Resume').waitFor();
   await browser.look(page, 'restore-resume');
   await confirm(page, 'Resume');
+  await button(late.getByRole('dialog'), 'Discard').click();
+  await late.getByRole('dialog').getByText('Nothing was taken out').waitFor();
   await mail.read(address('untold'), /Your application/);
   await mail.read(address('invited'), /^Reminder/);
 
@@ -160,4 +167,14 @@ step('the admin takes out what the lost machine sent, and only the rest leaves',
   const toCandidates = mail.emails.filter(({ to }) => to.endsWith('.net'));
   assert.deepEqual(toCandidates.map(({ to }) => to).sort(), ['invited', 'invited', 'untold'].map(address));
   for (const email of mail.emails) assert.ok(!email.plain.includes(lost.url), email.plain);
+});
+
+step('a public_url that still names the lost machine is shown before any email leaves', async () => {
+  const backup = await apiOf(pages.admin, restored.url)('POST', '/admin/backups', {});
+  await moved.command('backup', 'restore', backup.path);
+  await moved.start();
+
+  const page = await signIn(ADMIN, '/backups', moved);
+  await page.getByText('Links in emails start with http://lost.example.org.').waitFor();
+  await browser.look(page, 'restore-other-address');
 });

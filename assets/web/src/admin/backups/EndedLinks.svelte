@@ -12,6 +12,7 @@
   import Section from '../../ui/Section.svelte';
   import ShowMore from '../../ui/ShowMore.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
+  import OtherAddress from './OtherAddress.svelte';
 
   const s = backups.links;
   const act = new Act();
@@ -36,6 +37,7 @@
 
 {#if list.value?.items.length}
   <Section title={s.title} about={s.about}>
+    <OtherAddress />
     <div class="row">
       {#if sendable > 0}
         <Button variant="primary" busy={act.busy} onclick={() => act.run(send)}>

@@ -12,6 +12,7 @@
   import { toast } from '../../ui/toast.svelte.ts';
   import { clockApi } from '../api/clock.ts';
   import { restoreApi, type RestorePause, type WaitingDelivery } from '../api/restore.ts';
+  import OtherAddress from './OtherAddress.svelte';
   import WaitingDeliveries from './WaitingDeliveries.svelte';
 
   let { children }: { children: Snippet } = $props();
@@ -86,6 +87,7 @@
     {:else}
       <p>{s.expired.none}</p>
     {/if}
+    <OtherAddress />
     <div><Button variant="primary" onclick={review}>{s.resume.action}</Button></div>
   </Section>
 

@@ -1,5 +1,6 @@
 <!-- The emails and webhook calls that are paused after a restore. The admin takes out selected ones. -->
 <script lang="ts">
+  import { tick } from 'svelte';
   import { SvelteSet } from 'svelte/reactivity';
   import { emailText, restoreText, services } from '#messages';
   import { dateTime } from '../../formats.ts';
@@ -38,15 +39,14 @@
   }
 
   async function takeOut(): Promise<void> {
-    try {
-      await restoreApi.discard(ids, action === 'sent');
-    } finally {
-      await list.load();
-    }
+    await restoreApi.discard(ids, action === 'sent');
   }
 
-  function closed(): void {
+  // Not earlier: if another admin has resumed, the list goes, and would take the dialog's error along.
+  async function closed(): Promise<void> {
     action = null;
+    await list.load();
+    await tick();
     // The button that had the focus is gone.
     if (ids.length === 0) document.getElementById('waiting')?.focus();
   }
@@ -94,7 +94,7 @@
     text={s[action].effect}
     action={s[action].action}
     run={takeOut}
-    onclose={closed}
+    onclose={() => void closed()}
   />
 {/if}
 
