@@ -43,7 +43,7 @@ class Run:
         ]
         for machine in machines:
             machine.data.mkdir()
-            mount = ["mount", "-t", "tmpfs", "-o", "size=600m,mode=700", "none", machine.data]
+            mount = ["mount", "-t", "tmpfs", "-o", "size=1g,mode=700", "none", machine.data]
             subprocess.run(mount, check=True)
         *self.nodes, self.spare = machines
         self.ids = {node: n for n, node in enumerate(self.nodes, 1)}

@@ -85,6 +85,30 @@ async fn a_copy_in_a_folder_restores_without_the_people_erased_since_and_only_wi
 }
 
 #[tokio::test]
+async fn a_copy_whose_backup_fails_stays_failed_until_one_is_made() {
+    let (org, dir) = (Org::fresh().await, tempfile::tempdir().unwrap());
+    let (admin, folder) = (&org.admin.api, dir.path().join("copies"));
+    let key = new_key(admin, &dir.path().join("key")).await;
+    org.wait_for_backup().await;
+    fs::create_dir(&folder).unwrap();
+    let body = json!({"kind": "folder", "path": folder, "recipients": [key["recipient"]]});
+    admin.put(OFFSITE, body).await.ok(200);
+    finished(admin).await;
+
+    // A file in this folder's place fails each backup.
+    let work = org.node.data_dir().join("backup-work");
+    fs::remove_dir_all(&work).unwrap();
+    fs::write(&work, "").unwrap();
+    copy_now(admin).await;
+    task(admin, "offsite.failed").await;
+    assert!(admin.get(OFFSITE).await.ok(200)["problem"].is_object());
+
+    fs::remove_file(&work).unwrap();
+    fs::create_dir(&work).unwrap();
+    assert!(copy_now(admin).await["problem"].is_null());
+}
+
+#[tokio::test]
 async fn only_own_copies_expire_and_a_failure_raises_one_task_and_one_email() {
     let (org, dir) = (Org::fresh().await, tempfile::tempdir().unwrap());
     let (admin, folder) = (&org.admin.api, dir.path().join("copies"));

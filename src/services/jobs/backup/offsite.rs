@@ -126,9 +126,13 @@ pub async fn run(job: Arc<OffsiteJob>, backups: Arc<Backups>) {
         }
         due_at = Instant::now() + pause;
         pause = if result.is_ok() { pause } else { (2 * pause).min(PAUSE_MAX) };
+
+        // After a backup has failed there is nothing new to copy, which is no success.
+        let lacks_backup = backups.failure.lock().is_ok_and(|failure| failure.is_some());
         let mut now = job.lock();
         now.is_requested &= !status.is_requested;
-        (now.progress, now.failure) = (None, result.err());
+        let earlier = now.failure.take().filter(|_| lacks_backup);
+        (now.progress, now.failure) = (None, result.err().or(earlier));
     }
 }
 
