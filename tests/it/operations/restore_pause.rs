@@ -171,7 +171,8 @@ async fn a_node_that_missed_a_hire_holds_the_rejection_after_a_recovery() {
     let node = cluster.node_mut(2);
     let output = cli_ok(node.command(), &["cluster", "recover", "--accept-data-loss"]).await;
     assert!(output.contains("greenroom backup waiting"), "{output}");
-    ShiftedClock::build().set(node, 2);
+    let clock = ShiftedClock::build();
+    clock.set(node, 2);
     let admin = start_restored(node).await;
     admin.post(CONFIRM, json!({"date": date(2)})).await.ok(204);
     invite_and_wait(&admin, &smtp, "colleague").await;
