@@ -172,7 +172,10 @@ step('the admin takes out what the lost machine sent, and only the rest leaves',
 step('a public_url that still names the lost machine is shown before any email leaves', async () => {
   const backup = await apiOf(pages.admin, restored.url)('POST', '/admin/backups', {});
   await moved.command('backup', 'restore', backup.path);
-  await moved.start();
+  await browser.close();
+  delete pages.admin;
+  delete pages.manager;
+  browser = await Browser.open(await moved.start());
 
   const page = await signIn(ADMIN, '/backups', moved);
   await page.getByText('Links in emails start with http://lost.example.org.').waitFor();
