@@ -1,12 +1,14 @@
 //! Queries for accounts, sessions and candidate contexts.
 
+use std::collections::HashMap;
+
 use greenroom_domain::accounts::person::{
     BY_INTERVIEW, CandidateContext, Person, Role, Session, SignInEmail,
 };
 use greenroom_domain::id::{InterviewId, PersonId, SessionId};
 use greenroom_domain::interviews::interview::MemberRole;
 use greenroom_domain::practice::career::Career;
-use greenroom_domain::schema_version::{APPLICANT_RECORDS, GROUPS, LOCKS};
+use greenroom_domain::schema_version::{APPLICANT_RECORDS, DELETION_DATES, GROUPS, LOCKS};
 use greenroom_domain::search::SearchQuery;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row, params};
@@ -31,6 +33,25 @@ pub fn by_id(db: &Connection, id: PersonId) -> Result<Option<Person>, Fault> {
         .query_row([id], person)
         .optional()?;
     Ok(found)
+}
+
+/// [`Person::own_name`] of the accounts among these people, without loading each account.
+pub(in crate::query) fn own_names(
+    db: &Connection,
+    people: impl Iterator<Item = PersonId>,
+) -> Result<HashMap<PersonId, String>, Fault> {
+    let has_nicknames = schema_version::current(db)? >= DELETION_DATES;
+    let name = if has_nicknames { "coalesce(nickname, display_name)" } else { "display_name" };
+    let mut statement =
+        db.prepare_cached(&format!("SELECT {name} FROM person WHERE id = ?1 AND {IS_ACCOUNT}"))?;
+
+    let mut names = HashMap::with_capacity(people.size_hint().0);
+    for id in people {
+        if let Some(name) = statement.query_row([id], |row| row.get(0)).optional()? {
+            names.insert(id, name);
+        }
+    }
+    Ok(names)
 }
 
 /// The account with this email address, or else a guest with it, and its password hash.

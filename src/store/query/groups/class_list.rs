@@ -15,7 +15,7 @@ use greenroom_domain::id::{GroupId, PersonId};
 use greenroom_domain::operations::mail::EmailState;
 use greenroom_domain::text_validation::Email;
 use greenroom_domain::time::Time;
-use rusqlite::{Connection, Params, Row, params};
+use rusqlite::{Connection, Params, params};
 use uuid::Uuid;
 
 use super::group_invitation::{self, GroupInvitation};
@@ -68,6 +68,21 @@ pub struct Student {
     pub invitation: Option<GroupInvitation>,
 }
 
+/// A [`Student`] whose account is not loaded yet, which is enough to sort them.
+pub(super) struct UnloadedStudent {
+    pub(super) row: ListRow,
+    pub(super) seat: Option<SeatRow>,
+    invitation: Option<GroupInvitation>,
+}
+
+/// A [`Seat`] with only the id of its account.
+pub(super) struct SeatRow {
+    pub(super) person: PersonId,
+    membership: Membership,
+    joined_at: Time,
+    pub(super) left_at: Option<Time>,
+}
+
 /// What an import does with one of its people.
 pub struct Step<'a> {
     /// Who they already are in the record.
@@ -92,9 +107,37 @@ impl Student {
     }
 }
 
+impl UnloadedStudent {
+    pub(super) fn load(self, db: &Connection) -> Result<Student, Fault> {
+        let UnloadedStudent { row, seat, invitation } = self;
+        let Some(SeatRow { person, membership, joined_at, left_at }) = seat else {
+            return Ok(Student { row, seat: None, invitation });
+        };
+
+        let account = person::by_id(db, person)?;
+        let seat = account.map(|account| Seat { account, membership, joined_at, left_at });
+        Ok(Student { row, seat, invitation })
+    }
+}
+
 /// Everyone who is, was or should be in a group. Members come before former members, and confirmed
 /// addresses before typed ones.
 pub fn students(db: &Connection, group: GroupId) -> Result<Vec<Student>, Fault> {
+    let all = unloaded_students(db, group)?.into_iter().map(|student| student.load(db));
+    let mut students = all.collect::<Result<Vec<_>, _>>()?;
+
+    let order = |it: &Seat| {
+        (it.left_at.is_some(), it.account.is_unconfirmed(), it.joined_at, it.account.id.0)
+    };
+    students.sort_by_key(|it| (it.seat.is_none(), it.seat.as_ref().map(order)));
+    Ok(students)
+}
+
+/// The same people, with those who have not joined last.
+pub(super) fn unloaded_students(
+    db: &Connection,
+    group: GroupId,
+) -> Result<Vec<UnloadedStudent>, Fault> {
     let invitations: BTreeMap<Email, GroupInvitation> = group_invitation::of_group(db, group)?
         .into_iter()
         .map(|it| (it.to.email.clone(), it))
@@ -104,18 +147,19 @@ pub fn students(db: &Connection, group: GroupId) -> Result<Vec<Student>, Fault> 
     list.extend(invitations.values().filter(|it| !listed.contains(&it.to.email)).map(row_of));
 
     let seats = seats(db, group)?;
-    let seated: HashSet<PersonId> = seats.iter().map(|seat| seat.account.id).collect();
+    let names = person::own_names(db, seats.iter().map(|seat| seat.person))?;
     let (attached, free): (Vec<_>, Vec<_>) =
-        list.into_iter().partition(|row| row.person.is_some_and(|it| seated.contains(&it)));
+        list.into_iter().partition(|row| row.person.is_some_and(|it| names.contains_key(&it)));
     let mut attached: HashMap<_, _> = attached.into_iter().map(|row| (row.person, row)).collect();
 
     let student = |row: ListRow, seat| {
         let invitation = row.details.email.as_ref().and_then(|it| invitations.get(it)).cloned();
-        Student { row, seat, invitation }
+        UnloadedStudent { row, seat, invitation }
     };
     let mut students = Vec::new();
     for seat in seats {
-        let row = attached.remove(&Some(seat.account.id)).unwrap_or_else(|| own_row(&seat.account));
+        let Some(name) = names.get(&seat.person) else { continue };
+        let row = attached.remove(&Some(seat.person)).unwrap_or_else(|| own_row(seat.person, name));
         students.push(student(row, Some(seat)));
     }
     students.extend(free.into_iter().filter(|row| row.is_listed).map(|row| student(row, None)));
@@ -185,7 +229,7 @@ pub fn awaited(db: &Connection, group: GroupId) -> Result<Vec<GroupInvitation>, 
 /// A member's row, or else one with their account's id and name.
 pub fn row_for(db: &Connection, group: GroupId, member: &Person) -> Result<ListRow, Fault> {
     let row = select(db, "person = ?1 AND group_id = ?2", params![member.id, group])?.pop();
-    Ok(row.unwrap_or_else(|| own_row(member)))
+    Ok(row.unwrap_or_else(|| own_row(member.id, member.own_name())))
 }
 
 /// The name under which coaches see a member, and what tells them from a namesake, if they have one.
@@ -235,7 +279,7 @@ pub fn expired(db: &Connection, now: Time) -> Result<Vec<(Uuid, u32)>, Fault> {
     rows(db, &sql, values, |row| Ok((id(row, "id")?, row.get("version")?)))
 }
 
-fn seats(db: &Connection, group: GroupId) -> Result<Vec<Seat>, Fault> {
+fn seats(db: &Connection, group: GroupId) -> Result<Vec<SeatRow>, Fault> {
     let mut sql = "SELECT person, joined_at, NULL AS left_at, NULL AS was_removed
                    FROM group_member WHERE group_id = ?1 AND is_coach = 0"
         .to_owned();
@@ -243,40 +287,25 @@ fn seats(db: &Connection, group: GroupId) -> Result<Vec<Seat>, Fault> {
         sql += " UNION ALL SELECT person, joined_at, left_at, was_removed
                  FROM former_member WHERE group_id = ?1";
     }
-    let read = |row: &Row<'_>| {
+
+    rows(db, &sql, [group], |row| {
         let membership = match row.get("was_removed")? {
             None => Membership::Member,
             Some(true) => Membership::Removed,
             Some(false) => Membership::Left,
         };
-        Ok((
-            row.get("person")?,
+        Ok(SeatRow {
+            person: row.get("person")?,
             membership,
-            time(row, "joined_at")?,
-            optional_time(row, "left_at")?,
-        ))
-    };
-
-    let mut seats = Vec::new();
-    for (id, membership, joined_at, left_at) in rows(db, &sql, [group], read)? {
-        let Some(account) = person::by_id(db, id)? else { continue };
-        seats.push(Seat { account, membership, joined_at, left_at });
-    }
-    seats.sort_by_key(|it| {
-        (it.left_at.is_some(), it.account.is_unconfirmed(), it.joined_at, it.account.id.0)
-    });
-    Ok(seats)
+            joined_at: time(row, "joined_at")?,
+            left_at: optional_time(row, "left_at")?,
+        })
+    })
 }
 
-fn own_row(member: &Person) -> ListRow {
-    let details = RowDetails::named(ListedName::guess(member.own_name()));
-    ListRow {
-        id: member.id.0,
-        person: Some(member.id),
-        details,
-        uncorrected: None,
-        is_listed: false,
-    }
+fn own_row(member: PersonId, own_name: &str) -> ListRow {
+    let details = RowDetails::named(ListedName::guess(own_name));
+    ListRow { id: member.0, person: Some(member), details, uncorrected: None, is_listed: false }
 }
 
 fn row_of(invitation: &GroupInvitation) -> ListRow {

@@ -13,7 +13,7 @@ use rusqlite::Connection;
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
-use super::class_list::{self, Student};
+use super::class_list::{self, Student, UnloadedStudent};
 use super::{assignment, hand_in};
 use crate::Fault;
 
@@ -90,12 +90,20 @@ pub fn page(
     items_max: usize,
 ) -> Result<Vec<Entry>, Fault> {
     let (search, after) = (fold(search.trim()), after.unwrap_or_default());
-    let students = class_list::students(db, group)?.into_iter();
-    let found = students.filter(|student| is_found(student, &search)).map(Entry::from);
+    let mut students = class_list::unloaded_students(db, group)?;
+    students.sort_by_cached_key(Place::of);
+    let first = students.partition_point(|student| Place::of(student) <= after);
 
-    let mut entries: Vec<Entry> = found.filter(|entry| entry.place > after).collect();
-    entries.sort_by(|a, b| a.place.cmp(&b.place));
-    entries.truncate(items_max);
+    let mut entries = Vec::new();
+    for student in students.into_iter().skip(first) {
+        if entries.len() == items_max {
+            break;
+        }
+        let (place, student) = (Place::of(&student), student.load(db)?);
+        if is_found(&student, &search) {
+            entries.push(Entry::of(student, place));
+        }
+    }
 
     for entry in &mut entries {
         let Some(person) = entry.person else { continue };
@@ -124,8 +132,19 @@ fn is_found(student: &Student, search: &str) -> bool {
     search.is_empty() || texts.into_iter().flatten().any(|text| fold(text).contains(search))
 }
 
-impl From<Student> for Entry {
-    fn from(student: Student) -> Entry {
+impl Place {
+    fn of(UnloadedStudent { row, seat, .. }: &UnloadedStudent) -> Place {
+        let number = row.details.student_number.as_deref().unwrap_or("");
+        Place {
+            is_former: seat.as_ref().is_some_and(|seat| seat.left_at.is_some()),
+            name: format!("{}\t{number}", row.details.name.sort_key()),
+            id: seat.as_ref().map_or(row.id, |seat| seat.person.0),
+        }
+    }
+}
+
+impl Entry {
+    fn of(student: Student, place: Place) -> Entry {
         let Student { row, seat, invitation } = student;
         let RowDetails { name, student_number, section, email } = row.details;
         let listed_email = email.map(|email| email.as_str().to_owned());
@@ -133,11 +152,7 @@ impl From<Student> for Entry {
         let left_at = seat.as_ref().and_then(|seat| seat.left_at);
 
         Entry {
-            place: Place {
-                is_former: left_at.is_some(),
-                name: format!("{}\t{}", name.sort_key(), student_number.as_deref().unwrap_or("")),
-                id: account.map_or(row.id, |account| account.id.0),
-            },
+            place,
             row: row.id,
             is_listed: row.is_listed,
             person: account.map(|account| account.id),
