@@ -9,11 +9,12 @@ use greenroom_domain::practice::job_ad::JobQuestion;
 use greenroom_domain::practice::questions::{
     JobPlan, KeptAnswer, ListedQuestion, SavedKind, SavedQuestion,
 };
-use greenroom_domain::search::{fold, spellings};
+use greenroom_domain::search::fold;
 
 use super::PersonIndex;
 use super::catalog::{self, KitEntry};
 use super::history::{Attempt, History, Occurrence, Summary};
+use super::search::SearchWord;
 use super::wording::{Wording, key_of};
 
 /// A saved question, prepared for search.
@@ -141,30 +142,15 @@ impl Entry {
         self.kits.first().filter(|kit| !kit.is_built_in).map(|kit| kit.kit_id.as_str())
     }
 
-    /// The spellings of a query's folded word, for [`Entry::matches`].
-    pub fn spellings(word: &str) -> Vec<String> {
-        spellings(without_ending(word))
-    }
-
     /// Whether each word is in the question, its kit's title, its notes or an answer.
-    pub fn matches(&self, words: &[Vec<String>]) -> bool {
-        let has = |word: &str| {
-            self.wording.folded.contains(word)
-                || self.kits.iter().any(|kit| kit.folded_title.contains(word))
-                || self.saved.as_ref().is_some_and(|saved| saved.folded_notes.contains(word))
-                || self.attempts().iter().any(|attempt| attempt.words.contains(word))
-        };
-        words.iter().all(|word| word.iter().any(|spelling| has(spelling)))
+    pub fn matches(&self, words: &[SearchWord]) -> bool {
+        words.iter().all(|word| {
+            word.is_in(&self.wording.folded)
+                || self.kits.iter().any(|kit| word.is_in(&kit.folded_title))
+                || self.saved.as_ref().is_some_and(|saved| word.is_in(&saved.folded_notes))
+                || self.attempts().iter().any(|attempt| word.is_in(&attempt.words))
+        })
     }
-}
-
-/// Drops an English ending, so that "weaknesses" finds "weakness". The result is a prefix of the
-/// word, unlike a stemmer's, so every exact match stays.
-fn without_ending(word: &str) -> &str {
-    /// A shorter rest is part of too many other words.
-    const BYTES_MIN: usize = 4;
-    let mut rests = ["ies", "ing", "ed", "es", "s"].iter().filter_map(|end| word.strip_suffix(end));
-    rests.find(|rest| rest.len() >= BYTES_MIN).unwrap_or(word)
 }
 
 /// A job's questions on its needs, and then its list.

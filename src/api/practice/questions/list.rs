@@ -11,6 +11,7 @@ use greenroom_http::error::ApiError;
 use greenroom_http::extract::pagination::{Page, Paging};
 use greenroom_services::app::SharedApp;
 use greenroom_services::question_index::library::Entry;
+use greenroom_services::question_index::search::SearchWord;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -63,7 +64,7 @@ pub(crate) async fn show(
     let scope = Scope::of(&app, caller.person()?, asked).await?;
     let folded = fold(&filter.q);
     let words = folded.split(' ').map(|word| word.trim_matches(['"', '“', '”', ',', '.', '?']));
-    let words: Vec<_> = words.filter(|word| !word.is_empty()).map(Entry::spellings).collect();
+    let words: Vec<_> = words.filter(|word| !word.is_empty()).map(SearchWord::of).collect();
     let matches = |entry: &&Entry| {
         (filter.kit.is_empty() || entry.kits.iter().any(|kit| kit.kit_id == filter.kit))
             && entry.matches(&words)
