@@ -339,8 +339,10 @@ step_conversation() {
     "$corpus/austen" "$corpus/dickens" "$logs/call"
 }
 
+# By name, because a pattern would also run those that other scripts drive.
 step_benchmarks() {
-  cargo bench --locked --no-fail-fast --bench '*'
+  cargo bench --locked --no-fail-fast \
+    --bench={calls,door,failover,insight,keys,reads,rooms,snapshot,spine}
   cargo bench --locked --bench reads pipeline
 }
 
@@ -355,12 +357,13 @@ step_mail() {
 }
 
 step_class() {
-  local folder=target/models/content
+  local folder=target/models/content status=0
   use_release_build
   unset GREENROOM_BIN
-  python3 tests/bench/class_roster.py "$binary"
+  python3 tests/bench/class_roster.py "$binary" || status=$?
   [ -f "$folder/model.json" ] || "$binary" --data-dir target/models model install content large
   python3 tests/bench/class_checks.py "$binary" "$folder/$(node -p "require('./$folder/model.json').folder")"
+  return "$status"
 }
 
 step_pages() {
