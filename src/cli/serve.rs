@@ -173,7 +173,7 @@ async fn start_on(settings: Settings, passed: ActivatedSockets) -> Result<Runnin
     let settings = referenced_files::without_unusable_copy(drill::isolate_if_drill(settings));
     let ConfiguredServices { metrics_token, chat, post, speech, outside, sign_ins, ldap, turn } =
         ConfiguredServices::open(&settings)?;
-    let directory = Arc::new(DataDir::open(&settings.data_dir).map_err(directory_error)?);
+    let directory = Arc::new(lock_directory(&settings.data_dir).await?);
     let listener = listeners::bind_unless(passed.http, settings.listen, "--listen").await?;
     let address =
         listener.local_addr().map_err(|e| Fault::new("cannot read the listener's address", e))?;
@@ -270,11 +270,25 @@ fn queue_reports(app: &SharedApp) -> mpsc::Receiver<InterviewId> {
 }
 
 /// The error for a data directory that cannot be opened.
-fn directory_error(error: DirectoryError) -> CliError {
-    match error {
+/// Tries for half a second. If a node is killed while it starts a child process, that child holds
+/// the lock until it has loaded its program.
+async fn lock_directory(path: &Path) -> Result<DataDir, CliError> {
+    const RETRIES: u32 = 10;
+    const PAUSE: Duration = Duration::from_millis(50);
+
+    let mut result = DataDir::open(path);
+    for _ in 0..RETRIES {
+        if !matches!(result, Err(DirectoryError::InUse(_))) {
+            break;
+        }
+        tokio::time::sleep(PAUSE).await;
+        result = DataDir::open(path);
+    }
+
+    result.map_err(|error| match error {
         DirectoryError::InUse(_) => CliError::new(in_use_exit(), error.to_string()),
         _ => error.into(),
-    }
+    })
 }
 
 /// Opens the replica and its cluster port.
