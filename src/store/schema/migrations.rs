@@ -66,4 +66,5 @@ pub(crate) const STATE: &[Migration] = migrations! {
     "0034_safe_defaults":
         "private work stays with its sign-in, names on applications, observed time for deletion",
     "0035_stories": "a person's stories, their tellings, and the rounds of a job",
+    "0036_hiring_steps": "steps of hiring and of a class that are undone, repeated or taken late",
 };

@@ -94,6 +94,11 @@ pub(crate) static RELEASE: Undo = Undo {
                     link first, or restore a backup",
             }],
         },
+        Rollback {
+            version: 36,
+            sql: include_str!("../../../migrations/state/0036_hiring_steps.down.sql"),
+            blockers: &[],
+        },
     ],
     kept: OnceLock::new(),
 };

@@ -1,0 +1,1 @@
+-- Rolls 0036_hiring_steps.sql back.

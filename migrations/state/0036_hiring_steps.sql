@@ -1,0 +1,1 @@
+-- Steps that are undone, repeated or taken late.
