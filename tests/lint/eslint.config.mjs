@@ -43,8 +43,8 @@ export default defineConfig(
         {
           patterns: [
             {
-              regex: '/api/client\\.ts$',
-              importNames: ['get', 'post', 'put', 'patch', 'del', 'remove', 'send'],
+              regex: '/api/send\\.ts$',
+              importNames: ['send'],
               message: 'Use lib/api/http.ts, which is typed by route.',
             },
           ],

@@ -23,7 +23,7 @@ BAD = {
     ),
     "assets/web/src/lib/stored.ts": ("localStorage.clear();\n", "Use lib/storage.ts"),
     "assets/web/src/lib/untyped.ts": (
-        "export { get } from '../api/client.ts';\n",
+        "export { send } from './api/send.ts';\n",
         "typed by route",
     ),
     "assets/web/src/lib/untidy.ts": ("export const a=1\n", "Code style issues"),

@@ -1,9 +1,10 @@
 // Who is signed in. The proof is a cookie that no script can read; here is only the name for it.
 import { tick } from 'svelte';
 import { hasUnstoredText, watchActivity } from './lib/activity.ts';
+import { http } from './lib/api/http.ts';
 import { takeRemember } from './lib/signOn.ts';
 import { allowDrafts, forgetPerson, hasDrafts } from './lib/storage.ts';
-import { ApiError, errorOf, onRefusals, post, saying } from './api/client.ts';
+import { ApiError, errorOf, onRefusals, saying } from './api/client.ts';
 import { api } from './api/routes.ts';
 import type { Me } from './api/types.ts';
 import { reportZone } from './lib/timeZone.ts';
@@ -58,7 +59,7 @@ export async function load(): Promise<void> {
   trouble = null;
   try {
     const found = await api.me();
-    if (takeRemember()) await post('/me/remember').catch(() => toast.fail(t.session.notRemembered));
+    if (takeRemember()) await http.post('/me/remember').catch(() => toast.fail(t.session.notRemembered));
     me = found;
     reportedAt = Date.now();
     allowDrafts();

@@ -2,7 +2,7 @@
 import './runes.ts';
 import assert from 'node:assert/strict';
 import { beforeEach, test } from 'node:test';
-import { get, send } from '../src/api/client.ts';
+import { send } from '../src/lib/api/send.ts';
 import { facts, merge } from '../src/lib/merge.ts';
 
 const { Editor } = await import('../src/ui/editor.svelte.ts');
@@ -37,7 +37,7 @@ beforeEach(() => {
   statuses = [];
 });
 
-const read = (): Promise<Stored> => get('/record');
+const read = (): Promise<Stored> => send('GET', '/record');
 
 function open(stored: Stored) {
   const editor = new Editor(stored, {

@@ -1,9 +1,9 @@
 // What the pages of hiring need from the server: positions, kits, appointments, scorecards,
 // decisions. The shapes first, the calls below.
-import { del, get, post, send } from './client.ts';
+import { http } from '../lib/api/http.ts';
 import type { Precondition } from '../lib/api/versions.ts';
 import type { Narrow, Schemas } from '../lib/api/schemas.ts';
-import type { Evidence, Id, Page } from './types.ts';
+import type { Evidence, Id } from './types.ts';
 
 export type Competency = Schemas['Competency'];
 export type Asks = Schemas['QuestionType'];
@@ -54,73 +54,70 @@ export type Decisions = Schemas['DecisionListResponse'];
 
 export type Estimate = Schemas['Estimate'];
 export type Reliability = Schemas['ReliabilityResponse'];
-export type OwnRating = Schemas['OwnSeverityResponse'];
 export type Fairness = Schemas['FairnessResponse'];
 
 const enc = encodeURIComponent;
 
 export const hiring = {
-  kits: () => get<KitList>('/kits?outline=true'),
+  kits: () => http.get('/kits', { query: { outline: true } }) as Promise<KitList>,
   kit: (id: string, version?: number) =>
-    get<WholeKit>(`/kits/${enc(id)}${version ? `?version=${version}` : ''}`),
-  kitVersions: (id: string) =>
-    get<Schemas['KitVersionPage']>(`/kits/${enc(id)}/versions`),
+    http.get('/kits/{id}', { path: { id }, query: { version: version || null } }),
+  kitVersions: (id: string) => http.get('/kits/{id}/versions', { path: { id } }),
   kitChanges: (id: string, from: number, to: number) =>
-    get<Page<KitChange>>(`/kits/${enc(id)}/changes?from=${from}&to=${to}`),
+    http.get('/kits/{id}/changes', { path: { id }, query: { from, to } }),
   kitFileUrl: (id: string, format: KitFormat) => `/api/v1/kits/${enc(id)}/file?format=${format}`,
-  deleteKit: (id: string) => del(`/kits/${enc(id)}`),
+  deleteKit: (id: string) => http.delete('/kits/{id}', { path: { id } }),
 
-  positions: (cursor?: string) =>
-    get<Page<PositionLine>>(`/positions${cursor ? `?cursor=${enc(cursor)}` : ''}`),
-  position: (id: Id) => get<Position>(`/positions/${enc(id)}`),
-  addPosition: (text: Schemas['PositionBody']) => post<Position>('/positions', text),
-  // Lines of `name,address`, with or without a heading; `wrong` says which were not taken.
-  removeCandidate: (id: Id, person: Id) => del(`/positions/${enc(id)}/candidates/${enc(person)}`),
+  positions: (cursor?: string) => http.get('/positions', { query: { cursor } }),
+  position: (id: Id) => http.get('/positions/{id}', { path: { id } }),
+  addPosition: (body: Schemas['PositionBody']) => http.post('/positions', { body }),
+  removeCandidate: (id: Id, person: Id) =>
+    http.delete('/positions/{id}/candidates/{person}', { path: { id, person } }),
   // Whoever can interview: people with an account and a role that allows it.
-  interviewers: () => get<Schemas['InterviewerPage']>('/interviewers'),
+  interviewers: () => http.get('/interviewers'),
   schedule: (
-    position: Id,
+    id: Id,
     body: AppointmentText & { candidate: Id; round: string; interviewers?: Id[] },
-  ) => post<Appointment>(`/positions/${enc(position)}/interviews`, body),
+  ) => http.post('/positions/{id}/interviews', { path: { id }, body }),
   recordUrl: (position: Id, person: Id, format: 'json' | 'csv' | 'html') =>
     `/api/v1/positions/${enc(position)}/candidates/${enc(person)}/record?format=${format}`,
 
-  appointment: (id: Id) => get<Appointment>(`/interviews/${enc(id)}/appointment`),
+  appointment: (id: Id) => http.get('/interviews/{id}/appointment', { path: { id } }),
   // Without the emails: showing a guest's link is written to the audit log.
   appointmentFacts: (id: Id) =>
-    get<Appointment>(`/interviews/${enc(id)}/appointment?letters=false`),
+    http.get('/interviews/{id}/appointment', { path: { id }, query: { letters: false } }),
   reissueLink: (id: Id, person: Id) =>
-    post<Schemas['GuestLinkResponse']>(`/interviews/${enc(id)}/members/${enc(person)}/link`, {}),
+    http.post('/interviews/{id}/members/{person}/link', { path: { id, person } }),
   inviteUrl: (id: Id) => `/api/v1/interviews/${enc(id)}/invite.ics`,
-  calendar: () => get<Schemas['CalendarFeedResponse']>('/me/calendar'),
-  openCalendar: () => post<Schemas['NewCalendarFeedResponse']>('/me/calendar'),
-  closeCalendar: () => del('/me/calendar'),
+  calendar: () => http.get('/me/calendar'),
+  openCalendar: () => http.post('/me/calendar'),
+  closeCalendar: () => http.delete('/me/calendar'),
 
-  contests: (id: Id) => get<Page<Contest>>(`/interviews/${enc(id)}/contests`),
+  contests: (id: Id) => http.get('/interviews/{id}/contests', { path: { id } }),
 
-  interviewKit: (id: Id) => get<InterviewKit>(`/interviews/${enc(id)}/kit`),
-  ownCard: (id: Id) => get<OwnCard>(`/interviews/${enc(id)}/scorecards/me`),
-  saveCard: (id: Id, patch: CardPatch, headers: Precondition) =>
-    send<OwnCard>('PUT', `/interviews/${enc(id)}/scorecards/me`, patch, undefined, headers),
+  interviewKit: (id: Id) => http.get('/interviews/{id}/kit', { path: { id } }),
+  ownCard: (id: Id) => http.get('/interviews/{id}/scorecards/me', { path: { id } }),
+  saveCard: (id: Id, body: CardPatch, headers: Precondition) =>
+    http.put('/interviews/{id}/scorecards/me', { path: { id }, body, headers }),
   submitCard: (id: Id, headers: Precondition) =>
-    send<OwnCard>('POST', `/interviews/${enc(id)}/scorecards/me/submit`, {}, undefined, headers),
+    http.post('/interviews/{id}/scorecards/me/submit', { path: { id }, headers }),
   declineCard: (id: Id, reason: string) =>
-    post<OwnCard>(`/interviews/${enc(id)}/scorecards/me/decline`, { reason }),
+    http.post('/interviews/{id}/scorecards/me/decline', { path: { id }, body: { reason } }),
   amendCard: (id: Id, body: { reason: string } & Omit<CardPatch, 'private_note'>) =>
-    post<OwnCard>(`/interviews/${enc(id)}/scorecards/me/amendments`, body),
-  cards: (id: Id) => get<Cards>(`/interviews/${enc(id)}/scorecards`),
+    http.post('/interviews/{id}/scorecards/me/amendments', { path: { id }, body }),
+  cards: (id: Id) => http.get('/interviews/{id}/scorecards', { path: { id } }),
   // Looking before everybody has rated: it is written down, and whoever did it rates no more.
   openCards: (id: Id, reason: string) =>
-    post<Cards>(`/interviews/${enc(id)}/scorecards/open`, { reason }),
-  analyses: (id: Id) => get<EngineView>(`/interviews/${enc(id)}/analyses`),
-  decisions: (id: Id) => get<Decisions>(`/interviews/${enc(id)}/decision`),
+    http.post('/interviews/{id}/scorecards/open', { path: { id }, body: { reason } }),
+  analyses: (id: Id) => http.get('/interviews/{id}/analyses', { path: { id } }),
+  decisions: (id: Id) => http.get('/interviews/{id}/decision', { path: { id } }),
   decide: (id: Id, body: { outcome: Outcome; reason: string; anyway?: string; expected_decisions: number; expected_active?: boolean }) =>
-    post<Decisions>(`/interviews/${enc(id)}/decision`, body),
+    http.post('/interviews/{id}/decision', { path: { id }, body }),
 
-  reliability: (filter: { kit_id?: string; from?: string; to?: string; latest?: string }) =>
-    get<Reliability>(`/reliability?${new URLSearchParams(filter)}`),
-  ownRating: (latest: number) => get<OwnRating>(`/me/rating?latest=${latest}`),
-  fairness: (position?: Id) => get<Fairness>(`/fairness${position ? `?position_id=${enc(position)}` : ''}`),
+  reliability: (query: { kit_id?: string; from?: string; to?: string; latest?: number }) =>
+    http.get('/reliability', { query }),
+  ownRating: (latest: number) => http.get('/me/rating', { query: { latest } }),
+  fairness: (position_id?: Id) => http.get('/fairness', { query: { position_id } }),
   fairnessUrl: (position?: Id) =>
     `/api/v1/fairness?format=csv${position ? `&position_id=${enc(position)}` : ''}`,
 };

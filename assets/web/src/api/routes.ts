@@ -1,31 +1,14 @@
-// The calls that any user's pages make, with their types.
-import { del, get, getText, post, remove, send } from './client.ts';
+// The calls that any user's pages make.
+import { http, textOf } from '../lib/api/http.ts';
 import type { Precondition } from '../lib/api/versions.ts';
-import type { Schemas } from '../lib/api/schemas.ts';
 import type {
-  ApiToken,
   Career,
-  Concerns,
-  Consent,
   Id,
   Interview,
-  InterviewSummary,
-  InterviewerSide,
   Invitation,
-  Ledger,
-  Login,
-  Me,
-  NewFactor,
   NextQuestion,
-  Page,
   PracticeContext,
-  Profile,
-  ReadAnswer,
   Report,
-  RoomEvent,
-  SignInProvider,
-  SpeechState,
-  Ticket,
 } from './types.ts';
 
 // A page of a list; more are asked for with `next`.
@@ -36,45 +19,52 @@ const EVENTS = 500;
 const enc = encodeURIComponent;
 
 export const api = {
-  setupNeeded: () => get<Schemas['SetupStatusResponse']>('/setup'),
+  setupNeeded: () => http.get('/setup'),
 
   signIn: (email: string, password: string, code: string) =>
-    post<object>('/auth/login', { email, password, ...(code ? { code } : {}) }),
-  sessions: () => get<Page<Login>>('/me/sessions'),
-  endSession: (id: Id) => del(`/me/sessions/${enc(id)}`),
-  endOtherSessions: () => del('/me/sessions'),
+    http.post('/auth/login', { body: { email, password, ...(code ? { code } : {}) } }),
+  sessions: () => http.get('/me/sessions'),
+  endSession: (id: Id) => http.delete('/me/sessions/{id}', { path: { id } }),
+  endOtherSessions: () => http.delete('/me/sessions'),
   changePassword: (body: { current_password: string; new_password: string }) =>
-    post<void>('/me/password', body),
-  beginTotp: (password: string) => post<NewFactor>('/me/totp', { password }),
-  confirmTotp: (code: string) => post<Schemas['RecoveryCodesResponse']>('/me/totp/confirm', { code }),
-  removeTotp: (password: string) => remove<void>('/me/totp', { password }),
-  providers: () => get<Page<SignInProvider>>('/auth/oidc'),
-  signOut: () => post<void>('/auth/logout'),
-  invitation: (token: string) => post<Invitation>('/auth/invite', { token }),
+    http.post('/me/password', { body }),
+  beginTotp: (password: string) => http.post('/me/totp', { body: { password } }),
+  confirmTotp: (code: string) => http.post('/me/totp/confirm', { body: { code } }),
+  removeTotp: (password: string) => http.delete('/me/totp', { body: { password } }),
+  providers: () => http.get('/auth/oidc'),
+  signOut: () => http.post('/auth/logout', { body: {} }),
+  invitation: (token: string): Promise<Invitation> =>
+    http.post('/auth/invite', { body: { token } }),
   accept: (body: { token: string; display_name?: string; password?: string }) =>
-    post<object>('/auth/accept', body),
+    http.post('/auth/accept', { body }),
 
-  me: () => get<Me>('/me'),
-  context: () => get<PracticeContext>('/me/context'),
-  saveContext: (context: PracticeContext, headers: Precondition) =>
-    send<PracticeContext>('PUT', '/me/context', context, undefined, headers),
+  me: () => http.get('/me'),
+  context: (): Promise<PracticeContext> => http.get('/me/context'),
+  saveContext: (body: PracticeContext, headers: Precondition): Promise<PracticeContext> =>
+    http.put('/me/context', { body, headers }),
   uploadCv: (file: File) => {
-    const form = new FormData();
-    form.append('file', file);
-    return post<Schemas['CvUploadResponse']>('/me/cv', form);
+    const body = new FormData();
+    body.append('file', file);
+    return http.post('/me/cv', { body });
   },
-  ledger: () => get<Ledger>('/me/ledger'),
-  profile: () => get<Profile>('/me/profile'),
-  tellCareer: (career: Career, headers: Precondition) =>
-    send<Profile>('PUT', '/me/profile', career, undefined, headers),
-  tokens: (of?: Id) => get<Page<ApiToken>>(tokensOf(of)),
-  addToken: (body: { name: string; read_only: boolean; expires_in: number }, of?: Id) =>
-    post<Schemas['NewApiTokenResponse']>(tokensOf(of), body),
-  removeToken: (id: Id, of?: Id) => del(`${tokensOf(of)}/${enc(id)}`),
+  ledger: () => http.get('/me/ledger'),
+  profile: () => http.get('/me/profile'),
+  tellCareer: (body: Career, headers: Precondition) => http.put('/me/profile', { body, headers }),
+  // The own ones, or those of the service account `id`.
+  tokens: (id?: Id) =>
+    id ? http.get('/people/{id}/tokens', { path: { id } }) : http.get('/me/tokens'),
+  addToken: (body: { name: string; read_only: boolean; expires_in: number }, id?: Id) =>
+    id
+      ? http.post('/people/{id}/tokens', { path: { id }, body })
+      : http.post('/me/tokens', { body }),
+  removeToken: (token: Id, id?: Id) =>
+    id
+      ? http.delete('/people/{id}/tokens/{token}', { path: { id, token } })
+      : http.delete('/me/tokens/{token}', { path: { token } }),
 
-  consent: (id: Id) => get<Consent>(`/interviews/${enc(id)}/consent`),
+  consent: (id: Id) => http.get('/interviews/{id}/consent', { path: { id } }),
   answerConsent: (id: Id, body: { given: boolean; sha256: string }) =>
-    post<Consent>(`/interviews/${enc(id)}/consent`, body),
+    http.post('/interviews/{id}/consent', { path: { id }, body }),
 
   // The path is the server's own; asked without a socket it says what it knows of those that failed.
   whyNoSocket: async (path: string): Promise<string> => {
@@ -82,43 +72,33 @@ export const api = {
     return answer.code === 'room.blocked' ? (answer.detail ?? '') : '';
   },
 
-  interviews: (cursor?: string) => get<Page<InterviewSummary>>(`/interviews?${query(cursor)}`),
-  interview: (id: Id) => get<Interview>(`/interviews/${enc(id)}`),
+  interviews: (cursor?: string) => http.get('/interviews', { query: { limit: PAGE, cursor } }),
+  interview: (id: Id): Promise<Interview> => http.get('/interviews/{id}', { path: { id } }),
   // Without a kit: own questions, or with none the coach chooses each.
-  startOwn: (questions: readonly string[], mode: string, title: string) =>
-    post<Interview>('/interviews', {
-      kind: 'practice',
-      mode,
-      title,
-      ...(questions.length > 0 ? { questions } : {}),
+  startOwn: (questions: readonly string[], mode: string, title: string): Promise<Interview> =>
+    http.post('/interviews', {
+      body: { kind: 'practice', mode, title, ...(questions.length > 0 ? { questions } : {}) },
     }),
   letIn: (id: Id, person_id: Id, part: string) =>
-    post<Schemas['MemberResponse']>(`/interviews/${enc(id)}/members`, { person_id, part }),
-  begin: (id: Id) => post<Interview>(`/interviews/${enc(id)}/start`),
-  ticket: (id: Id) => post<Ticket>(`/interviews/${enc(id)}/ticket`),
+    http.post('/interviews/{id}/members', { path: { id }, body: { person_id, part } }),
+  begin: (id: Id): Promise<Interview> => http.post('/interviews/{id}/start', { path: { id } }),
+  ticket: (id: Id) => http.post('/interviews/{id}/ticket', { path: { id } }),
   events: (id: Id, after: number) =>
-    get<Page<RoomEvent>>(`/interviews/${enc(id)}/events?after=${after}&limit=${EVENTS}`),
-  speech: () => get<SpeechState>('/speech'),
+    http.get('/interviews/{id}/events', { path: { id }, query: { after, limit: EVENTS } }),
+  speech: () => http.get('/speech'),
 
-  nextQuestion: (id: Id) => post<NextQuestion>(`/interviews/${enc(id)}/questions/next`),
-  readings: (id: Id) => get<Page<ReadAnswer>>(`/interviews/${enc(id)}/readings`),
+  nextQuestion: (id: Id): Promise<NextQuestion> =>
+    http.post('/interviews/{id}/questions/next', { path: { id } }),
+  readings: (id: Id) => http.get('/interviews/{id}/readings', { path: { id } }),
 
   checkQuestion: (id: Id, text: string) =>
-    post<Concerns>(`/interviews/${enc(id)}/questions/check`, { text }),
-  interviewerSide: (id: Id) => get<InterviewerSide>(`/interviews/${enc(id)}/interviewer`),
-  report: (id: Id) => get<Report>(`/interviews/${enc(id)}/report`),
-  shared: (token: string) => get<Report>(`/shared/${enc(token)}`),
+    http.post('/interviews/{id}/questions/check', { path: { id }, body: { text } }),
+  interviewerSide: (id: Id) => http.get('/interviews/{id}/interviewer', { path: { id } }),
+  report: (id: Id): Promise<Report> => http.get('/interviews/{id}/report', { path: { id } }),
+  shared: (token: string): Promise<Report> => http.get('/shared/{token}', { path: { token } }),
   exportUrl: (id: Id, format: string) => `/api/v1/interviews/${enc(id)}/export?format=${format}`,
-  markdown: (id: Id) => getText(`/interviews/${enc(id)}/export?format=md`),
+  markdown: (id: Id) =>
+    textOf('/interviews/{id}/export', { path: { id }, query: { format: 'md' } }),
   feedback: (id: Id, body: { accurate: boolean; note?: string }) =>
-    post<object>(`/interviews/${enc(id)}/feedback`, body),
+    http.post('/interviews/{id}/feedback', { path: { id }, body }),
 };
-
-// The own ones, or those of a service account.
-function tokensOf(person?: Id): string {
-  return person ? `/people/${enc(person)}/tokens` : '/me/tokens';
-}
-
-export function query(cursor?: string): string {
-  return cursor ? `limit=${PAGE}&cursor=${enc(cursor)}` : `limit=${PAGE}`;
-}

@@ -44,7 +44,6 @@ export type FieldProblem = NonNullable<Problem['errors']>[number];
 export type Me = Schemas['MeResponse'];
 export type Login = Schemas['SessionResponse'];
 export type NewFactor = Schemas['TotpSetupResponse'];
-export type SignInProvider = Schemas['OidcProviderResponse'];
 export type Invitation = Narrow<'InviteResponse', { organisation: string }>;
 export type Person = Schemas['PersonResponse'];
 export type InviteLink = Required<Pick<Person, 'invite_url' | 'invite_expires_at'>>;
@@ -86,7 +85,6 @@ export type Point = Schemas['RubricPoint'];
 export type Content = Schemas['ContentCheck'];
 export type Calibration = Schemas['CalibrationId'];
 export type Reading = Schemas['AnswerReview'];
-export type ReadAnswer = Schemas['AnswerReviewResponse'];
 export type Report = Narrow<
   'Report',
   { coverage?: Covered[]; delivery: Schemas['SpeechDelivery'] & Record<string, number | null> }
@@ -100,7 +98,6 @@ export type PracticeContext = Narrow<'PracticeContext', { assist_intensity: 1 | 
 export type Profile = Schemas['ProfileResponse'];
 type CareerStage = Required<Narrow<'StageBody', { kind: Schemas['CareerStageKind'] }>>;
 export type Career = Required<Narrow<'CareerBody', { stages: CareerStage[] }>>;
-export type Ledger = Schemas['InconsistencyListResponse'];
 export type LedgerEntry = Schemas['Inconsistency'];
 
 // Administration

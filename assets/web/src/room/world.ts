@@ -6,7 +6,7 @@ import type {
   LiveHint,
   Meters,
   Note,
-  Page,
+ 
   Present,
   RoomEvent,
   ServerFrame,
@@ -37,7 +37,7 @@ export interface Socket {
 
 export interface World {
   ticket(): Promise<Ticket>;
-  events(after: number): Promise<Page<RoomEvent>>;
+  events(after: number): Promise<{ items: RoomEvent[]; next: unknown }>;
   socket(path: string): Socket;
   // A browser does not say why a socket did not open; empty if the server does not know either.
   whyNot(path: string): Promise<string>;

@@ -34,7 +34,7 @@
   const report = filtered(
     () => [kit, months],
     () => {
-      if (!months) return hiring.reliability({ kit_id: kit, latest: String(LATEST_INTERVIEWS) });
+      if (!months) return hiring.reliability({ kit_id: kit, latest: LATEST_INTERVIEWS });
       const period = months === 'all' ? {} : { from: monthsBefore(new Date(), Number(months)) };
       return hiring.reliability({ kit_id: kit, ...period });
     },

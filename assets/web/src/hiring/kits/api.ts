@@ -1,5 +1,5 @@
 // Conditional requests on kits and drafts, and the preview of a kit file.
-import { versionOf } from '../../api/client.ts';
+import { versionOf } from '../../lib/api/send.ts';
 import { http } from '../../lib/api/http.ts';
 import { ifMatch, type Precondition } from '../../lib/api/versions.ts';
 import type { KitDraft, KitReading, KitText, WholeKit } from '../../api/hiring.ts';

@@ -1,8 +1,8 @@
 // The API client, typed by route: the OpenAPI document decides which methods, parameters and body
 // a path takes, and what it returns. `send` adds CSRF, idempotency keys, retries and errors.
 import { createQuerySerializer, defaultPathSerializer } from 'openapi-fetch';
-import { send } from '../../api/client.ts';
 import type { Method, Options, OptionsArgument, Result, Route } from './routeTypes.ts';
+import { send } from './send.ts';
 
 const serialize = createQuerySerializer();
 
@@ -40,4 +40,12 @@ export function urlOf<R extends Route<'get'>>(
   ...given: OptionsArgument<'get', R>
 ): string {
   return `/api/v1${pathOf(route, given[0] as Options)}`;
+}
+
+// For a response that is not JSON.
+export function textOf<R extends Route<'get'>>(
+  route: R,
+  ...given: OptionsArgument<'get', R>
+): Promise<string> {
+  return send('GET', pathOf(route, given[0] as Options), undefined, (text) => text);
 }

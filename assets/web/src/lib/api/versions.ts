@@ -1,6 +1,7 @@
 // Saves that never overwrite what the user has not seen. Forms use this through `ui/editor`.
-import { ApiError, versionOf } from '../../api/client.ts';
+import { ApiError } from '../../api/client.ts';
 import { isEqual } from '../merge.ts';
+import { versionOf } from './send.ts';
 
 // An attempt is repeated only if another part of the record changed, which seldom happens twice.
 const ATTEMPTS_MAX = 3;
