@@ -6,7 +6,6 @@ import type {
   LiveHint,
   Meters,
   Note,
- 
   Present,
   RoomEvent,
   ServerFrame,
