@@ -26,6 +26,8 @@ pub(crate) struct PositionSummary {
     pub(super) kit_id: Option<String>,
     #[schema(required)]
     pub(super) kit: Option<PositionKit>,
+    /// The kits of the rounds that do not use the position's kit, by round id.
+    pub(super) round_kits: BTreeMap<String, PositionKit>,
     pub(super) rounds: Vec<PositionRound>,
     /// It has an effect only with `deciders_only`.
     pub(super) deciders: Vec<PersonId>,
@@ -102,8 +104,6 @@ pub(crate) struct PositionResponse {
     /// The language of its interviews. Null stands for the server's.
     #[schema(required)]
     pub(super) spoken_language: Option<String>,
-    /// The kits of the rounds that do not use the position's kit, by round id.
-    pub(super) round_kits: BTreeMap<String, PositionKit>,
     /// Its kits that have a newer version.
     pub(super) kit_updates: Vec<KitUpdate>,
     /// Send it in `If-Match`, and an update is refused if the position has changed since.

@@ -33,6 +33,7 @@ pub(super) fn summary(
     counts.retain(|(_, count)| *count > 0);
     counts.sort_by_key(|(stage, _)| stage.order());
     let page = query::hiring::intake::page(db, position.id)?.page;
+    let round_kits = stored.round_kits.iter().map(|(round, kit)| (round.clone(), reference(kit)));
     Ok(PositionSummary {
         restricted,
         team,
@@ -43,6 +44,7 @@ pub(super) fn summary(
         owner: *owner,
         kit_id: kit.as_ref().map(|kit| kit.id.clone()),
         kit: kit.as_ref().map(reference),
+        round_kits: round_kits.collect(),
         rounds: PositionRound::all(db, position)?,
         deciders: position.deciders.clone(),
         retention_days: position.retention_days,
@@ -80,7 +82,6 @@ pub(super) fn whole(
         query::hiring::position::total(db, position.id)?.filter(|_| summary.candidates == 0);
     let people = with_people.then(|| people(db, position.id)).transpose()?;
     let (coverage, warnings) = coverage(stored);
-    let round_kits = stored.round_kits.iter().map(|(round, kit)| (round.clone(), reference(kit)));
     Ok(PositionResponse {
         summary,
         may_decide: position_access::may_decide(db, viewer, Some(position.id))?,
@@ -91,7 +92,6 @@ pub(super) fn whole(
         totals: totals.map(|body| serde_json::from_str(&body)).transpose()?,
         description: query::hiring::position::description(db, position.id)?,
         spoken_language: query::interviews::spoken_language::of_position(db, position.id)?,
-        round_kits: round_kits.collect(),
         kit_updates,
         etag: query::revision::tag(db, &TaggedRecord::Position(position.id))?.unwrap_or_default(),
     })
