@@ -291,7 +291,7 @@ fn written_sections(written: &ChatAndCode) -> [Section<'_>; 3] {
         .map(|(title, entries)| Section { title, entries, is_code: true })
 }
 
-fn run_label(NamedRun { at, display_name, run }: &NamedRun) -> String {
+fn run_label(NamedRun { at, display_name, earlier_code, run }: &NamedRun) -> String {
     let status = match run.status {
         RunStatus::Ok => "finished",
         RunStatus::Error => "failed",
@@ -299,7 +299,8 @@ fn run_label(NamedRun { at, display_name, run }: &NamedRun) -> String {
         RunStatus::OutOfMemory => "ran out of memory",
         RunStatus::OutputLimit => "reached the output limit",
     };
-    let mut label = format!("{} Run by {display_name}, {status}", clock(*at));
+    let code = if *earlier_code { " on earlier code" } else { "" };
+    let mut label = format!("{} Run by {display_name}{code}, {status}", clock(*at));
     if let Some(tests) = run.tests {
         label.push_str(&format!(", {} of {} example tests passed", tests.passed, tests.total));
     }

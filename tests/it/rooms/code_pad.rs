@@ -132,3 +132,23 @@ async fn each_question_keeps_its_final_code_and_runs_are_recorded() {
     let listed = items(&panel.observer.api.get(&runs).await.ok(200));
     assert_eq!(listed[0]["output"], "\u{20ac}".repeat(8_192 / 3));
 }
+
+#[tokio::test]
+async fn a_run_counts_for_the_final_code_only_while_that_is_the_code_that_ran() {
+    let panel = Panel::new(shared().await).await;
+    panel.step("/start").await;
+    let (pad, api) = (path(&panel.live, "/pad"), &panel.candidate.api);
+    api.put(&pad, json!({"text": "print(1)", "base_version": 0})).await.ok(200);
+    let ran = api.post(&path(&panel.live, "/pad/runs"), run(1, "1")).await.ok(201);
+
+    let steps = [
+        (1, "print(2)", json!([])),
+        (2, "print(1)\n", json!([ran["seq"]])),
+        (3, "print(3)", json!([])),
+    ];
+    for (version, text, expected) in steps {
+        api.put(&pad, json!({"text": text, "base_version": version})).await.ok(200);
+        let code = api.get(&path(&panel.live, "/pad/questions")).await.ok(200);
+        assert_eq!(code["items"][0]["run_seqs"], expected, "{text}");
+    }
+}

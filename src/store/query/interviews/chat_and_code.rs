@@ -66,6 +66,9 @@ pub struct NamedRun {
     pub at: Time,
     /// Who ran the code.
     pub display_name: String,
+    /// Whether it ran other code than the final code. Omitted if not.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub earlier_code: bool,
     /// The run.
     #[serde(flatten)]
     pub run: CodeRun,
@@ -84,7 +87,9 @@ pub fn of(db: &Connection, interview: InterviewId) -> Result<ChatAndCode, Fault>
     let mut found = ChatAndCode { chat: chat(db, interview)?, ..ChatAndCode::default() };
     let mut solutions = pad_history::of(db, &room)?.items;
     solutions.sort_by_key(|solution| solution.version);
+    let mut final_runs: Vec<u64> = Vec::new();
     for solution in solutions {
+        final_runs.extend(&solution.run_seqs);
         let question = solution.question_id.and_then(|id| room.question(id));
         let question = question.map(|question| question.text.clone());
         let (language, text) = (solution.language, solution.text);
@@ -96,7 +101,12 @@ pub fn of(db: &Connection, interview: InterviewId) -> Result<ChatAndCode, Fault>
     }
     for stored in pad::runs(db, interview, 0, limit::RUNS_MAX)? {
         let author = person::by_id(db, stored.by)?.map(|account| account.display_name);
-        found.runs.push(NamedRun { at: stored.at, display_name: name(author), run: stored.run });
+        found.runs.push(NamedRun {
+            at: stored.at,
+            display_name: name(author),
+            earlier_code: !final_runs.contains(&stored.seq),
+            run: stored.run,
+        });
     }
     Ok(found)
 }

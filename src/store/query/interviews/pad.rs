@@ -1,5 +1,7 @@
 //! Reads an interview's code pad: its text, its edits, its drafts and its runs.
 
+use std::collections::BTreeMap;
+
 use greenroom_domain::id::{InterviewId, PersonId, QuestionId};
 use greenroom_domain::interviews::code_run::CodeRun;
 use greenroom_domain::interviews::pad::{Pad, PadEdit, TextChange};
@@ -157,6 +159,22 @@ pub fn runs(
             by: row.get("by")?,
             run: serde_json::from_str(&row.get::<_, String>("data")?)?,
         });
+    }
+    Ok(found)
+}
+
+/// The `seq` of each run, by the pad's version that was run. The limit on runs bounds them.
+pub(super) fn runs_by_version(
+    db: &Connection,
+    interview: InterviewId,
+) -> Result<BTreeMap<u64, Vec<u64>>, Fault> {
+    let mut statement = db.prepare_cached(
+        "SELECT data ->> '$.version', seq FROM event WHERE interview = ?1 AND kind = 'code.ran'",
+    )?;
+    let mut rows = statement.query([interview])?;
+    let mut found: BTreeMap<u64, Vec<u64>> = BTreeMap::new();
+    while let Some(row) = rows.next()? {
+        found.entry(row.get::<_, i64>(0)? as u64).or_default().push(row.get::<_, i64>(1)? as u64);
     }
     Ok(found)
 }

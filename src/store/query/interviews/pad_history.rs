@@ -4,6 +4,7 @@
 //! and drafts bound the work.
 
 use std::collections::BTreeMap;
+use std::hash::{DefaultHasher, Hash, Hasher};
 
 use greenroom_domain::id::{InterviewId, PersonId, QuestionId};
 use greenroom_domain::interviews::interview::{InterviewKind, MemberRole};
@@ -54,6 +55,8 @@ pub struct WrittenCode {
     pub started_at: Time,
     /// When its code last changed.
     pub updated_at: Time,
+    /// The `seq` of each run of this very code. The results of other runs do not describe it.
+    pub run_seqs: Vec<u64>,
     /// Other code for this question, oldest first.
     pub other_versions: Vec<OtherVersion>,
     /// How many older replaced versions are only in the pad's edits.
@@ -139,6 +142,8 @@ pub fn of(db: &Connection, room: &Room) -> Result<PadHistory, Fault> {
         }
     };
     add_drafts(&mut tracks, &state, &[]);
+    let runs = pad::runs_by_version(db, interview)?;
+    let mut runs_by_code: BTreeMap<u64, Vec<u64>> = BTreeMap::new();
     replay(db, interview, version, |edit, text| {
         let question = edit.question_id.or(state.question_id);
         let moves = question != state.question_id;
@@ -156,12 +161,27 @@ pub fn of(db: &Connection, room: &Room) -> Result<PadHistory, Fault> {
         track.code.version = state.version;
         track.code.language.clone_from(&state.language);
         add_drafts(&mut tracks, &state, text);
+        if let Some(seqs) = runs.get(&edit.version) {
+            let code = fingerprint(&state.language, &String::from_utf16_lossy(text));
+            runs_by_code.entry(code).or_default().extend(seqs);
+        }
     })?;
     let left_after = left_after(db, interview, &tracks)?;
     let mut items: Vec<WrittenCode> = tracks.into_values().map(Track::finish).collect();
     items.retain(|code| !code.text.trim().is_empty() || !code.other_versions.is_empty());
     items.sort_by_key(|code| (code.started_at, code.version));
+    for code in &mut items {
+        let seqs = runs_by_code.get(&fingerprint(&code.language, &code.text));
+        code.run_seqs = seqs.cloned().unwrap_or_default();
+    }
     Ok(PadHistory { version, items, left_after })
+}
+
+/// Stands for some code while the edits are replayed. Blank lines at its end do not count.
+fn fingerprint(language: &str, text: &str) -> u64 {
+    let mut hasher = DefaultHasher::new();
+    (language, text.trim_end()).hash(&mut hasher);
+    hasher.finish()
 }
 
 /// The pad's text at a version, if it has had that version.
