@@ -10,7 +10,7 @@ use std::sync::Arc;
 use axum::Json;
 use axum::extract::{Query, State};
 use greenroom_domain::command::{
-    Command, CommandOutcome, Envelope, ImportedLine, InterviewCommand, TranscriptFileCommand,
+    CommandOutcome, Envelope, ImportedLine, InterviewCommand, TranscriptFileCommand,
     TranscriptImport,
 };
 use greenroom_domain::error_key::{ErrorKey, Reason};
@@ -172,9 +172,14 @@ pub(crate) async fn import(
     let mut used = None;
     let command = async || {
         let (key, import) = find(&app, &write.caller, interview).await?;
-        let command = command_for(key, &import, &write.body)?;
+        let (transcript, attributions) = transcript_of(key, &import, &write.body)?;
+        super::transcript_import::overlap::check(&app, &transcript).await?;
         used = Some((key, import));
-        Ok(command)
+
+        if attributions.is_empty() {
+            return Ok(InterviewCommand::ImportTranscript(transcript).into());
+        }
+        Ok(SpeakerCommand::Import { import: transcript, attributions }.into())
     };
     let done = write.run(&app, command).await?;
     if let Some((key, import)) = used {
@@ -184,11 +189,12 @@ pub(crate) async fn import(
     Ok(done.no_content())
 }
 
-fn command_for(
+/// The lines under the chosen people, and how certain each speaker is.
+fn transcript_of(
     (interview, importer): ImportKey,
     import: &RecordingImport,
     ImportRecordingBody { people, attributions: given }: &ImportRecordingBody,
-) -> Result<Command, Refusal> {
+) -> Result<(TranscriptImport, Vec<SpeakerAttribution>), Refusal> {
     let ImportPhase::Ready(draft) = import.phase.borrow().clone() else {
         return Err(Refusal::conflict(
             "this recording has no transcript yet; wait until it is ready",
@@ -228,11 +234,7 @@ fn command_for(
             }
         }
     }
-    let import = TranscriptImport { interview, source: draft.source.clone(), lines };
-    if attributions.is_empty() {
-        return Ok(InterviewCommand::ImportTranscript(import).into());
-    }
-    Ok(SpeakerCommand::Import { import, attributions }.into())
+    Ok((TranscriptImport { interview, source: draft.source.clone(), lines }, attributions))
 }
 
 fn continues(line: &ImportedLine, text: &str, from_ms: u64) -> bool {

@@ -1,5 +1,6 @@
 //! Imports the transcript of an interview that was held in Teams, Zoom or Meet.
 
+pub(super) mod overlap;
 pub(crate) mod removal;
 pub(crate) mod speakers;
 
@@ -119,8 +120,11 @@ pub(crate) async fn import(
     let response = TranscriptImportResponse { lines: lines.len() };
     let source = import_source(&Sha256::digest(&write.body.file));
     let import = TranscriptImport { interview, source, lines };
-    let command = InterviewCommand::ImportTranscript(import).into();
-    let done = write.run(&app, async move || Ok(command)).await?;
+    let command = async || {
+        overlap::check(&app, &import).await?;
+        Ok(InterviewCommand::ImportTranscript(import).into())
+    };
+    let done = write.run(&app, command).await?;
     app.outlines.request(interview);
     Ok(done.reply(Json(response)))
 }

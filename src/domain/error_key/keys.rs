@@ -150,6 +150,7 @@ error_keys! {
     NothingSelected = "nothing_selected",
     QuoteTooLong { lines: usize, characters: usize } = "quote_too_long",
     QuoteHasTwoSpeakers = "quote_has_two_speakers",
+    ImportQuoted = "import_quoted",
     SpeakerRequired = "speaker_required",
     SpeakerNotAMember = "speaker_not_a_member",
 

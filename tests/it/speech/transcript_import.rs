@@ -92,3 +92,26 @@ async fn a_transcript_is_imported_once_under_its_speakers_and_with_consent() {
     ]);
     assert_eq!(json!(lines), expected);
 }
+
+#[tokio::test]
+async fn another_export_of_an_imported_meeting_is_refused_and_a_further_part_is_not() {
+    let owner = shared().await.person("interviewer").await;
+    let live = owner.api.post("/api/v1/interviews", json!({"kind": "live"})).await.ok(201);
+    let (path, people) = (fixtures::path(&live, "/transcript"), json!({"Sam": owner.id}));
+    let send = |file: &str| form(&owner.api, &path, file.as_bytes(), &people);
+    let talk = |from: usize| Vec::from_iter((from..from + 60).map(|n| format!("loaf{n}"))).join(" ");
+    let captions = |from| format!("WEBVTT\n\n00:01.000 --> 00:30.000\n<v Sam>{}</v>\n", talk(from));
+
+    for is_repeated in [false, true] {
+        let reply = send(&captions(0)).key("first").send().await;
+        assert_eq!((reply.status, reply.is_replayed()), (201, is_repeated));
+    }
+    let subtitles = format!("1\n00:00:02,000 --> 00:00:31,000\nSam: Hello. {}\n", talk(3));
+    let refusal = send(&subtitles).send().await.refused(409, "conflict.state");
+    assert!(text(&refusal["detail"]).contains("already imported"), "{refusal}");
+    send(&captions(50)).send().await.ok(201);
+
+    let imports = owner.api.get(&format!("{path}/imports")).await.ok(200);
+    owner.api.delete(&format!("{path}/imports/{}", imports["items"][0]["id"])).await.ok(204);
+    send(&subtitles).send().await.ok(201);
+}

@@ -8,7 +8,7 @@ use greenroom_domain::interviews::room::{self, Room};
 use greenroom_domain::operations::privacy::ERASED_TEXT;
 use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
 use greenroom_domain::refusal::Refusal;
-use greenroom_domain::schema_version::CERTIFICATES;
+use greenroom_domain::schema_version::{CERTIFICATES, QUOTED_IMPORTS};
 use rusqlite::{Connection, params};
 
 use super::{outlines, rooms};
@@ -82,6 +82,13 @@ fn remove(
         .find(|import| import.first_seq == first_seq)
         .ok_or_else(|| Refusal::not_found("import"))?;
     check_not_held(db, interview)?;
+    if query::schema_version::current(db)? >= QUOTED_IMPORTS
+        && query::interviews::transcript_import::is_relied_on(db, interview, &import, envelope.by)?
+    {
+        let detail = "a submitted scorecard quotes this import, so it stays as evidence";
+        return Err(Refusal::conflict(detail).with_key(ErrorKey::ImportQuoted).into());
+    }
+
     // The lines of an erased speaker no longer name their source.
     db.prepare_cached(
         "WITH line AS MATERIALIZED (

@@ -55,6 +55,36 @@ pub fn all(db: &Connection, interview: InterviewId) -> Result<Vec<StoredImport>,
     Ok(rows.collect::<Result<_, _>>()?)
 }
 
+/// The text of every imported line, as it was imported. The limit on an interview's events bounds
+/// them.
+pub fn texts(db: &Connection, interview: InterviewId) -> Result<Vec<String>, Fault> {
+    let mut statement = db.prepare_cached(
+        "SELECT data ->> '$.text' FROM event WHERE interview = ?1 AND kind = 'transcript.final'
+         AND data ->> '$.spoken.listen' GLOB 'import-*' ORDER BY seq",
+    )?;
+    let rows = statement.query_map([interview], |row| row.get(0))?;
+    Ok(rows.collect::<Result<_, _>>()?)
+}
+
+/// Whether a submitted scorecard quotes an import. The remover's own counts only after a decision.
+pub(crate) fn is_relied_on(
+    db: &Connection,
+    interview: InterviewId,
+    import: &StoredImport,
+    remover: Option<PersonId>,
+) -> Result<bool, Fault> {
+    let mut statement = db.prepare_cached(
+        "SELECT 1 FROM scorecard AS s CROSS JOIN scorecard_quote AS q
+         CROSS JOIN json_each(q.parts) AS part CROSS JOIN event AS e
+         WHERE s.interview = ?1 AND s.state = 'submitted'
+         AND (s.person IS NOT ?4 OR EXISTS (SELECT 1 FROM decision WHERE interview = ?1))
+         AND q.interview = ?1 AND q.person = s.person
+         AND e.interview = ?1 AND e.seq = part.value ->> '$.seq' AND e.kind = 'transcript.final'
+         AND e.at = ?3 AND e.data ->> '$.spoken.listen' = ?2",
+    )?;
+    Ok(statement.exists(params![interview, import.source, import.at.0, remover])?)
+}
+
 /// Whether a legal hold covers an interview, or a person who took part in it.
 pub(crate) fn is_held(db: &Connection, interview: InterviewId) -> Result<bool, Fault> {
     let is_named = db

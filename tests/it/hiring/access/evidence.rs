@@ -101,6 +101,7 @@ async fn a_removed_import_takes_its_matching_and_quoted_words_with_it() {
     let rated = Rated::new(&org).await;
     let import = items(&rated.read(&rated.lead, "/transcript/imports").await).remove(0);
     let import = path(&rated.live, &format!("/transcript/imports/{}", import["id"]));
+    rated.second.api.delete(&import).await.refused(409, "conflict.state");
     rated.lead.api.delete(&import).await.ok(204);
     assert_eq!(rated.rows(&org), [0, 1, 2]);
     assert_eq!(rated.read(&rated.lead, "/outline").await["sections"], json!([]));
