@@ -52,14 +52,18 @@ pub fn rows(record: &Value) -> Vec<Vec<String>> {
     rows
 }
 
+/// The fields of a scorecard that each of its rows repeats, and that an amendment can replace.
+const VERDICT_FIELDS: [&str; 2] = ["recommendation", "summary"];
+
 /// The ratings of one interview, each after the cells in `start`.
 fn rating_rows(interview: &Value, start: &[String]) -> Vec<Vec<String>> {
     let mut rows = Vec::new();
     let decided = list(&interview["decisions"]).last().map(|one| text(&one["outcome"]));
     for card in list(&interview["scorecards"]) {
-        let line = |rating: &Value, note: &str| {
+        let line = |rating: &Value, note: &str, verdict: &[String; 2]| {
             let level = match rating["rating"].as_u64() {
                 Some(level) => level.to_string(),
+                None if rating.is_null() => String::new(),
                 None => "not assessed".to_owned(),
             };
             let mut row = start.to_vec();
@@ -68,15 +72,26 @@ fn rating_rows(interview: &Value, start: &[String]) -> Vec<Vec<String>> {
                 name(interview, &rating["competency"]),
                 level,
                 quotes::evidence_cell(card, rating),
-                text(&card["recommendation"]),
-                text(&card["summary"]),
+                verdict[0].clone(),
+                verdict[1].clone(),
                 decided.clone().unwrap_or_default(),
             ]);
             row
         };
-        rows.extend(list(&card["ratings"]).iter().map(|rating| line(rating, "")));
-        for later in list(&card["amendments"]) {
-            rows.extend(list(&later["ratings"]).iter().map(|rating| line(rating, " (amended)")));
+        let mut verdict = VERDICT_FIELDS.map(|field| text(&card[field]));
+        rows.extend(list(&card["ratings"]).iter().map(|rating| line(rating, "", &verdict)));
+
+        for (later, mark) in amendments(card) {
+            for (cell, field) in verdict.iter_mut().zip(VERDICT_FIELDS) {
+                if later[field].is_string() {
+                    *cell = text(&later[field]);
+                }
+            }
+            let ratings = list(&later["ratings"]);
+            if ratings.is_empty() {
+                rows.push(line(&Value::Null, mark, &verdict));
+            }
+            rows.extend(ratings.iter().map(|rating| line(rating, mark, &verdict)));
         }
     }
     rows
@@ -123,28 +138,18 @@ fn section(out: &mut String, interview: &Value) {
         ));
     }
     for card in list(&interview["scorecards"]) {
-        out.push_str(&format!(
-            "<div class=\"keep\">\n<h3>{}: {}</h3>\n<p>{}</p>\n<table>\n<thead><tr>\
-             <th>Competency</th>\
-             <th>Rating</th><th>Evidence</th></tr></thead>\n<tbody>\n",
-            safe(&author(card)),
-            safe(&text(&card["recommendation"]).replace('_', " ")),
-            safe(&text(&card["summary"]))
-        ));
-        for rating in list(&card["ratings"]) {
-            let level = rating["rating"].as_u64();
-            let level = level.map_or("not assessed".to_owned(), |level| format!("{level} of 5"));
+        out.push_str(&format!("<div class=\"keep\">\n<h3>{}", safe(&author(card))));
+        out.push_str(&format!("{}</h3>\n", recommendation(card)));
+        content(out, interview, card, card);
+        for (later, mark) in amendments(card) {
             out.push_str(&format!(
-                "<tr><td>{}</td><td>{level}</td><td dir=\"auto\">{}{}</td></tr>\n",
-                safe(&name(interview, &rating["competency"])),
-                safe(&text(&rating["evidence"])),
-                quotes::as_html(card, rating)
+                "<h4>{}{mark}{}</h4>\n<p>Amended on {}: {}</p>\n",
+                safe(&text(&card["display_name"])),
+                recommendation(later),
+                safe(&text(&later["at"])),
+                safe(&text(&later["reason"]))
             ));
-        }
-        out.push_str("</tbody>\n</table>\n");
-        for later in list(&card["amendments"]) {
-            let why = safe(&text(&later["reason"]));
-            out.push_str(&format!("<p>Amended on {}: {why}</p>\n", safe(&text(&later["at"]))));
+            content(out, interview, card, later);
         }
         out.push_str("</div>\n");
     }
@@ -160,6 +165,49 @@ fn section(out: &mut String, interview: &Value) {
     let (conversation, written) = (conversation(interview), written(interview));
     out.push_str(&as_html(&sections(&conversation, &outline(interview), &written), 3));
     out.push_str("</section>\n");
+}
+
+/// A scorecard's amendments, each with the mark that follows its author's name.
+fn amendments(card: &Value) -> impl Iterator<Item = (&Value, &'static str)> {
+    let all = list(&card["amendments"]);
+    let is_last_late = card["amended_after_decision"] == true;
+    all.iter().enumerate().map(move |(n, later)| {
+        let is_late = is_last_late && n + 1 == all.len();
+        (later, if is_late { " (amended after the decision)" } else { " (amended)" })
+    })
+}
+
+/// The end of the heading of a scorecard or an amendment.
+fn recommendation(version: &Value) -> String {
+    let given = version["recommendation"].as_str();
+    given.map_or_else(String::new, |given| format!(": {}", safe(&given.replace('_', " "))))
+}
+
+/// The summary and the ratings of `version`, which is `card` or one of its amendments.
+fn content(out: &mut String, interview: &Value, card: &Value, version: &Value) {
+    if let Some(summary) = version["summary"].as_str() {
+        out.push_str(&format!("<p>{}</p>\n", safe(summary)));
+    }
+    let ratings = list(&version["ratings"]);
+    if ratings.is_empty() {
+        return;
+    }
+
+    out.push_str(
+        "<table>\n<thead><tr><th>Competency</th><th>Rating</th><th>Evidence</th></tr></thead>\n\
+         <tbody>\n",
+    );
+    for rating in ratings {
+        let level = rating["rating"].as_u64();
+        let level = level.map_or("not assessed".to_owned(), |level| format!("{level} of 5"));
+        out.push_str(&format!(
+            "<tr><td>{}</td><td>{level}</td><td dir=\"auto\">{}{}</td></tr>\n",
+            safe(&name(interview, &rating["competency"])),
+            safe(&text(&rating["evidence"])),
+            quotes::as_html(card, rating)
+        ));
+    }
+    out.push_str("</tbody>\n</table>\n");
 }
 
 /// A response to the consent text, with the text that was shown.

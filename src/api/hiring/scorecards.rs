@@ -98,6 +98,9 @@ pub(crate) struct ScorecardListItem {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     amendments: Option<Vec<Amendment>>,
+    /// Whether the last amendment was made after the decision. Omitted if not.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    amended_after_decision: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     declined_because: Option<String>,
@@ -271,6 +274,7 @@ fn view(
             summary: is_shown.then_some(card.summary),
             submitted_at: is_shown.then_some(card.submitted_at),
             amendments: is_shown.then_some(card.amendments),
+            amended_after_decision: is_shown && card.amended_after_decision,
             declined_because: card.declined_because.filter(|_| is_shown),
             quotes: Vec::new(),
         })

@@ -180,6 +180,38 @@ async fn erased_and_removed_words_leave_no_copy_in_a_quote() {
 }
 
 #[tokio::test]
+async fn a_decision_keeps_its_quotes_and_a_later_amendment_is_marked_everywhere() {
+    let meeting = Meeting::start(shared().await).await;
+    let Meeting { manager, ann, guest, job, live } = &meeting;
+    let seq = import_transcript(ann, live, guest).await;
+    quote(ann, live, seq).await.ok(200);
+    ann.api.post(&path(live, "/finish"), json!({})).await.ok(200);
+    submit(ann, live, card(&COMPETENCIES, 4)).await;
+    let amendments = path(live, "/scorecards/me/amendments");
+    let early = json!({"reason": "A typo", "summary": "Calm"});
+    assert_eq!(
+        ann.api.post(&amendments, early).await.json()["amended_after_decision"],
+        Value::Null
+    );
+    let decision = json!({"outcome": "advance", "reason": "Good answers"});
+    assert!(manager.api.post(&path(live, "/decision"), decision).await.status < 300);
+
+    let import = path(live, &format!("/transcript/imports/{}", seq - 1));
+    ann.api.delete(&import).await.refused(409, "conflict.state");
+    assert_eq!(meeting.quotes().await[0]["text"], ANSWER);
+
+    let late = json!({"reason": "A reference", "recommendation": "strong_no"});
+    assert_eq!(ann.api.post(&amendments, late).await.json()["amended_after_decision"], true);
+    let listed = manager.api.get(&path(live, "/scorecards")).await.ok(200)["items"][0].take();
+    assert_eq!([&listed["amended_after_decision"], &listed["after_decision"]], [true, false]);
+    let export = manager.api.get(&at(job, "/export?format=csv")).await.text();
+    assert!(export.contains("(after the decision)"), "{export}");
+    let page = meeting.record("html").await;
+    assert!(page.contains("(amended after the decision)") && page.contains("strong no"), "{page}");
+    assert!(meeting.record("csv").await.contains("strong_no"));
+}
+
+#[tokio::test]
 async fn speech_counts_as_an_answer_in_the_evidence_the_report_and_the_exports() {
     let meeting = Meeting::start(shared().await).await;
     let Meeting { ann, guest, live, .. } = &meeting;

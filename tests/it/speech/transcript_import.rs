@@ -99,7 +99,8 @@ async fn another_export_of_an_imported_meeting_is_refused_and_a_further_part_is_
     let live = owner.api.post("/api/v1/interviews", json!({"kind": "live"})).await.ok(201);
     let (path, people) = (fixtures::path(&live, "/transcript"), json!({"Sam": owner.id}));
     let send = |file: &str| form(&owner.api, &path, file.as_bytes(), &people);
-    let talk = |from: usize| Vec::from_iter((from..from + 60).map(|n| format!("loaf{n}"))).join(" ");
+    let talk =
+        |from: usize| Vec::from_iter((from..from + 60).map(|n| format!("loaf{n}"))).join(" ");
     let captions = |from| format!("WEBVTT\n\n00:01.000 --> 00:30.000\n<v Sam>{}</v>\n", talk(from));
 
     for is_repeated in [false, true] {

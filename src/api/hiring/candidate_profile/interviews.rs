@@ -185,6 +185,7 @@ fn content(
         summary: summary.unwrap_or(&stored.card.summary).clone(),
         ratings: competencies.iter().map(rating).collect(),
         amended: !stored.amendments.is_empty(),
+        amended_after_decision: query::hiring::scorecard_wait::is_amended_late(db, stored)?,
         after_decision: query::hiring::scorecard_wait::is_late(db, stored)?,
     })
 }

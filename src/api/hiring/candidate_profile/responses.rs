@@ -153,6 +153,8 @@ pub(crate) struct ProfileScorecardContent {
     pub(super) summary: String,
     pub(super) ratings: Vec<ProfileRating>,
     pub(super) amended: bool,
+    /// Whether the last amendment was made after the decision.
+    pub(super) amended_after_decision: bool,
     /// Whether it was submitted after the decision.
     pub(super) after_decision: bool,
 }

@@ -18,6 +18,7 @@ use greenroom_domain::id::PositionId;
 use greenroom_domain::interviews::interview::{InterviewState, MemberRole};
 use greenroom_domain::language::Language;
 use greenroom_domain::permission::{AccessRequest, CardPermission, may};
+use greenroom_domain::time::Time;
 use greenroom_export::message;
 use greenroom_export::spreadsheet::{Sheet, SheetCell};
 use greenroom_http::auth::caller::Caller;
@@ -150,9 +151,9 @@ fn interview_cells(
         decision = decided(db, viewer, &room, &progress)?.pop();
         if may(viewer, AccessRequest::Cards(CardPermission::Read, &room, &progress)).is_ok() {
             for card in query::hiring::scorecard::all(db, sitting.interview)? {
-                let Some(vote) = recommendation(&card) else { continue };
+                let Some((vote, at)) = recommendation(&card) else { continue };
                 let mut vote = labels::recommendation(language, vote);
-                if query::hiring::scorecard_wait::is_late(db, &card)? {
+                if query::hiring::scorecard_wait::was_decided(db, card.interview, at)? {
                     vote = message!(language, "export-after-decision", vote);
                 }
                 let author = names(db, [card.person])?.into_values();
@@ -181,9 +182,10 @@ fn interview_cells(
     ])
 }
 
-/// The recommendation of a submitted scorecard, after its amendments.
-fn recommendation(card: &StoredCard) -> Option<Recommendation> {
-    let first = card.counted()?.recommendation;
-    let amended = card.amendments.iter().rev().find_map(|later| later.recommendation);
+/// The recommendation of a submitted scorecard, after its amendments, and when it was given.
+fn recommendation(card: &StoredCard) -> Option<(Recommendation, Time)> {
+    let first = card.counted()?.recommendation.zip(card.submitted_at);
+    let amended =
+        card.amendments.iter().rev().find_map(|later| Some((later.recommendation?, later.at)));
     amended.or(first)
 }

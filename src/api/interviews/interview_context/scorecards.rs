@@ -57,6 +57,9 @@ pub(crate) struct ScorecardResponse {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub(crate) after_decision: bool,
     pub(crate) amendments: Vec<Amendment>,
+    /// Whether the last amendment was made after the decision. Omitted if not.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) amended_after_decision: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub(crate) declined_because: Option<String>,
@@ -153,6 +156,7 @@ pub(crate) fn card(db: &Connection, card: Option<&StoredCard>) -> Result<Scoreca
         summary: card.card.summary.clone(),
         submitted_at: card.submitted_at.filter(|_| card.state == CardState::Submitted),
         amendments: card.amendments.clone(),
+        amended_after_decision: query::hiring::scorecard_wait::is_amended_late(db, card)?,
         declined_because: card.reason.clone(),
         quotes: Vec::new(),
     })

@@ -2,6 +2,7 @@
 
 use greenroom_domain::hiring::scorecard::CardState;
 use greenroom_domain::id::InterviewId;
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use super::hiring_todos;
@@ -50,13 +51,17 @@ pub(crate) fn was_resumed(db: &Connection, interview: InterviewId) -> Result<boo
     Ok(statement.exists([interview])?)
 }
 
-/// Whether a scorecard was submitted after the decision: one on its interview or a later one of the
-/// application, or a rejection or hire that still stood.
+/// Whether a scorecard was submitted after the decision.
 pub fn is_late(db: &Connection, card: &StoredCard) -> Result<bool, Fault> {
     let Some(at) = card.submitted_at.filter(|_| card.state == CardState::Submitted) else {
         return Ok(false);
     };
+    was_decided(db, card.interview, at)
+}
 
+/// Whether there was a decision at a time: one on this interview or a later one of the application,
+/// or a rejection or hire that still stood.
+pub fn was_decided(db: &Connection, interview: InterviewId, at: Time) -> Result<bool, Fault> {
     let mut decided = db.prepare_cached(
         "SELECT 1 FROM decision WHERE interview = ?1 AND at < ?2
          UNION ALL SELECT 1 FROM appointment AS a CROSS JOIN member AS c CROSS JOIN member AS o
@@ -67,7 +72,7 @@ pub fn is_late(db: &Connection, card: &StoredCard) -> Result<bool, Fault> {
          AND (b.starts_at > a.starts_at OR d.outcome IN ('offer', 'decline') AND d.at >=
               (SELECT finished_at FROM interview WHERE id = ?1))",
     )?;
-    if decided.exists(params![card.interview, at.0])? {
+    if decided.exists(params![interview, at.0])? {
         return Ok(true);
     }
 
@@ -79,5 +84,10 @@ pub fn is_late(db: &Connection, card: &StoredCard) -> Result<bool, Fault> {
               AND kind IN ('rejected', 'hired', 'offer_declined', 'reinstated', 'applied', 'added')
               ORDER BY number DESC LIMIT 1)",
     )?;
-    Ok(status.exists(params![card.interview, at.0])?)
+    Ok(status.exists(params![interview, at.0])?)
+}
+
+/// Whether a scorecard's last amendment was made after the decision.
+pub fn is_amended_late(db: &Connection, card: &StoredCard) -> Result<bool, Fault> {
+    card.amendments.last().map_or(Ok(false), |last| was_decided(db, card.interview, last.at))
 }
