@@ -229,6 +229,10 @@ pub const DELETED_ADS: u32 = 34;
 /// The schema version from which the funnel still counts applications that retention has deleted.
 pub const EXPIRED_FUNNEL: u32 = 34;
 
+/// The schema version from which an undo restores a draft under its id, a candidate's code shows
+/// that an interview took place, and two interviewers cannot ask one question twice.
+pub const FAITHFUL_UNDO: u32 = 36;
+
 /// The schema version that adds stories and their tellings.
 pub const STORIES: u32 = 35;
 

@@ -1,6 +1,7 @@
 //! WebSocket tests: practices, resuming, duplicates, refusals, disconnects and live interviews.
 
 mod admission;
+mod asked_together;
 mod bad_frames;
 mod chat;
 pub(crate) mod code_pad;

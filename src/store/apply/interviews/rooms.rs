@@ -1,6 +1,7 @@
 //! Applies room commands: `domain::room` decides, and this module writes the rows.
 
 mod access;
+mod asked_together;
 mod events;
 mod shared_microphone;
 mod side_effects;
@@ -42,6 +43,10 @@ pub(in crate::apply) fn room_command(
         return Err(refusal.into());
     }
     let by = access::effective_actor(db, &room, envelope, command)?;
+    if let Some(outcome) = asked_together::first_outcome(db, &room, by, command)? {
+        rooms.put(room);
+        return Ok(outcome.into());
+    }
     let with_lead = crate::apply::hiring::departures::with_erased_lead(db, &room, by)?;
     let kinds = match events_of(with_lead.as_ref().unwrap_or(&room), by, command) {
         Ok(kinds) => shared_microphone::attribute(db, &room, envelope, kinds)?,
