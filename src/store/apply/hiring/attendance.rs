@@ -123,8 +123,8 @@ fn check_due(room: &Room, now: Time) -> Result<(), Refusal> {
 
 fn check_empty(db: &Connection, interview: InterviewId) -> ApplyResult<()> {
     if attendance::has_content(db, interview)? {
-        let detail = "this interview has a scorecard, a decision or a transcript, so it counts as \
-                      held; schedule another one if you need it";
+        let detail = "this interview has a scorecard, a decision, a transcript or the candidate's \
+                      code, so it counts as held; schedule another one if you need it";
         return Err(Refusal::conflict(detail).into());
     }
     Ok(())

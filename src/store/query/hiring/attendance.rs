@@ -5,12 +5,13 @@ use std::collections::BTreeSet;
 use greenroom_domain::hiring::attendance::AttendanceKind;
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::interviews::room::Room;
+use greenroom_domain::schema_version::FAITHFUL_UNDO;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 
 use super::appointment::format::MINUTES_UNTIL_PAST;
 use crate::query::interviews::interview::AbandonedInterview;
-use crate::query::{Fault, time, word};
+use crate::query::{Fault, schema_version, time, word};
 
 /// An entry in the attendance history of an interview.
 #[derive(Clone, Copy, Debug)]
@@ -113,7 +114,7 @@ pub fn has_other_attendee(db: &Connection, room: &Room, person: PersonId) -> Res
 }
 
 /// Whether an interview has anything that shows that it took place: a decision, a transcript, an
-/// answer, or a scorecard that was submitted since it began or was due.
+/// answer, a candidate's code, or a scorecard that was submitted since it began or was due.
 pub fn has_content(db: &Connection, interview: InterviewId) -> Result<bool, Fault> {
     let mut statement = db.prepare_cached(
         "SELECT 1 FROM interview AS i WHERE i.id = ?1 AND (
@@ -123,6 +124,19 @@ pub fn has_content(db: &Connection, interview: InterviewId) -> Result<bool, Faul
          OR EXISTS (SELECT 1 FROM event WHERE interview = ?1 AND (kind = 'answer.analysed'
              OR kind = 'transcript.final' AND by IN (
                  SELECT person FROM member WHERE interview = ?1 AND part = 'candidate'))))",
+    )?;
+    Ok(statement.exists([interview])? || has_code(db, interview)?)
+}
+
+/// Whether a candidate has written code since the start.
+fn has_code(db: &Connection, interview: InterviewId) -> Result<bool, Fault> {
+    if schema_version::current(db)? < FAITHFUL_UNDO {
+        return Ok(false);
+    }
+    let mut statement = db.prepare_cached(
+        "SELECT 1 FROM interview AS i CROSS JOIN pad_edit AS e
+         WHERE i.id = ?1 AND e.interview = ?1 AND e.at >= i.started_at
+         AND e.by IN (SELECT person FROM member WHERE interview = ?1 AND part = 'candidate')",
     )?;
     Ok(statement.exists([interview])?)
 }
