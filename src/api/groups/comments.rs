@@ -11,6 +11,7 @@ use greenroom_domain::groups::hand_in::{
 use greenroom_domain::id::{AnswerId, CoachCommentId, InterviewId, PersonId};
 use greenroom_domain::interviews::band::Band;
 use greenroom_domain::refusal::Refusal;
+use greenroom_domain::schema_version::FAITHFUL_UNDO;
 use greenroom_domain::text_validation;
 use greenroom_feedback::review::PracticeReview;
 use greenroom_http::auth::caller::Caller;
@@ -43,6 +44,9 @@ pub(crate) struct CommentDraft {
     /// Your grade for the answer. It overrules the model's grade and advice.
     #[serde(default)]
     band: Option<Band>,
+    /// In a POST: the id of a draft that you deleted, to restore it in its place.
+    #[serde(default)]
+    restores: Option<CoachCommentId>,
 }
 
 pub(crate) async fn add(
@@ -53,7 +57,11 @@ pub(crate) async fn add(
     let coach = write.caller.person()?;
     let (_, review) = hand_ins::open(&app, &write.caller, write.origin(), interview).await?;
     let content = checked(&write.body, &review)?;
-    let add = HandInCommand::AddDraft { interview, comment: CoachCommentId(fresh()), content };
+    // A node of the previous release cannot refuse an id that is in use.
+    let can_restore = app.has_schema(FAITHFUL_UNDO).await?;
+    let restored = write.body.restores.filter(|_| can_restore);
+    let comment = restored.unwrap_or_else(|| CoachCommentId(fresh()));
+    let add = HandInCommand::AddDraft { interview, comment, content };
     let done = write.run(&app, async || Ok(add.into())).await?;
     let comment = CoachCommentId(created(&done.outcome)?);
     Ok(done.reply(stored(&app, coach.id, interview, comment).await?))

@@ -37,6 +37,9 @@ pub(crate) struct QuoteBody {
     /// One range for each line, in its corrected text and in order of speaking. At most 40 lines
     /// and 2,000 characters.
     parts: Vec<QuoteRange>,
+    /// The id of a quote that you removed, to restore it.
+    #[serde(default)]
+    restores: Option<QuoteId>,
 }
 
 /// A line that a request quotes, with its current text.
@@ -132,7 +135,8 @@ impl QuoteBody {
         if words.chars().filter(is_visible).ne(self.text.chars().filter(is_visible)) {
             return Err(other_words());
         }
-        Ok(Quote { id: QuoteId(fresh()), competency: self.competency.clone(), at: first.at, parts })
+        let id = self.restores.unwrap_or_else(|| QuoteId(fresh()));
+        Ok(Quote { id, competency: self.competency.clone(), at: first.at, parts })
     }
 }
 

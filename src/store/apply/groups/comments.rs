@@ -9,6 +9,7 @@ use greenroom_domain::id::{AnswerId, CoachCommentId, InterviewId, PersonId};
 use greenroom_domain::interviews::band::Band;
 use greenroom_domain::operations::mail::{HAND_IN_REVIEWED, QueuedEmail};
 use greenroom_domain::refusal::Refusal;
+use greenroom_domain::schema_version::FAITHFUL_UNDO;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
@@ -16,7 +17,7 @@ use super::receipts;
 use crate::apply::ApplyResult;
 use crate::apply::operations::outbox::emails::queue;
 use crate::apply::practice::coaching;
-use crate::query::groups;
+use crate::query::{groups, schema_version};
 
 /// A hand-in on which a coach may comment.
 pub(super) struct Review<'a> {
@@ -39,6 +40,7 @@ impl<'a> Review<'a> {
     }
 
     pub(super) fn add(&self, id: CoachCommentId, content: &CommentContent) -> ApplyResult<()> {
+        self.check_unused(id)?;
         self.check_room(id)?;
         let CommentContent { answer_id, from, to, text, band } = content;
         let (interview, band) = (self.hand_in.interview, band.map(Band::as_str));
@@ -192,6 +194,18 @@ impl<'a> Review<'a> {
 
         let HandIn { interview, person, .. } = self.hand_in;
         email(self.db, self.at, self.coach, person, interview.to_string())
+    }
+
+    /// A draft that is restored brings its own id.
+    fn check_unused(&self, id: CoachCommentId) -> ApplyResult<()> {
+        let sql = "SELECT 1 FROM comment_draft WHERE id = ?1
+                   UNION ALL SELECT 1 FROM coach_comment WHERE id = ?1";
+        if schema_version::current(self.db)? >= FAITHFUL_UNDO
+            && self.db.prepare_cached(sql)?.exists([id])?
+        {
+            return Err(Refusal::conflict("this comment is not deleted; reload the page").into());
+        }
+        Ok(())
     }
 
     fn check_room(&self, id: CoachCommentId) -> ApplyResult<()> {
