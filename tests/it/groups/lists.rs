@@ -118,6 +118,18 @@ async fn a_parents_address_in_a_typed_line_is_skipped() {
 }
 
 #[tokio::test]
+async fn a_student_without_an_address_is_listed_beside_an_empty_parents_cell() {
+    let class = Class::new(shared().await).await;
+    let lines = "Name,Student number,Email,Parent email\n\
+                 Ida Marsh,00417,s41@uni.example,r.marsh@home.example\n\
+                 Tom Vidal,00902,,";
+
+    let (response, _) = invite(&class, json!({"text": lines})).await;
+    assert_eq!(response["skipped"], json!([]));
+    assert_eq!(class.table("").await["items"][1]["student_number"], "00902");
+}
+
+#[tokio::test]
 async fn preview_shows_who_is_new_and_stores_nothing() {
     let org = shared().await;
     let class = Class::new(org).await;

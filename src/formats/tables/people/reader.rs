@@ -353,6 +353,7 @@ fn borrows(person: &ListedPerson, third_party: &str) -> bool {
     let is_same =
         person.email.eq_ignore_ascii_case(third_party) || spells(&person.email, third_party);
     is_same
+        && !person.email.is_empty()
         && person.problem.is_none()
         && !person.name.is_empty()
         && !resembles(&person.email, &person.name)
