@@ -2,6 +2,7 @@
 
 pub mod assignment;
 pub mod class_list;
+pub mod credit;
 pub mod hand_in;
 pub mod joining;
 pub mod outcome;
@@ -196,6 +197,12 @@ impl Group {
 pub fn ended_invitation() -> Refusal {
     let detail = "this invitation was used or has ended; sign in if you joined, or ask your coach";
     Refusal::new(RefusalCode::NotFound, detail)
+}
+
+/// The refusal of a valid link or invitation while its group has no coach.
+pub fn without_coach() -> Refusal {
+    let detail = "this group has no coach; the link works again once an admin has chosen one";
+    Refusal::new(RefusalCode::NotFound, detail).with_key(ErrorKey::GroupWithoutCoach)
 }
 
 /// The refusal of a join link that is revoked, cut short or made up.

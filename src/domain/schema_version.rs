@@ -232,6 +232,8 @@ pub const EXPIRED_FUNNEL: u32 = 34;
 /// The schema version from which an undo restores a draft under its id, a candidate's code shows
 /// that an interview took place, and two interviewers cannot ask one question twice.
 pub const FAITHFUL_UNDO: u32 = 36;
+/// The schema version from which incomplete work is reminded, and accepted work is not.
+pub const CLASS_CREDIT: u32 = 36;
 
 /// The schema version that adds stories and their tellings.
 pub const STORIES: u32 = 35;

@@ -42,6 +42,7 @@ completion-never-reviewed = Abgegeben, vor der Prüfung entfernt
 completion-partly-handed-in = Teilweise abgegeben
 completion-reviewed = Geprüft
 completion-partly-reviewed = Teilweise abgegeben, geprüft
+completion-partly-accepted = Teilweise abgegeben, angenommen
 completion-taken-back = Zurückgezogen
 
 ## Notes

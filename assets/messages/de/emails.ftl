@@ -135,6 +135,7 @@ email-your-coach = Ihr Coach
 email-assignment-new-subject = Neue Aufgabe: { $title }
 email-assignment-new-text = { $sender } bittet Sie, „{ $title }“ zu üben und Ihre Antworten abzugeben.
 email-assignment-text = { $sender } erinnert Sie an die Abgabe von „{ $title }“.
+email-assignment-rest = { $sender } erinnert Sie daran, den Rest von „{ $title }“ abzugeben. Zu einigen Fragen fehlt noch eine Antwort.
 email-assignment-private = Sie haben schon geübt, aber Ihre Antworten bleiben privat, bis Sie sie abgeben.
 email-assignment-late = Die Frist ist abgelaufen, die Abgabe ist aber noch möglich.
 email-assignment-button = Aufgabe öffnen

@@ -42,6 +42,7 @@ completion-never-reviewed = Handed in, removed before review
 completion-partly-handed-in = Partly handed in
 completion-reviewed = Reviewed
 completion-partly-reviewed = Partly handed in, reviewed
+completion-partly-accepted = Partly handed in, accepted
 completion-taken-back = Taken back
 
 ## Notes

@@ -139,6 +139,7 @@ email-your-coach = Your coach
 email-assignment-new-subject = New assignment: { $title }
 email-assignment-new-text = { $sender } asks you to practise "{ $title }" and hand in your answers.
 email-assignment-text = { $sender } reminds you to hand in "{ $title }".
+email-assignment-rest = { $sender } reminds you to hand in the rest of "{ $title }". Some questions have no answer yet.
 email-assignment-private = You have practised it, but your answers stay private until you choose Hand in.
 email-assignment-late = The due date has passed, but you still can.
 email-assignment-button = Open the assignment

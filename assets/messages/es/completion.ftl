@@ -42,6 +42,7 @@ completion-never-reviewed = Entregado, retirado antes de la revisión
 completion-partly-handed-in = Entregado en parte
 completion-reviewed = Revisado
 completion-partly-reviewed = Entregado en parte, revisado
+completion-partly-accepted = Entregado en parte, aceptado
 completion-taken-back = Retirado
 
 ## Notes

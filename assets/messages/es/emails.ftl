@@ -135,6 +135,7 @@ email-your-coach = Su orientador
 email-assignment-new-subject = Nuevo ejercicio: { $title }
 email-assignment-new-text = { $sender } le pide que haga el ejercicio «{ $title }» y lo entregue.
 email-assignment-text = { $sender } le recuerda que tiene pendiente entregar «{ $title }».
+email-assignment-rest = { $sender } le recuerda que tiene pendiente entregar el resto de «{ $title }». Algunas preguntas aún no tienen respuesta.
 email-assignment-private = Ya ha practicado, pero sus respuestas siguen siendo privadas hasta que las entregue.
 email-assignment-late = El plazo ha vencido, pero todavía puede hacer la entrega.
 email-assignment-button = Abrir el ejercicio

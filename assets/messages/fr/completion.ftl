@@ -42,6 +42,7 @@ completion-never-reviewed = Rendu, retiré avant relecture
 completion-partly-handed-in = Rendu en partie
 completion-reviewed = Relu
 completion-partly-reviewed = Rendu en partie, relu
+completion-partly-accepted = Rendu en partie, accepté
 completion-taken-back = Retiré
 
 ## Notes

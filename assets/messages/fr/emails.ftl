@@ -135,6 +135,7 @@ email-your-coach = Votre coach
 email-assignment-new-subject = Nouvel exercice : { $title }
 email-assignment-new-text = { $sender } vous demande de faire l’exercice « { $title } » et de le rendre.
 email-assignment-text = { $sender } vous rappelle de rendre « { $title } ».
+email-assignment-rest = { $sender } vous rappelle de rendre le reste de « { $title } ». Certaines questions n’ont pas encore de réponse.
 email-assignment-private = Vous avez déjà répondu, mais vos réponses restent privées tant que vous ne les avez pas rendues.
 email-assignment-late = L’échéance est passée, mais vous pouvez encore le faire.
 email-assignment-button = Ouvrir l’exercice

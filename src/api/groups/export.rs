@@ -3,7 +3,6 @@
 //! **Invariant:** it has no grade, no ranking and none of a member's words.
 
 mod columns;
-mod credit;
 mod credit_sheets;
 mod labels;
 
@@ -13,7 +12,6 @@ use axum::extract::{Query, State};
 use axum::http::HeaderMap;
 use axum::response::Response;
 use columns::{Locale, Row, Table};
-use credit::Term;
 use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::groups::Membership;
 use greenroom_domain::groups::assignment::Assignment;
@@ -30,7 +28,7 @@ use greenroom_http::error::ApiError;
 use greenroom_http::extract::id::Id;
 use greenroom_services::app::SharedApp;
 use greenroom_store::Fault;
-use greenroom_store::query::groups::table::{self, Entry};
+use greenroom_store::query::groups::table::{self, Entry, Term};
 use greenroom_store::query::groups::{group_invitation, hand_in};
 use greenroom_store::query::{self, Connection};
 use serde::Deserialize;

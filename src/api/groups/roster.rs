@@ -52,8 +52,10 @@ pub(crate) struct Roster {
 #[derive(Serialize, ToSchema)]
 pub(crate) struct RosterCounts {
     members: u32,
-    /// Reviewed or not.
+    /// Reviewed or not, and also in part.
     handed_in: u32,
+    /// Those who still owe answers, even if they have handed in some. A reminder goes to them.
+    not_handed_in: u32,
     /// Those who have not handed in, and need not. Absent if there are none.
     #[serde(skip_serializing_if = "Option::is_none")]
     excused: Option<u32>,
@@ -109,6 +111,7 @@ impl RosterCounts {
         Ok(RosterCounts {
             members: submissions.count(RosterView::All),
             handed_in: submissions.count(RosterView::HandedIn),
+            not_handed_in: submissions.count(RosterView::NotHandedIn),
             excused: Some(submissions.excused()).filter(|count| *count > 0),
             to_review: roster::to_review(db, assignment)?,
         })

@@ -5,6 +5,7 @@ use axum::extract::{Query, State};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use greenroom_domain::groups::Membership;
+use greenroom_domain::groups::credit::Credit;
 use greenroom_domain::groups::progress::WorkStatus;
 use greenroom_domain::id::{AssignmentId, GroupId, PersonId};
 use greenroom_domain::permission::GroupPermission;
@@ -14,7 +15,7 @@ use greenroom_http::error::ApiError;
 use greenroom_http::extract::id::Id;
 use greenroom_http::extract::pagination::Paging;
 use greenroom_services::app::SharedApp;
-use greenroom_store::query::groups::table::{self, Entry, Place};
+use greenroom_store::query::groups::table::{self, Entry, Place, Term};
 use greenroom_store::query::{Connection, groups};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -99,8 +100,10 @@ pub(crate) struct TableRow {
     left_at: Option<Time>,
     /// One for each of `assignments`. Empty until they join.
     cells: Vec<WorkStatus>,
-    /// How many of those are complete.
+    /// How many of those are complete or accepted.
     complete: usize,
+    /// What each of `assignments` is worth now, as in the export.
+    credits: Vec<Credit>,
 }
 
 pub(crate) async fn show(
@@ -109,8 +112,10 @@ pub(crate) async fn show(
     Id(group): Id<GroupId>,
     Query(asked): Query<TableQuery>,
 ) -> Result<Json<GroupTable>, ApiError> {
-    group_for(&app, caller.person()?, group, GroupPermission::Coach).await?;
+    let found = group_for(&app, caller.person()?, group, GroupPermission::Coach).await?;
+    let is_archived = found.archived_at.is_some();
     let coach = caller.person()?.id;
+    let now = app.replica.now();
 
     let paging = Paging::of(asked.limit, asked.cursor);
     let after = paging.cursor::<Cursor>()?.map(|it| it.0);
@@ -121,6 +126,9 @@ pub(crate) async fn show(
         let mut entries = table::page(db, group, &assignments, &asked.q, after, limit + 1)?;
         let last = (entries.len() > limit).then(|| serde_json::to_vec(&entries[limit - 1].place));
         entries.truncate(limit);
+
+        let term = Term { assignments: &assignments, now, is_archived };
+        let items = entries.into_iter().map(|entry| TableRow::of(entry, &term)).collect();
 
         let drafts = groups::comment::drafts_by_assignment(db, coach)?;
         let mut columns = Vec::new();
@@ -139,7 +147,7 @@ pub(crate) async fn show(
         Ok(GroupTable {
             to_review: columns.iter().map(|column| column.to_review).sum(),
             assignments: columns,
-            items: entries.into_iter().map(TableRow::from).collect(),
+            items,
             next: last.transpose()?.map(|place| URL_SAFE_NO_PAD.encode(place)),
             members: groups::member_count(db, group)?,
         })
@@ -147,9 +155,10 @@ pub(crate) async fn show(
     Ok(Json(app.replica.read(read).await?))
 }
 
-impl From<Entry> for TableRow {
-    fn from(entry: Entry) -> TableRow {
+impl TableRow {
+    fn of(entry: Entry, term: &Term<'_>) -> TableRow {
         TableRow {
+            credits: term.credits(&entry),
             complete: entry.complete(),
             row_id: entry.row.to_string(),
             listed: entry.is_listed,

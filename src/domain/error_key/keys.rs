@@ -191,6 +191,7 @@ error_keys! {
     TooManyUnconfirmed = "too_many_unconfirmed",
     CoachCount { max: usize } = "coach_count",
     NotACoach = "not_a_coach",
+    GroupWithoutCoach = "group_without_coach",
     CoachIsMember { name: String } = "coach_is_member",
 
     // Administration.

@@ -16,7 +16,7 @@ use crate::time::Time;
 #[serde(rename_all = "snake_case")]
 #[schema(as = ReviewOutcome)]
 pub enum Outcome {
-    /// The answers count, once every question has one.
+    /// The work earns credit, even if a question has no answer.
     Accepted,
     /// They do not count until they are handed in and reviewed again.
     Redo,

@@ -33,9 +33,11 @@ pub struct WorkStatus {
     pub questions: usize,
     /// Whether all were answered, and none was taken back before its review.
     pub complete: bool,
-    /// Whether it gives credit: it is complete, and a coach has accepted an answer to each question
-    /// or reviewed one without an outcome. Improving an answer afterwards does not change it.
+    /// Whether it gives credit: a coach has accepted it, even in part, or has reviewed an answer to
+    /// each question without an outcome. Improving an answer afterwards does not change it.
     pub counts: bool,
+    /// Whether the member has nothing more to hand in: it counts, or is complete and needs no redo.
+    pub done: bool,
     /// The latest outcome, if a review had one. It stays `redo` until the redo is reviewed.
     #[schema(required)]
     pub outcome: Option<Outcome>,
@@ -79,9 +81,9 @@ pub struct WorkStatus {
 }
 
 impl Progress {
-    /// Whether they have handed in, have not taken it all back, and need not start a redo.
-    pub fn is_handed_in(&self) -> bool {
-        self.standing_receipt().is_some_and(|it| it.owed().is_empty() || it.waiting > 0)
+    /// Whether they have nothing more to hand in.
+    pub fn is_done(&self, assignment: &Assignment) -> bool {
+        self.receipt.is_some_and(|it| it.is_done(assignment.questions.len()))
     }
 
     /// Whether a redo is asked for, and not yet handed in.
@@ -91,7 +93,7 @@ impl Progress {
 
     /// How far they are, if work that was taken back counts only as started.
     pub fn state(&self) -> AssignmentState {
-        Self { receipt: self.standing_receipt(), ..*self }.recorded_state()
+        Self { receipt: self.receipt.filter(Receipt::stands), ..*self }.recorded_state()
     }
 
     /// Their due date. An extension never leaves them less time than the others have. There is
@@ -115,7 +117,7 @@ impl Progress {
     pub fn status(&self, assignment: &Assignment) -> WorkStatus {
         let receipt = self.receipt;
         let questions = assignment.questions.len();
-        let complete = receipt.filter(|it| it.done().len() as usize == questions);
+        let complete = receipt.filter(|it| it.is_complete(questions));
         let decision = receipt.and_then(|it| it.decision);
 
         let completed_at = complete.map(|it| it.answered_at);
@@ -127,7 +129,8 @@ impl Progress {
             answered: receipt.map_or(0, |it| it.shown().len()),
             questions,
             complete: complete.is_some(),
-            counts: complete.is_some_and(|it| it.has_all_reviewed() && !it.has_redo()),
+            counts: receipt.is_some_and(|it| it.counts(questions)),
+            done: self.is_done(assignment),
             outcome: decision.map(Decision::outcome),
             decided_at: decision.map(|it| it.at),
             redo: self.owes_redo(),
@@ -145,10 +148,6 @@ impl Progress {
             gone: receipt.and_then(|it| it.gone),
             interview_id: receipt.and_then(|it| it.practice),
         }
-    }
-
-    fn standing_receipt(&self) -> Option<Receipt> {
-        self.receipt.filter(|it| matches!(it.gone, None | Some(Gone::Deleted)))
     }
 
     fn recorded_state(&self) -> AssignmentState {

@@ -87,6 +87,16 @@ impl Receipt {
         self.answered - self.taken_back
     }
 
+    /// Whether all questions of an assignment with so many count as done.
+    pub fn is_complete(&self, questions: usize) -> bool {
+        self.done().len() as usize == questions
+    }
+
+    /// False once the member has taken it all back, or has left.
+    pub fn stands(&self) -> bool {
+        matches!(self.gone, None | Some(Gone::Deleted))
+    }
+
     /// The questions that the record shows as answered. With no answer left, it shows all that were.
     pub fn shown(&self) -> QuestionSet {
         if self.gone.is_some() { self.answered } else { self.done() }

@@ -52,7 +52,7 @@ async fn drafts_are_sent_together_and_only_saved_ones_are_offered_for_reuse() {
     }
     assert_eq!(class.roster("").await["drafts"], 2);
     class.coach.api.post(&class.assignment_path("/send"), json!({})).await.ok(204);
-    let counts = json!({"members": 4, "handed_in": 3, "to_review": 1});
+    let counts = json!({"members": 4, "handed_in": 3, "not_handed_in": 4, "to_review": 1});
     assert_eq!(pick(&class.roster("").await, &["drafts", "counts"]), json!([0, counts]));
 
     let route = "/api/v1/me/coach-comments";

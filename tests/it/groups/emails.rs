@@ -120,12 +120,14 @@ async fn assignment_emails_go_to_the_people_shown_with_their_own_due_date() {
     let ann = class.join("ann@example.org").await;
     let bo = class.join("bo@example.org").await;
     confirm(&smtp, &ann).await;
-    class.invite("Cy Park\tcy@example.org").await.ok(200);
+    class.invite("Cy Park\tcy@example.org\nNoor Haddad\tbo@example.org").await.ok(200);
+    token(&smtp, &bo.email, "/groups/join#").await;
 
     let recipients = format!("{}/recipients", class.path);
     let shown = admin.get(&recipients).await.ok(200);
     let reasons = [0, 1, 2].map(|n| &shown["people"][n]["left_out"]);
     assert_eq!(json!(reasons), json!([null, "unconfirmed", "not_joined"]));
+    assert!(shown["people"][3].is_null(), "an invited member is listed once: {shown}");
     assert_eq!(ann.api.get(&recipients).await.status, 403);
     confirm(&smtp, &bo).await;
 
@@ -144,5 +146,5 @@ async fn assignment_emails_go_to_the_people_shown_with_their_own_due_date() {
     assert!(email(&smtp, &bo.email, "reminds you").await.contains("11:45"));
 
     let counts = [&ann, &bo, &org.admin].map(|person| smtp.emails_to(&person.email).len());
-    assert_eq!(counts, [2, 2, 0]);
+    assert_eq!(counts, [2, 3, 0]);
 }

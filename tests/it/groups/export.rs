@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use greenroom_formats::tables::delimited;
 use serde_json::json;
 
-use super::{Class, with_hand_in};
+use super::{Class, OWN_ASSIGNMENTS, list, with_hand_in};
 use crate::fixtures::{ANSWER, QUESTIONS, id, path};
 use crate::hiring::leaks::unpacked;
 use crate::org::shared;
@@ -180,6 +180,50 @@ async fn only_accepted_work_earns_credit_and_no_zero_is_undecided() {
                  Points Possible,,,,,1\r\n";
     assert!(coach.get(&canvas).await.text().starts_with(start));
     assert_eq!(cells(&records(&class, &canvas, ',').await, &members[3].email, &["Week 1"]), "EX");
+}
+
+#[tokio::test]
+async fn table_member_reminder_and_exports_agree_on_incomplete_work() {
+    let (class, member, practice) = with_hand_in(shared().await).await;
+    let coach = &class.coach.api;
+    let overdue = json!({"title": "Week 1", "due_at": "2020-01-08T17:00:00Z"});
+    coach.put(&class.assignment_path(""), overdue).await.ok(200);
+
+    let everywhere = async || {
+        let own = &list(&member, OWN_ASSIGNMENTS).await[0]["status"];
+        let recipients = coach.get(&class.assignment_path("/recipients")).await.ok(200);
+        let export = class.group_path("/export?format=csv&layout=");
+        let credit = records(&class, &format!("{export}credit"), ',').await;
+        let canvas = records(&class, &format!("{export}canvas"), ',').await;
+        let wide = records(&class, &format!("{export}wide"), ',').await;
+        json!({
+            "table": class.table("").await["items"][0]["credits"][0],
+            "member": [own["counts"], own["done"]],
+            "reminded": [recipients["people"][0]["left_out"].is_null(),
+                class.roster("").await["counts"]["not_handed_in"]],
+            "files": [credit[0]["Week 1"], canvas[1].get("Week 1"), wide[0]["Of those, reviewed"]],
+        })
+    };
+    let waiting = json!({"table": "to_review", "member": [false, false], "reminded": [true, 1],
+        "files": ["", null, "0"]});
+    assert_eq!(everywhere().await, waiting);
+
+    class.decide(&member, "accepted").await.ok(204);
+    let accepted = json!({"table": "earned", "member": [true, true], "reminded": [false, 0],
+        "files": ["1", "1", "1"]});
+    assert_eq!(everywhere().await, accepted);
+
+    class.decide(&member, "redo").await.ok(204);
+    let redo = json!({"table": "redo", "member": [false, false], "reminded": [true, 1],
+        "files": ["0", "0", "0"]});
+    assert_eq!(everywhere().await, redo);
+
+    class.round(&member, &[(1, "I waited.")]).await;
+    assert_eq!(everywhere().await, waiting, "half of the redo is handed in");
+
+    class.decide(&member, "accepted").await.ok(204);
+    member.api.delete(&path(&practice, "/hand-in")).await.ok(204);
+    assert_eq!(everywhere().await, accepted, "an answer is taken back afterwards");
 }
 
 #[tokio::test]

@@ -88,7 +88,7 @@ async fn leaving_takes_hand_ins_back_and_the_member_keeps_the_comments() {
     member.api.delete(&class.group_path(&format!("/members/{}", member.id))).await.ok(204);
     assert_eq!(
         class.roster("").await["counts"],
-        json!({"members": 0, "handed_in": 0, "to_review": 0})
+        json!({"members": 0, "handed_in": 0, "not_handed_in": 0, "to_review": 0})
     );
     assert_eq!(column(&coaching(&member, &practice).await["comments"], "text"), ["Sent"]);
     hand_in(&member, &practice).await.refused(404, "not_found");

@@ -72,7 +72,7 @@ async fn a_redo_counts_only_once_it_is_handed_in_and_accepted() {
     class.coach.api.put(&class.assignment_path(""), change).await.ok(200);
     class.round(&member, &[(1, "I rang the supplier.")]).await;
     assert_eq!(class.credit().await, json!([false, "redo", [], 1]));
-    let counts = json!({"members": 1, "handed_in": 1, "to_review": 1});
+    let counts = json!({"members": 1, "handed_in": 1, "not_handed_in": 0, "to_review": 1});
     assert_eq!(class.roster("").await["counts"], counts);
 
     class.decide(&member, "accepted").await.ok(204);
@@ -161,16 +161,20 @@ async fn an_outcome_is_refused_after_a_new_answer_or_another_coachs_outcome() {
 }
 
 #[tokio::test]
-async fn accepting_a_part_gives_no_credit_for_the_rest() {
+async fn an_accepted_part_earns_the_credit_until_a_coach_asks_for_more() {
     let (class, member, _) = with_hand_in(shared().await).await;
     let accept = json!({"outcome": "accepted", "saw": class.saw(&member).await});
     class.put_outcome(&member, accept.clone()).await.ok(204);
-    assert_eq!(class.credit().await, json!([false, "accepted", [], 0]));
+    assert_eq!(class.credit().await, json!([true, "accepted", [], 0]));
 
     let rest = class.round(&member, &[(1, "asdf")]).await;
     member.api.delete(&path(&rest, "")).await.ok(204);
     class.put_outcome(&member, accept).await.refused(409, "conflict.state");
-    assert_eq!(class.cell(&["complete", "counts"]).await, json!([true, false]));
+    assert_eq!(class.cell(&["complete", "counts"]).await, json!([true, true]));
+
+    let redo = json!({"outcome": "redo", "questions": [1], "saw": class.saw(&member).await});
+    class.put_outcome(&member, redo).await.ok(204);
+    assert_eq!(class.cell(&["counts", "done"]).await, json!([false, false]));
 
     class.round(&member, &[(1, "I waited.")]).await;
     class.decide(&member, "accepted").await.ok(204);
@@ -285,4 +289,16 @@ async fn emails_say_what_is_still_to_hand_in_or_to_review() {
     class.coach.api.post(&path(&practice, "/hand-in/send"), body).await.ok(204);
     let comments = email(&smtp, &member.email, "Comments: Week 1").await;
     assert!(!comments.contains("has reviewed"), "{comments}");
+}
+
+#[tokio::test]
+async fn incomplete_work_is_reminded_by_email() {
+    let (org, smtp) = with_mail().await;
+    let class = Class::new(&org).await;
+    let member = class.member(&org).await;
+    class.round(&member, &POOR[..1]).await;
+
+    class.coach.api.post(&class.assignment_path("/reminder"), json!({})).await.ok(200);
+    let reminder = email(&smtp, &member.email, "Reminder: Week 1").await;
+    assert!(reminder.contains("the rest"), "{reminder}");
 }

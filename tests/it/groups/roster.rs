@@ -19,7 +19,7 @@ async fn each_view_lists_members_by_their_current_name() {
     }
     class.practise(&members[1], ANSWER).await;
     let waiting = class.handed_in(&members[2], ANSWER).await;
-    let reviewed = class.handed_in(&members[3], ANSWER).await;
+    let reviewed = class.round(&members[3], &[(0, "I asked."), (1, "I waited.")]).await;
     class.send(&reviewed).await.ok(204);
     let all = class.roster("").await;
     let rows: Vec<_> =
@@ -31,9 +31,10 @@ async fn each_view_lists_members_by_their_current_name() {
         json!([members[3].id, "reviewed", reviewed["id"]]),
     ];
     assert_eq!(rows, expected);
-    assert_eq!(all["counts"], json!({"members": 4, "handed_in": 2, "to_review": 1}));
+    let counts = json!({"members": 4, "handed_in": 2, "not_handed_in": 3, "to_review": 1});
+    assert_eq!(all["counts"], counts);
     for (view, names) in
-        [("to_review", "Émile"), ("handed_in", "Émile Zoe"), ("not_handed_in", "Ann bo")]
+        [("to_review", "Émile"), ("handed_in", "Émile Zoe"), ("not_handed_in", "Ann bo Émile")]
     {
         let page = class.roster(&format!("view={view}")).await;
         assert_eq!(column(&page["items"], "display_name").join(" "), names);

@@ -56,7 +56,7 @@ async fn comments_are_erased_with_their_member_and_outlast_their_coach_without_a
     gone.api.delete("/api/v1/me").await.ok(200);
     assert_eq!(
         class.roster("").await["counts"],
-        json!({"members": 1, "handed_in": 1, "to_review": 0})
+        json!({"members": 1, "handed_in": 1, "not_handed_in": 1, "to_review": 0})
     );
     let written = unpacked(&class.coach.api.get("/api/v1/me/export").await);
     assert!(written.values().all(|file| !file.contains("QuxolatlGone")));

@@ -5,11 +5,12 @@ use axum::extract::State;
 use greenroom_domain::accounts::person::Person;
 use greenroom_domain::command::Command;
 use greenroom_domain::error_key::ErrorKey;
-use greenroom_domain::groups::assignment::AssignmentCommand;
+use greenroom_domain::groups::assignment::{Assignment, AssignmentCommand};
 use greenroom_domain::groups::{GroupRole, SEATS_MAX};
 use greenroom_domain::id::{AssignmentId, GroupId, PersonId};
 use greenroom_domain::permission::GroupPermission::Coach;
 use greenroom_domain::refusal::Refusal;
+use greenroom_domain::search::fold;
 use greenroom_domain::text_validation::Email;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
@@ -20,6 +21,7 @@ use greenroom_services::app::SharedApp;
 use greenroom_services::notify::mail_server;
 use greenroom_services::notify::reminders::sync_email_setting;
 use greenroom_store::Fault;
+use greenroom_store::query::groups::roster::Submissions;
 use greenroom_store::query::{self, Connection, groups};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -32,7 +34,7 @@ use crate::groups::{assignment_for, group_for};
 pub(crate) struct GroupRecipients {
     /// False if the server cannot send this email.
     sends_email: bool,
-    /// All members by name, then all who are invited: at most 1,000 of each.
+    /// All members by name, then all who are only invited: at most 1,000 of each.
     people: Vec<GroupRecipient>,
 }
 
@@ -61,7 +63,7 @@ pub(crate) enum NoEmailReason {
     NotJoined,
 }
 
-/// A reminder. It shows on the Practise page of every member who has not handed in.
+/// A reminder. It shows on the Practise page of every member who still owes answers.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct AssignmentReminder {
@@ -85,7 +87,7 @@ pub(crate) async fn of_reminder(
     Id(id): Id<AssignmentId>,
 ) -> Result<Json<GroupRecipients>, ApiError> {
     let assignment = assignment_for(&app, caller.person()?, id, Coach).await?;
-    Ok(Json(recipients(&app, assignment.group_id, Some(id)).await?))
+    Ok(Json(recipients(&app, assignment.group_id, Some(assignment)).await?))
 }
 
 pub(crate) async fn remind(
@@ -137,22 +139,27 @@ fn checked(to: &[PersonId]) -> Result<Vec<PersonId>, Refusal> {
 async fn recipients(
     app: &SharedApp,
     group: GroupId,
-    assignment: Option<AssignmentId>,
+    assignment: Option<Assignment>,
 ) -> Result<GroupRecipients, Fault> {
     let sends_email = mail_server::is_on(app).await?;
     let read = move |db: &Connection| {
+        let submissions = assignment.as_ref().map(|it| Submissions::of(db, it)).transpose()?;
         let mut people = Vec::new();
         for member in groups::people(db, group, GroupRole::Member)? {
             people.push(GroupRecipient {
                 person_id: Some(member.id),
                 display_name: groups::class_list::row_for(db, group, &member)?.details.name.full,
                 email: member.shown_email().clone(),
-                left_out: left_out(db, &member, assignment)?,
+                left_out: left_out(&member, submissions.as_ref()),
             });
         }
 
-        let invited = groups::class_list::awaited(db, group)?.into_iter();
-        people.extend(invited.map(|invitation| GroupRecipient {
+        // A member keeps their invitation until their address is confirmed.
+        let students = groups::class_list::students(db, group)?.into_iter();
+        let absent = students.filter(|student| student.seat.is_none());
+        let mut invited: Vec<_> = absent.filter_map(|student| student.invitation).collect();
+        invited.sort_by_cached_key(|invitation| fold(&invitation.to.name));
+        people.extend(invited.into_iter().map(|invitation| GroupRecipient {
             person_id: None,
             display_name: invitation.to.name,
             email: invitation.to.email,
@@ -164,18 +171,13 @@ async fn recipients(
     app.replica.read(read).await
 }
 
-fn left_out(
-    db: &Connection,
-    member: &Person,
-    assignment: Option<AssignmentId>,
-) -> Result<Option<NoEmailReason>, Fault> {
-    let progress = assignment.map(|id| groups::hand_in::progress(db, id, member.id)).transpose()?;
+fn left_out(member: &Person, submissions: Option<&Submissions>) -> Option<NoEmailReason> {
     let reasons = [
-        (progress.is_some_and(|it| it.is_handed_in()), NoEmailReason::HandedIn),
-        (progress.is_some_and(|it| it.excused), NoEmailReason::Excused),
+        (submissions.is_some_and(|it| it.is_done(member.id)), NoEmailReason::HandedIn),
+        (submissions.is_some_and(|it| it.is_excused(member.id)), NoEmailReason::Excused),
         (member.disabled, NoEmailReason::Disabled),
         (member.is_unconfirmed(), NoEmailReason::Unconfirmed),
         (!query::operations::mail::is_reachable(member), NoEmailReason::NoAddress),
     ];
-    Ok(reasons.into_iter().find_map(|(applies, reason)| applies.then_some(reason)))
+    reasons.into_iter().find_map(|(applies, reason)| applies.then_some(reason))
 }

@@ -9,13 +9,13 @@
 use std::collections::HashMap;
 
 use greenroom_domain::groups::Membership;
+use greenroom_domain::groups::credit::Credit;
 use greenroom_domain::language::Language;
 use greenroom_export::message;
 use greenroom_export::spreadsheet::SheetCell;
-use greenroom_store::query::groups::table::Entry;
+use greenroom_store::query::groups::table::{Entry, Term};
 
 use super::columns::{self, Column, Locale, Row, Table, number, text};
-use super::credit::{Credit, Term};
 use super::labels;
 
 /// Canvas knows a gradebook by these headings, in this order and in any language.

@@ -36,6 +36,7 @@ pub(super) fn status(language: Language, work: &WorkStatus, membership: Membersh
         HandedIn if !work.complete => message!(language, "completion-partly-handed-in"),
         HandedIn if work.waiting > 0 => message!(language, "completion-to-review"),
         HandedIn => message!(language, "completion-never-reviewed"),
+        Reviewed if work.counts && !work.complete => message!(language, "completion-partly-accepted"),
         Reviewed if !work.complete => message!(language, "completion-partly-reviewed"),
         other => state(language, other),
     }
@@ -77,9 +78,9 @@ pub(super) fn notes(
     notes.join(" ")
 }
 
-/// Complete work that a coach has reviewed keeps its status.
+/// Work that is complete or accepted keeps its status.
 fn is_taken_back(work: &WorkStatus) -> bool {
-    work.gone == Some(Gone::TakenBack) && !work.complete
+    work.gone == Some(Gone::TakenBack) && !work.complete && !work.counts
 }
 
 fn state(language: Language, state: AssignmentState) -> String {

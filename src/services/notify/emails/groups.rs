@@ -109,7 +109,7 @@ fn to_do(
         return Ok(Err(GONE));
     };
     let progress = hand_in::progress(db, id, to.id)?;
-    if group.archived_at.is_some() || progress.is_handed_in() {
+    if group.archived_at.is_some() || progress.is_done(&work) {
         return Ok(Err("the assignment was handed in, or the group was archived"));
     }
     if progress.excused || !work.is_open(app.replica.now()) {
@@ -126,6 +126,7 @@ fn to_do(
     let due = due_at.map(|at| messages::time_in_zone(language, at, &zone)).unwrap_or_default();
 
     let title = &work.title;
+    let has_part = progress.receipt.is_some_and(|it| it.stands() && !it.done().is_empty());
     let (subject, mut text) = if queued.event == ASSIGNMENT_SET {
         (
             message!(language, "email-assignment-new-subject", title),
@@ -135,6 +136,11 @@ fn to_do(
         (
             message!(language, "email-reminder-subject", title),
             message!(language, "email-redo-text", sender, title),
+        )
+    } else if has_part {
+        (
+            message!(language, "email-reminder-subject", title),
+            message!(language, "email-assignment-rest", sender, title),
         )
     } else {
         (

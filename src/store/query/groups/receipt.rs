@@ -26,6 +26,17 @@ pub fn find(
     Ok(rows(db, sql, params![assignment, person], read)?.pop())
 }
 
+/// The receipts of everyone who has handed in to an assignment.
+pub(super) fn of_assignment(
+    db: &Connection,
+    assignment: AssignmentId,
+) -> Result<Vec<(PersonId, Receipt)>, Fault> {
+    let sql = "SELECT r.*, o.at AS decided_at, o.asked, o.owed FROM hand_in_receipt AS r
+               LEFT JOIN hand_in_outcome AS o ON o.assignment = ?1 AND o.person = r.person
+               WHERE r.assignment = ?1";
+    rows(db, sql, [assignment], |row| Ok((row.get("person")?, read(row)?)))
+}
+
 fn read(row: &Row<'_>) -> rusqlite::Result<Receipt> {
     Ok(Receipt {
         first_handed_in_at: time(row, "first_handed_in_at")?,

@@ -7,12 +7,14 @@ use std::collections::{HashMap, HashSet};
 use greenroom_domain::groups::assignment::Assignment;
 use greenroom_domain::groups::class_list::ListedName;
 use greenroom_domain::id::{AssignmentId, GroupId, PersonId};
+use greenroom_domain::schema_version::CLASS_CREDIT;
 use rusqlite::Connection;
 use serde::Deserialize;
 
-use super::{class_list, has_terms, rows};
+use super::{class_list, has_terms, receipt, rows};
 use crate::Fault;
 use crate::query::accounts::person;
+use crate::query::schema_version;
 
 /// Which members to list.
 #[derive(Clone, Copy, Debug, Default, Deserialize)]
@@ -25,7 +27,7 @@ pub enum RosterView {
     ToReview,
     /// Those with a hand-in, reviewed or not.
     HandedIn,
-    /// The others, unless they are excused.
+    /// Those who still owe answers, even if they have handed in some, unless they are excused.
     NotHandedIn,
 }
 
@@ -37,16 +39,26 @@ pub struct Submissions {
     group: GroupId,
     members: Vec<PersonId>,
     hand_ins: HashMap<PersonId, bool>,
+    done: HashSet<PersonId>,
     excuses: HashSet<PersonId>,
 }
 
 impl Submissions {
     /// Reads them for the whole group.
     pub fn of(db: &Connection, assignment: &Assignment) -> Result<Submissions, Fault> {
+        let hand_ins = hand_ins(db, assignment.id)?;
+        // Replaying an older reminder must queue the emails that it queued then.
+        let done = if schema_version::current(db)? < CLASS_CREDIT {
+            hand_ins.keys().copied().collect()
+        } else {
+            done(db, assignment)?
+        };
+
         Ok(Submissions {
             group: assignment.group_id,
             members: members(db, assignment.group_id)?,
-            hand_ins: hand_ins(db, assignment.id)?,
+            hand_ins,
+            done,
             excuses: excuses(db, assignment.id)?,
         })
     }
@@ -78,6 +90,16 @@ impl Submissions {
         self.in_view(view).count() as u32
     }
 
+    /// Whether a member has nothing more to hand in.
+    pub fn is_done(&self, member: PersonId) -> bool {
+        self.done.contains(&member)
+    }
+
+    /// Whether a coach has excused a member.
+    pub fn is_excused(&self, member: PersonId) -> bool {
+        self.excuses.contains(&member)
+    }
+
     /// How many have not handed in, and need not.
     pub fn excused(&self) -> u32 {
         let is_excused =
@@ -90,9 +112,7 @@ impl Submissions {
             RosterView::All => true,
             RosterView::ToReview => self.hand_ins.get(id) == Some(&true),
             RosterView::HandedIn => self.hand_ins.contains_key(id),
-            RosterView::NotHandedIn => {
-                !self.hand_ins.contains_key(id) && !self.excuses.contains(id)
-            }
+            RosterView::NotHandedIn => !self.is_done(*id) && !self.is_excused(*id),
         })
     }
 }
@@ -112,6 +132,12 @@ pub fn to_review_in_group(db: &Connection, group: GroupId) -> Result<u32, Fault>
 fn members(db: &Connection, group: GroupId) -> Result<Vec<PersonId>, Fault> {
     let sql = "SELECT person FROM group_member WHERE group_id = ?1 AND is_coach = 0";
     rows(db, sql, [group], |row| row.get(0))
+}
+
+fn done(db: &Connection, assignment: &Assignment) -> Result<HashSet<PersonId>, Fault> {
+    let mut receipts = receipt::of_assignment(db, assignment.id)?;
+    receipts.retain(|(_, receipt)| receipt.is_done(assignment.questions.len()));
+    Ok(receipts.into_iter().map(|(person, _)| person).collect())
 }
 
 fn excuses(db: &Connection, assignment: AssignmentId) -> Result<HashSet<PersonId>, Fault> {

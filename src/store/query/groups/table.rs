@@ -4,6 +4,7 @@
 use greenroom_domain::groups::Membership;
 use greenroom_domain::groups::assignment::Assignment;
 use greenroom_domain::groups::class_list::RowDetails;
+use greenroom_domain::groups::credit::{Credit, Standing};
 use greenroom_domain::groups::progress::WorkStatus;
 use greenroom_domain::id::{ClassListRowId, GroupId, InvitationId, PersonId};
 use greenroom_domain::search::fold;
@@ -67,10 +68,35 @@ pub struct Entry {
     pub cells: Vec<WorkStatus>,
 }
 
+/// A group's assignments at one moment.
+pub struct Term<'a> {
+    /// The columns of the record.
+    pub assignments: &'a [Assignment],
+    /// The moment.
+    pub now: Time,
+    /// Whether the group is archived.
+    pub is_archived: bool,
+}
+
 impl Entry {
-    /// The number of assignments that they have completed.
+    /// The number of assignments that they have completed, or that a coach has accepted in part.
     pub fn complete(&self) -> usize {
-        self.cells.iter().filter(|cell| cell.complete).count()
+        self.cells.iter().filter(|cell| cell.complete || cell.counts).count()
+    }
+}
+
+impl Term<'_> {
+    /// A person's credit in each assignment.
+    pub fn credits(&self, entry: &Entry) -> Vec<Credit> {
+        (0..self.assignments.len()).map(|index| self.credit(entry, index)).collect()
+    }
+
+    /// Their credit in the assignment at this index.
+    pub fn credit(&self, entry: &Entry, index: usize) -> Credit {
+        let is_expected = matches!(entry.membership, Membership::Member | Membership::Invited);
+        let can_hand_in = is_expected && !self.is_archived;
+        let standing = Standing { now: self.now, can_hand_in, joined_at: entry.joined_at };
+        Credit::of(&self.assignments[index], entry.cells.get(index), standing)
     }
 }
 
