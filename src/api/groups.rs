@@ -5,6 +5,7 @@ pub(crate) mod comments;
 pub(crate) mod export;
 pub(crate) mod hand_ins;
 pub(crate) mod joining;
+pub(crate) mod last_coach;
 pub(crate) mod own_answers;
 pub(crate) mod own_work;
 pub(crate) mod people;
@@ -19,7 +20,7 @@ use greenroom_auth::cluster_secrets::group_link;
 use greenroom_domain::accounts::person::Person;
 use greenroom_domain::command::{Command, CommandOutcome};
 use greenroom_domain::groups::assignment::Assignment;
-use greenroom_domain::groups::{Group, invalid_link};
+use greenroom_domain::groups::{Group, invalid_link, without_coach};
 use greenroom_domain::id::{AssignmentId, GroupId, SessionId};
 use greenroom_domain::permission::GroupPermission;
 use greenroom_domain::refusal::Refusal;
@@ -67,8 +68,23 @@ async fn read_link(app: &SharedApp, token: &str) -> Result<(GroupId, u32), ApiEr
 /// The group of a current join link. It may be archived.
 pub(crate) async fn open_link(app: &SharedApp, token: &str) -> Result<Group, ApiError> {
     let (id, generation) = read_link(app, token).await?;
-    let group = app.replica.read(move |db| query::groups::with_open_link(db, id)).await?;
-    Ok(group.filter(|group| group.link_generation == generation).ok_or_else(invalid_link)?)
+    let group = app.replica.read(move |db| query::groups::by_id(db, id)).await?;
+    let group = group.filter(|group| group.link_open && group.link_generation == generation);
+    let group = group.ok_or_else(invalid_link)?;
+    check_has_coach(app, &group).await?;
+    Ok(group)
+}
+
+/// Refuses a link while no coach could see who joins.
+async fn check_has_coach(app: &SharedApp, group: &Group) -> Result<(), ApiError> {
+    let id = group.id;
+    let coaches = app.replica.read(move |db| query::groups::coaches::of_group(db, id)).await?;
+    match group.archived_at {
+        _ if !coaches.is_empty() => Ok(()),
+        None => Err(without_coach().into()),
+        // No admin is asked to find it a coach.
+        Some(_) => Err(invalid_link().into()),
+    }
 }
 
 /// A group's join link, unless it is turned off or archived.

@@ -12,6 +12,7 @@ mod forgot_password;
 mod hand_ins;
 mod invitations;
 mod joining;
+mod last_coach;
 mod limits;
 mod lists;
 mod membership;

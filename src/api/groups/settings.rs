@@ -217,11 +217,7 @@ pub(super) async fn view(
 
 /// The coaches who can read a group's hand-ins now.
 pub(super) fn coaches(db: &Connection, group: GroupId) -> Result<Vec<Colleague>, Fault> {
-    let mut found = Vec::new();
-    for coach in groups::people(db, group, GroupRole::Coach)? {
-        found.extend(groups::may_coach(db, &coach)?.then(|| Colleague::from(&coach)));
-    }
-    Ok(found)
+    Ok(groups::coaches::of_group(db, group)?.iter().map(Colleague::from).collect())
 }
 
 impl Viewer {

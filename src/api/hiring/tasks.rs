@@ -10,7 +10,7 @@ mod waiting;
 
 use axum::Json;
 use axum::extract::{Query, State};
-use greenroom_domain::accounts::person::Role;
+use greenroom_domain::accounts::person::{Person, Role};
 use greenroom_domain::time::Time;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
@@ -23,6 +23,8 @@ use greenroom_store::query::hiring::{application_retention, closing};
 use greenroom_store::query::operations::pause;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+
+use crate::groups::last_coach::{self, GroupToHandOver};
 
 /// Items of each kind unless the request asks for more: about one screen.
 const ITEMS: usize = 20;
@@ -79,6 +81,9 @@ pub(crate) struct TodayResponse {
     /// For admins, the accounts that two people may share. Absent if there is none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     shared_accounts: Vec<identities::SharedAccountTask>,
+    /// For admins, the active groups that have no coach, oldest first. Absent if there is none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    groups_without_coach: Vec<GroupToHandOver>,
     /// For admins, the number of enabled accounts whose directory entry was not found. Absent if 0.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -119,12 +124,7 @@ pub(crate) async fn today(
     let now = app.replica.now();
     let limit = Paging::of(params.limit.or(Some(ITEMS)), None).limit()?;
     let certificate = certificate_task(&app, viewer.role).await?;
-
-    let mut system = Vec::new();
-    if viewer.role == Role::Admin {
-        system = app.system_tasks.all();
-        system.extend(crate::operations::services::mail_delay::task(&app, viewer.id).await?);
-    }
+    let system = system_tasks(&app, &viewer).await?;
 
     let shared = app.clone();
     let read = move |db: &Connection| {
@@ -142,6 +142,7 @@ pub(crate) async fn today(
         let mut password_requests = password_requests::list(db, &viewer, now, limit + 1)?;
         let mut address_questions = identities::address_questions(db, &shared, &viewer, limit + 1)?;
         let mut shared_accounts = identities::shared_accounts(db, &shared, &viewer, limit + 1)?;
+        let mut groups_without_coach = last_coach::tasks(db, &viewer, limit + 1)?;
         let mut offers = super::offers::view::tasks(db, &viewer, limit + 1)?;
         let mut hires = hires::list(db, &viewer, now, limit + 1)?;
 
@@ -156,6 +157,7 @@ pub(crate) async fn today(
             shorten(&mut password_requests, limit),
             shorten(&mut address_questions, limit),
             shorten(&mut shared_accounts, limit),
+            shorten(&mut groups_without_coach, limit),
             shorten(&mut offers, limit),
             shorten(&mut hires, limit),
         ];
@@ -179,6 +181,7 @@ pub(crate) async fn today(
             password_requests,
             address_questions,
             shared_accounts,
+            groups_without_coach,
             missing_entries: identities::missing_entries(&shared, &viewer),
             choose_retention: viewer.role == Role::Admin
                 && application_retention::needs_choice(db, Some(viewer.id), now)?,
@@ -187,6 +190,16 @@ pub(crate) async fn today(
         })
     };
     Ok(Json(app.replica.read(read).await?))
+}
+
+async fn system_tasks(app: &SharedApp, viewer: &Person) -> Result<Vec<SystemTask>, ApiError> {
+    if viewer.role != Role::Admin {
+        return Ok(Vec::new());
+    }
+
+    let mut tasks = app.system_tasks.all();
+    tasks.extend(crate::operations::services::mail_delay::task(app, viewer.id).await?);
+    Ok(tasks)
 }
 
 async fn certificate_task(

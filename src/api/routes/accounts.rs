@@ -194,7 +194,10 @@ fn people() -> Vec<Route> {
             LIMIT,
             CURSOR,
             SEARCH,
-            flag("staff", "`true` leaves out the role `candidate`, and `false` all other roles"),
+            flag(
+                "staff",
+                "`true` lists coaches and all roles but `candidate`, and `false` the rest",
+            ),
             STALE,
         ]),
         post("/api/v1/people", ManagePeople, accounts::create).summary("Add a person").access(

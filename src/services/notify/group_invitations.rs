@@ -101,18 +101,15 @@ async fn send(
 ) -> Result<Option<EmailState>, Fault> {
     let (group, by, to) = (invitation.group, invitation.by, &invitation.to);
     let read = move |db: &Connection| {
-        let coach = by.map(|id| query::accounts::person::by_id(db, id)).transpose()?.flatten();
-        let coach = match coach {
-            Some(coach) if query::groups::may_coach(db, &coach)? => Some(coach),
-            _ => None,
-        };
-        Ok((query::groups::with_open_link(db, group)?, coach, organisation(db)?))
+        // Another coach stands in for one who has gone.
+        let coaches = query::groups::coaches::of_group(db, group)?;
+        let coach = coaches.into_iter().min_by_key(|coach| Some(coach.id) != by);
+        Ok((query::groups::by_id(db, group)?, coach, organisation(db)?))
     };
     let (group, coach, organisation) = app.replica.read(read).await?;
     let group = group.filter(|group| group.check_link(group.link_generation).is_ok());
-    let (Some(group), Some(coach)) = (group, coach) else {
-        return Ok(Some(EmailState::Skipped));
-    };
+    let Some(group) = group else { return Ok(Some(EmailState::Skipped)) };
+    let Some(coach) = coach else { return Ok(Some(EmailState::Waiting)) };
 
     let token = invitation_link::token(&app.secrets, to.id);
 

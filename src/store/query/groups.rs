@@ -2,6 +2,7 @@
 
 pub mod assignment;
 pub mod class_list;
+pub mod coaches;
 pub mod comment;
 pub mod erased_row;
 pub mod group_invitation;
@@ -33,12 +34,8 @@ pub fn by_id(db: &Connection, group: GroupId) -> Result<Option<Group>, Fault> {
 
 /// A group, if its link is on and it has a coach who can see who joins.
 pub fn with_open_link(db: &Connection, group: GroupId) -> Result<Option<Group>, Fault> {
-    for coach in people(db, group, GroupRole::Coach)? {
-        if may_coach(db, &coach)? {
-            return Ok(by_id(db, group)?.filter(|group| group.link_open));
-        }
-    }
-    Ok(None)
+    let has_coach = !coaches::of_group(db, group)?.is_empty();
+    Ok(by_id(db, group)?.filter(|group| group.link_open && has_coach))
 }
 
 /// A group, if the person has this permission in it.

@@ -32,6 +32,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::accounts::auth::cookies;
+use crate::groups::last_coach::{self, GroupToHandOver};
 
 /// The receipt for erasing the caller's account.
 #[derive(Serialize, ToSchema)]
@@ -61,6 +62,10 @@ pub(crate) struct ErasureQuery {
 pub(crate) struct ErasurePreviewResponse {
     /// The titles of the positions for which the person awaits an answer.
     open_applications: Vec<String>,
+    /// The active groups that would have no coach. Each then becomes a task for the admins.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    only_coach_of: Vec<GroupToHandOver>,
     /// Whether the person has both an account and an applicant's record, which are erased together.
     has_other_record: bool,
     /// Whether a second account or record has the same proven address, and a name that fits. It is
@@ -148,7 +153,11 @@ pub(crate) async fn preview(
         let mut open_applications = Vec::new();
         let mut uncertain_lines = 0;
         let mut unmatched = Vec::new();
+        let mut only_coach_of = Vec::new();
         for record in &records {
+            if let Some(account) = query::accounts::person::by_id(db, *record)? {
+                only_coach_of.extend(last_coach::depending_on(db, &account)?);
+            }
             unmatched.extend(typed_row::unmatched(db, *record)?);
             uncertain_lines += query::interviews::uncertain_lines::erased_with(db, *record)?;
             open_applications
@@ -161,6 +170,7 @@ pub(crate) async fn preview(
         let rows = typed_row::in_doubt(db, person)?;
         Ok(ErasurePreviewResponse {
             open_applications,
+            only_coach_of,
             uncertain_lines,
             has_typed_address,
             has_other_record: query::groups::second_account::count_listed(db, &shown)? > 1,

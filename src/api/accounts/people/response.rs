@@ -8,13 +8,14 @@ use greenroom_domain::text_validation::Email;
 use greenroom_domain::time::Time;
 use greenroom_services::app::App;
 use greenroom_store::Fault;
-use greenroom_store::query::Connection;
 use greenroom_store::query::accounts::applicant_record;
 use greenroom_store::query::operations::mail::is_reachable;
+use greenroom_store::query::{Connection, groups};
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::sign_in_methods::{self, AccountMethod};
+use crate::groups::last_coach::{self, GroupToHandOver};
 
 /// A person's account, as admins see it.
 #[derive(Serialize, ToSchema)]
@@ -47,6 +48,13 @@ pub(crate) struct PersonResponse {
     sign_in_methods: Vec<AccountMethod>,
     display_name: String,
     role: Role,
+    /// Only when reading: true if an admin has allowed them to coach. Else absent.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    is_coach: bool,
+    /// Only when reading: the active groups that would have no coach without them.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    only_coach_of: Vec<GroupToHandOver>,
     state: AccountState,
     disabled: bool,
     created_at: Time,
@@ -94,6 +102,8 @@ pub(super) fn view(person: &Person) -> PersonResponse {
         former_email: None,
         sign_in_methods: Vec::new(),
         role: person.role,
+        is_coach: false,
+        only_coach_of: Vec::new(),
         state,
         disabled: person.disabled,
         created_at: person.created_at,
@@ -117,6 +127,11 @@ pub(super) fn describe(
 
     response.former_email = former_email(db, person)?;
     response.sign_in_methods = sign_in_methods::describe(db, app, person.id)?;
+
+    response.is_coach = groups::access(db, person.id, None)?.is_allowed;
+    if response.is_coach || person.role == Role::Admin {
+        response.only_coach_of = last_coach::depending_on(db, person)?;
+    }
     Ok(response)
 }
 

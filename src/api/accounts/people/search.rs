@@ -71,6 +71,9 @@ pub(crate) struct PersonMatch {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     email_unconfirmed: bool,
     role: Role,
+    /// True if an admin has allowed them to coach. Else absent.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    is_coach: bool,
 }
 
 pub(crate) async fn search(
@@ -122,8 +125,17 @@ fn find(
             let email = person.shown_email().clone();
             let email_unconfirmed = person.is_unconfirmed();
             let Person { display_name, role, .. } = person;
-            if role != Role::Candidate || !found.candidates.iter().any(|item| item.id == id) {
-                found.people.push(PersonMatch { id, display_name, email, email_unconfirmed, role });
+            let is_coach = query::groups::access(db, id, None)?.is_allowed;
+            let is_listed = found.candidates.iter().any(|item| item.id == id);
+            if role != Role::Candidate || is_coach || !is_listed {
+                found.people.push(PersonMatch {
+                    id,
+                    display_name,
+                    email,
+                    email_unconfirmed,
+                    role,
+                    is_coach,
+                });
             }
         }
     }

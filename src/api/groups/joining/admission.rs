@@ -9,7 +9,7 @@ use greenroom_http::error::ApiError;
 use greenroom_services::app::SharedApp;
 use greenroom_store::query::{self, Connection};
 
-use crate::groups::open_link;
+use crate::groups::{check_has_coach, open_link};
 
 /// A valid token. Its group may be full or archived.
 pub(crate) struct Admission {
@@ -38,10 +38,12 @@ impl Admission {
             let has_account = query::accounts::address::owner(db, address)?.is_some()
                 || query::accounts::person::by_email(db, address)?
                     .is_some_and(|(it, _)| it.is_invited(now));
-            let group = query::groups::with_open_link(db, listed.group)?;
+            let group = query::groups::by_id(db, listed.group)?.filter(|group| group.link_open);
             Ok(group.map(|group| Admission { group, invitee: Some(listed.to), has_account }))
         };
-        Ok(app.replica.read(read).await?.ok_or_else(ended_invitation)?)
+        let admission: Admission = app.replica.read(read).await?.ok_or_else(ended_invitation)?;
+        check_has_coach(app, &admission.group).await?;
+        Ok(admission)
     }
 
     /// The command that makes a person a member.

@@ -1,7 +1,6 @@
 //! Replaces the invitations and join links that a restore or recovery ended.
 
 use greenroom_domain::command::Envelope;
-use greenroom_domain::groups::GroupRole;
 use greenroom_domain::id::{GroupId, PersonId};
 use greenroom_domain::operations::EndedLinkKind;
 use greenroom_domain::operations::mail::{GROUP_LINK, QueuedEmail};
@@ -48,10 +47,8 @@ pub(in crate::apply) fn resend_invitation(
     link: &EndedLink,
 ) -> Result<(), Fault> {
     let Ok(group) = link.subject.parse() else { return Ok(()) };
-    let mut coaches: Vec<PersonId> = Vec::new();
-    for coach in groups::people(db, group, GroupRole::Coach)? {
-        coaches.extend(groups::may_coach(db, &coach)?.then_some(coach.id));
-    }
+    let coaches = groups::coaches::of_group(db, group)?;
+    let coaches: Vec<PersonId> = coaches.iter().map(|coach| coach.id).collect();
 
     // An attempt long ago makes it due now.
     db.prepare_cached(

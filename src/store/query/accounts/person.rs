@@ -112,7 +112,7 @@ pub fn list(
     Ok(people)
 }
 
-/// The accounts of candidates, or else all others, that match a search, in order of creation.
+/// The accounts of staff and coaches, or else all others, that match a search, in order of creation.
 pub fn list_by_kind(
     db: &Connection,
     is_staff: bool,
@@ -120,7 +120,12 @@ pub fn list_by_kind(
     after: Option<PersonId>,
     items_max: usize,
 ) -> Result<Vec<Person>, Fault> {
-    let kind = if is_staff { "role <> 'candidate'" } else { "+role = 'candidate'" };
+    let kind = if is_staff {
+        "id IN (SELECT id FROM person INDEXED BY person_staff WHERE role <> 'candidate'
+                UNION ALL SELECT person FROM coach)"
+    } else {
+        "+role = 'candidate' AND id NOT IN coach"
+    };
     let sql = format!(
         "SELECT *, {ADDRESS} AS address FROM person WHERE id > ?1 AND {kind} AND {IS_ACCOUNT}
          AND {IS_LISTED} ORDER BY id"

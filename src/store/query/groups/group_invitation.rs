@@ -9,6 +9,7 @@ use greenroom_domain::schema_version::{GROUPS, TERMS};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, Params, params};
 
+use super::coaches::WITHOUT_COACH;
 use crate::query::operations::mail;
 use crate::query::{Fault, schema_version, time, word};
 
@@ -52,14 +53,17 @@ pub fn to_address(db: &Connection, email: &str) -> Result<Vec<GroupInvitation>, 
     select(db, "email = ?1 ORDER BY +id DESC LIMIT ?2", params![email, EMAILS_PER_MAILBOX_MAX])
 }
 
-/// The invitations to email next. Coaches take turns.
+/// The invitations to email next. Coaches take turns. Those of a group without a coach wait for one.
 pub fn due(db: &Connection, now: Time, items_max: usize) -> Result<Vec<InvitationId>, Fault> {
     // In both directions, because the clock can go back.
-    let sql = "SELECT id FROM group_invitation INDEXED BY group_invitation_waiting
+    let sql = format!(
+        "SELECT id FROM group_invitation INDEXED BY group_invitation_waiting
         WHERE state = 'waiting' AND is_listed AND (tried_at IS NULL OR abs(?1 - tried_at) >= ?2)
+        AND group_id NOT IN (SELECT g.id {WITHOUT_COACH})
         ORDER BY row_number() OVER (PARTITION BY group_invitation.by ORDER BY tried_at, id), id
-        LIMIT ?3";
-    ids(db, sql, params![now.0, RETRY_MS, items_max as i64])
+        LIMIT ?3"
+    );
+    ids(db, &sql, params![now.0, RETRY_MS, items_max as i64])
 }
 
 /// The number of invitations that are still to be emailed.

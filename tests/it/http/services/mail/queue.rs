@@ -6,6 +6,7 @@ use super::{MAIL, MAILBOX, SmtpMock, assert_has, delivery, retry_path, test};
 use crate::api::{items, text};
 use crate::cluster::Cluster;
 use crate::deadline::until;
+use crate::groups::Class;
 use crate::org::Org;
 use crate::privacy::files_with;
 
@@ -136,6 +137,28 @@ async fn rate_limit_fails_no_email_and_requested_links_go_first() {
     assert_has(recipients[20..23].concat(), &["ann@example.net", &org.admin.email]);
     let log = items(&org.admin.api.get("/api/v1/admin/deliveries").await.ok(200));
     assert!(log.iter().all(|one| one["error"].is_null() && one["attempts"].as_u64() <= Some(1)));
+}
+
+#[tokio::test]
+async fn a_queued_invitation_waits_for_the_groups_next_coach() {
+    let employer = Employer::start().await;
+    let admin = &employer.org.admin;
+    let class = Class::new(&employer.org).await;
+    employer.server.state().throttles_at = Some(0);
+    let list = json!({"text": "ann@example.net"});
+    class.coach.api.post(&class.group_path("/invitations"), list).await.ok(200);
+    admin.api.delete(&format!("/api/v1/people/{}", class.coach.id)).await.ok(200);
+
+    // The worker has passed the older invitation once it has sent this one.
+    employer.server.state().throttles_at = None;
+    employer.invite_student().await;
+    let is_sent = async |to: &str| {
+        employer.server.state().emails.iter().any(|(it, _)| it.contains(to)).then_some(())
+    };
+    until("another group's invitation", async || is_sent("student@example.net").await).await;
+
+    admin.api.put(&class.group_path("/coaches"), json!({"person_ids": [admin.id]})).await.ok(204);
+    until("the invitation that waited", async || is_sent("ann@example.net").await).await;
 }
 
 #[tokio::test]
