@@ -245,14 +245,28 @@ step('the decision is recorded, and its email is sent only when confirmed', asyn
   const message = dialog.getByLabel('Message');
   await dialog.getByRole('figure').getByText(/^Hello Cleo,/).waitFor();
   await see(browser, page, 'week-email', { dark: true });
+  const attach = (name) =>
+    dialog.locator('input[type=file]').setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(`The terms in ${name}`) });
+  await attach('first.txt');
+  await message.fill('Dear Cleo, can you start on [start date]?');
+  await button(dialog, 'Send offer').click();
+  await dialog.getByText('Fill in [start date], or remove the square brackets.').first().waitFor();
   await message.fill('Dear Cleo, can you start in spring?');
-  await button(dialog, 'Send without attachment').click();
+  await button(dialog, 'Send offer').click();
   await dialog.waitFor({ state: 'detached' });
   await received('<cleo@example.org>', 'can you start in spring');
   assert.equal(emails.filter((email) => email.includes('start in spring')).length, 1);
   await button(page, 'More actions on the offer').click();
   await button(page, 'Send a new letter').click();
   await dialog.getByText(/^This replaces the letter of/).waitFor();
+  assert.equal(await dialog.getByLabel('Attach first.txt again').isChecked(), false);
+  await attach('second.txt');
+  await message.fill('Dear Cleo, the terms are corrected.');
+  await see(browser, page, 'week-new-letter');
+  await button(dialog, 'Send offer').click();
+  await received('<cleo@example.org>', 'terms are corrected');
+  const corrected = emails.find((email) => email.includes('terms are corrected'));
+  assert.ok(corrected.includes('second.txt') && !corrected.includes('first.txt'));
 });
 
 step('the position is exported, and the candidate page tells the week', async () => {

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { allZones, zoneNamed } from '../src/positions/zone.ts';
 import { CITIES } from '../src/lib/cities.ts';
-import { checkPlaceholders, fill } from '../src/shared/mail/placeholders.ts';
+import { checkFinished, checkPlaceholders, fill } from '../src/shared/mail/placeholders.ts';
 import { nextWorkingDay } from '../src/shared/mail/workingDay.ts';
 import { testSeed } from './seed.ts';
 
@@ -46,6 +46,18 @@ test('a misspelt placeholder is named with its correction, and ordinary brackets
   }
   assert.equal(check('{prénom}'), '{prénom} is not a placeholder. Use {first_name} or {name}.');
   assert.equal(check('{first_name}{name} [see below] {1, 2} :-}'), undefined);
+});
+
+test('an email cannot leave with a blank, although a template may have one', () => {
+  const check = (text: string, subject = 'Offer') => checkFinished({ subject, text }, ['name']);
+  for (const typed of ['[start date]', '[Gehalt in €]', '[début]', '[___]', '[…]']) {
+    const error = `Fill in ${typed}, or remove the square brackets.`;
+    assert.equal(check(`We agreed on ${typed}.`).text, error);
+    assert.equal(check('Hello', `Offer from ${typed}`).subject, error);
+    assert.equal(checkPlaceholders(typed, ['name']), undefined);
+  }
+  const finished = check('See [1] and [our terms](https://example.org).', '[Careers] Offer');
+  assert.deepEqual(finished, { subject: undefined, text: undefined });
 });
 
 test('no random text that passes the check leaves a placeholder in the email', () => {

@@ -9,7 +9,7 @@
   import { MessageDraft } from '../../shared/mail/draft.svelte.ts';
   import { type Addressee, type OnProgress, PLACEHOLDERS } from '../../shared/mail/recipients.ts';
   import { capitalised, languageName } from '../../formats.ts';
-  import { checkPlaceholders } from '../../shared/mail/placeholders.ts';
+  import { checkFinished } from '../../shared/mail/placeholders.ts';
   import SendLater from '../../shared/mail/SendLater.svelte';
   import { sendTime } from '../../shared/mail/sendTime.ts';
   import { languagesOf } from '../../shared/mail/templates.ts';
@@ -88,9 +88,8 @@
     for (const one of texts) {
       const { subject, text } = one.draft.message;
       const isEmpty = !subject.trim() || !text.trim();
-      const problem = isEmpty
-        ? emailText.unwritten
-        : checkPlaceholders(`${subject}\n${text}`, PLACEHOLDERS);
+      const errors = checkFinished({ subject, text }, PLACEHOLDERS);
+      const problem = isEmpty ? emailText.unwritten : (errors.subject ?? errors.text);
       if (!problem) continue;
 
       language = one.value;

@@ -15,7 +15,7 @@
   import type { EmailText } from '../api/mail.ts';
   import type { MessageDraft } from './draft.svelte.ts';
   import MessageFields from './MessageFields.svelte';
-  import { checkPlaceholders } from './placeholders.ts';
+  import { checkFinished } from './placeholders.ts';
   import RecipientList from './RecipientList.svelte';
   import RecipientPreview from './RecipientPreview.svelte';
   import { type Addressee, type MailContext, type OnProgress, PLACEHOLDERS } from './recipients.ts';
@@ -95,10 +95,7 @@
   // Those who read another language get another text.
   const readsThis = (one: Addressee): boolean => one.language === context.language;
   let readers = $derived(chosen.filter(readsThis));
-  let misspelt = $derived({
-    subject: checkPlaceholders(message.subject, PLACEHOLDERS),
-    text: checkPlaceholders(message.text, PLACEHOLDERS),
-  });
+  let misspelt = $derived(checkFinished(message, PLACEHOLDERS));
   let primary: 'danger' | 'primary' = $derived(danger ? 'danger' : 'primary');
   // Another template replaces the text that the errors were about.
   $effect(() => {

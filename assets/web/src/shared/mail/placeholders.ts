@@ -33,3 +33,23 @@ export function checkPlaceholders(text: string, known: readonly string[]): strin
   }
   return undefined;
 }
+
+// Words in square brackets, unless they are the text of a Markdown link.
+const BLANK = /\[[^[\]\n]{0,60}\p{L}[^[\]\n]{0,60}\](?!\()|\[[_.… ]{1,60}\]/u;
+// A tag at the start of a subject, such as "[Careers]".
+const TAG = /^\s*\[[^[\]]*\]/;
+
+// The errors of an email that is about to leave. A template may have blanks for its sender to fill.
+export function checkFinished(
+  { subject, text }: EmailText,
+  known: readonly string[],
+): Record<keyof EmailText, string | undefined> {
+  const blank = (part: string): string | undefined => {
+    const typed = BLANK.exec(part)?.[0];
+    return typed && emailText.blank({ typed });
+  };
+  return {
+    subject: checkPlaceholders(subject, known) ?? blank(subject.replace(TAG, '')),
+    text: checkPlaceholders(text, known) ?? blank(text),
+  };
+}

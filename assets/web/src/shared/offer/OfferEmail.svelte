@@ -45,7 +45,8 @@
   const keepsDate = last && !isOverdue(last.answer_by, Date.now());
   let answerBy = $state(keepsDate ? last.answer_by : localDay(Date.now(), DAYS_TO_ANSWER));
   let files = $state.raw<File[]>([]);
-  let kept = $state.raw(last?.files ?? []);
+  // A letter that replaces another has its own files. One that never arrived is sent again whole.
+  let kept = $state.raw(hasArrived ? [] : (last?.files ?? []));
   let share = $state<number>();
 
   async function store(email: EmailText | null): Promise<void> {
@@ -89,7 +90,7 @@
       <Notice text={s.lastEmail({ when: dateTime(earlier.at), subject: earlier.subject })} />
     {/if}
     <div class="columns">
-      <Attachments bind:files bind:kept />
+      <Attachments earlier={last?.files ?? []} bind:files bind:kept />
       <TextField
         name="answerBy"
         type="date"
