@@ -245,6 +245,7 @@
       questionId={padQuestion}
       {language}
       {task}
+      isEdited={shared.isEditedSinceRun}
       readOnly={isLocked}
       {practice}
       {nameOf}

@@ -20,11 +20,13 @@
     questionId: Id | null;
     language: string;
     task: Task | undefined;
+    /** Whether the code has changed since the run. */
+    isEdited: boolean;
     readOnly: boolean;
     practice: boolean;
     nameOf: (person: Id) => string;
   }
-  let { runs, questionId, language, task, readOnly, practice, nameOf }: Props = $props();
+  let { runs, questionId, language, task, isEdited, readOnly, practice, nameOf }: Props = $props();
 
   type Tab = 'output' | 'input' | 'tests' | 'solution';
   let chosen = $state<Tab>('output');
@@ -79,7 +81,7 @@
           {#if !practice && run.by}{isOwn
               ? padText.runByYou
               : padText.runBy({ name: nameOf(run.by) })}{/if}
-          {#if run.status !== 'ok' || run.tests}<Outcome {run} />{/if}
+          {#if run.status !== 'ok' || run.tests}<Outcome {run} isEarlier={isEdited} />{/if}
         {/if}
       </span>
     </header>

@@ -51,7 +51,7 @@
   const text = padText.review;
 
   const execution = new Execution();
-  let result = $state.raw<RunResult | null>(null);
+  let ownRun = $state.raw<{ code: string; result: RunResult | null } | null>(null);
   // Empty unless the replay is open.
   let steps = $state.raw<Step[]>([]);
   let position = $state(0);
@@ -63,11 +63,13 @@
   const step = $derived(steps[position]);
   const code = $derived(step?.doc.toString() ?? solution.text);
   const language = $derived(step?.language ?? solution.language);
+  const result = $derived(ownRun?.code === code ? ownRun.result : null);
   const stepLabel = $derived(
     step ? text.step({ time: elapsed(steps, step), name: nameOf(step.by) }) : '',
   );
-  const lastRun = $derived(runs.at(-1));
-  const runLabel = $derived(lastRun ? padText.runAgain : padText.run);
+  const isFinal = (one: CodeRun): boolean => solution.run_seqs.includes(one.seq);
+  const finalRun = $derived(runs.findLast(isFinal));
+  const runLabel = $derived(finalRun ? padText.runAgain : padText.run);
   // The replay keeps one height, so that its controls stay under the pointer.
   const lines = $derived(steps.reduce((most, one) => Math.max(most, one.doc.lines), 0));
 
@@ -97,8 +99,9 @@
 
   async function run(): Promise<void> {
     if (execution.phase) return execution.stop();
-    result = null;
-    result = await execution.start({ language, code, tests: task?.[language]?.tests });
+    const job = { language, code, tests: task?.[language]?.tests };
+    ownRun = null;
+    ownRun = { code: job.code, result: await execution.start(job) };
   }
 
   $effect(() => {
@@ -163,12 +166,12 @@
     {@render output(result)}
   {/if}
   <OtherVersions code={solution} {task} {nameOf} {onrestore} />
-  {#if lastRun}
+  {#if runs.length > 0}
     <details>
       <summary>
         {text.runs({ count: runs.length })}
-        <span class="soft last">{text.lastRun}</span>
-        <Outcome run={lastRun} />
+        <span class="soft last">{finalRun ? text.finalRun : text.finalNotRun}</span>
+        {#if finalRun}<Outcome run={finalRun} />{/if}
       </summary>
       <p class="small soft">{text.reported}</p>
       <ol>
@@ -178,7 +181,7 @@
               <span class="soft">
                 {text.step({ time: clock(one.at), name: one.by ? nameOf(one.by) : '' })}
               </span>
-              <span class="language"><Outcome run={one} /></span>
+              <span class="language"><Outcome run={one} isEarlier={!isFinal(one)} /></span>
               <Button variant="quiet" onclick={() => replay(one.version)}>{text.showCode}</Button>
             </div>
             {@render output(one)}

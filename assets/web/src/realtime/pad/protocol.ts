@@ -22,6 +22,8 @@ export interface OtherVersion extends Code {
 export interface QuestionCode extends Pad {
   started_at: string;
   updated_at: string;
+  /** The runs of this very code. */
+  run_seqs: number[];
   other_versions: OtherVersion[];
   versions_omitted: number;
 }

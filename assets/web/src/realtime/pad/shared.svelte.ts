@@ -88,6 +88,19 @@ export class SharedPad {
     return this.situation && this.hasHistory ? dueQuestion(this.situation) : null;
   }
 
+  /** Whether the pad was edited after its question's last run. */
+  get isEditedSinceRun(): boolean {
+    const { pad, history, room } = this;
+    const run = pad && this.runs.latest(pad.question_id);
+    if (!pad || !run || run.version >= pad.version) return false;
+
+    // A visit to another question changes the version, but not the code.
+    const code = history?.items.find((one) => one.question_id === pad.question_id);
+    const stored = room.view.runs.findLast((one) => one.version === run.version);
+    const isSame = code?.text === pad.text && code.language === pad.language;
+    return !(isSame && stored && code.run_seqs.includes(stored.seq));
+  }
+
   /** Reads each question's code, and the first time also the pad. Returns whether it could. */
   async load(): Promise<boolean> {
     try {
