@@ -31,6 +31,7 @@
   import { isStale } from '../../../lib/api/versions.ts';
   import Conflict from '../Conflict.svelte';
   import { minutesOf } from '../minutes.ts';
+  import OutdatedPositions from '../OutdatedPositions.svelte';
   import { planOf } from '../position/plan.ts';
   import PublishPosition from '../position/PublishPosition.svelte';
   import AddQuestions from './AddQuestions.svelte';
@@ -203,6 +204,7 @@
   {/snippet}
 
   {#if problem}<Notice kind="bad" text={problem} />{/if}
+  {#if version > 1 && decides(session.me?.role)}<OutdatedPositions kit={id} {version} />{/if}
   <Meanwhile {saver} {text} ontake={(other) => editing.load(opened({ ...other.kit, id }))} />
   <div class="stack tight">
     {#if plan?.screen && editing.suggestions.value?.role}
