@@ -149,6 +149,9 @@ step('a colleague’s notes are hidden until the reader submits, unless shared',
   await button(ilse, 'Add an amendment').click();
   await ilse.getByRole('radio', { name: /^3/ }).first().check();
   await ilse.getByLabel('Reason for the amendment').fill('Mei is right about the users.');
+  await ilse.reload();
+  assert.match(await ilse.getByLabel('Reason for the amendment').inputValue(), /^Mei is right/);
+  assert.ok(await ilse.getByRole('radio', { name: /^3/ }).first().isChecked());
   await button(ilse, 'Save amendment').click();
   await ilse.getByRole('heading', { name: 'As submitted' }).waitFor();
 });

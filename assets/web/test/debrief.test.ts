@@ -169,6 +169,14 @@ test('an amendment changes what it names and leaves the original beside it', () 
   );
 });
 
+test('evidence that an amendment deleted is no longer shown', () => {
+  const emptied = ratings({ planning: 5 }).map((one) => ({ ...one, evidence: '' }));
+  const later: Amendment = { at: AT, reason: 'That was another candidate', ratings: emptied };
+  const rows = rowsOf(cards([card('Ada', { planning: 5 }, [later])]), kit());
+  const cell = rows.find((row) => row.id === 'planning')?.cells[0];
+  assert.deepEqual([cell?.mark, cell?.evidence, cell?.reasons], [5, '', [later.reason]]);
+});
+
 test('an answer stands with its question’s competency, and contested words are found in it', () => {
   const answer: Answer = {
     answer_id: 'a',

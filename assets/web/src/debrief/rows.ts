@@ -147,7 +147,7 @@ function cellOf(card: CardItem, competency: string, theirs: boolean): Cell {
     const later = amendment.ratings?.find((one) => one.competency === competency);
     // A field that an amendment leaves out stays as it was.
     const nextMark = later && markOf(later) !== 'not_theirs' ? markOf(later) : mark;
-    const nextEvidence = later?.evidence || evidence;
+    const nextEvidence = later?.evidence ?? evidence;
     if (nextMark !== mark || nextEvidence !== evidence) reasons.push(amendment.reason);
     [mark, evidence] = [nextMark, nextEvidence];
   }

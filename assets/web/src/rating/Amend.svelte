@@ -10,25 +10,30 @@
   import { rating as s, t } from '#messages';
   import type { Sheet } from './card.svelte.ts';
   import CardFields from '../interview/rating/CardFields.svelte';
+  import type { AmendmentDraft } from '../interview/rating/amendmentDraft.ts';
+  import type { Slot } from '../lib/storage.ts';
   import { changes, isEmpty, joined, latest, withEdits } from './edits.ts';
 
   interface Props {
     sheet: Sheet;
     card: OwnCard;
+    draft: Slot<AmendmentDraft>;
     who: (competency: string) => string;
     quotes: Snippet<[competency: string]>;
     onclose: () => void;
   }
-  let { sheet, card, who, quotes, onclose }: Props = $props();
+  let { sheet, card, draft, who, quotes, onclose }: Props = $props();
   const uid = $props.id();
   const form = new Form();
   let heading = $state<HTMLElement>();
-  let reason = $state('');
-  let edits = $state.raw<CardPatch>(untrack(() => sheet.late ?? {}));
+  const begun = untrack(() => draft.read());
+  let reason = $state(begun?.reason ?? '');
+  let edits = $state.raw<CardPatch>(untrack(() => joined(sheet.late ?? {}, begun?.edits ?? {})));
   let now = $derived(latest(card));
   let next = $derived(withEdits(now, edits));
 
   onMount(() => heading?.focus());
+  $effect(() => void draft.write(reason || !isEmpty(edits) ? { reason, edits } : null));
 
   async function save(): Promise<void> {
     const changed = changes(now, next);

@@ -4,6 +4,7 @@
   import type { OwnCard } from '../api/hiring.ts';
   import { dateTime } from '../formats.ts';
   import { rating as s, roundsText } from '#messages';
+  import { amendmentDraft } from '../interview/rating/amendmentDraft.ts';
   import Amend from './Amend.svelte';
   import type { Sheet } from './card.svelte.ts';
   import CardText from './CardText.svelte';
@@ -21,13 +22,15 @@
   const uid = $props.id();
   let heading = $state<HTMLElement>();
   // Only what was asked for, or what would be lost, opens the form.
-  let asked = $state(false);
+  const draft = amendmentDraft(untrack(() => interview));
+  let asked = $state(draft.read() !== null);
   let amending = $derived(asked || sheet.late !== null);
 
   onMount(() => {
     if (untrack(() => fresh)) heading?.focus();
   });
   async function close(): Promise<void> {
+    draft.write(null);
     asked = false;
     await tick();
     heading?.focus();
@@ -35,7 +38,7 @@
 </script>
 
 {#if amending}
-  <Amend {sheet} {card} {who} {quotes} onclose={close} />
+  <Amend {sheet} {card} {draft} {who} {quotes} onclose={close} />
 {:else}
   <section class="stack wide" aria-labelledby="in-{uid}">
     <div class="stack tight">

@@ -3,7 +3,7 @@
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import type { Schemas } from '../../lib/api/schemas.ts';
   import RecommendationBadge from '../../shared/rounds/RecommendationBadge.svelte';
-  import { candidateText } from '#messages';
+  import { candidateText, roundsText } from '#messages';
   import Avatar from '../../ui/Avatar.svelte';
   import Badge from '../../ui/Badge.svelte';
 
@@ -18,7 +18,10 @@
     <bdi>{card.display_name}</bdi>{#if content}<ChevronRight />{/if}
   </span>
   {#if content?.after_decision}<Badge>{s.late}</Badge>{/if}
-  {#if content?.amended}<Badge>{s.amended}</Badge>{/if}
+  {#if content?.amended}
+    {const isLate = $derived(content.amended_after_decision && !content.after_decision)}
+    <Badge>{isLate ? roundsText.amendedLate : s.amended}</Badge>
+  {/if}
   {#if content?.recommendation}
     <RecommendationBadge recommendation={content.recommendation} />
   {:else if isDue || card.state === 'submitted' || card.state === 'declined'}

@@ -7,7 +7,7 @@
   import type { Opinion } from './rounds.ts';
 
   let { opinion }: { opinion: Opinion } = $props();
-  let { name, state, isLate, recommendation, summary, details } = $derived(opinion);
+  let { name, state, remark, recommendation, summary, details } = $derived(opinion);
 </script>
 
 {#snippet head()}
@@ -31,7 +31,7 @@
   {:else}
     <div class="line">{@render head()}</div>
   {/if}
-  {#if isLate}<p class="late small soft">{s.late}</p>{/if}
+  {#if remark}<p class="late small soft">{remark}</p>{/if}
 </li>
 
 <style>

@@ -11,7 +11,8 @@ export interface Opinion {
   person: string;
   name: string;
   state: CardItem['state'] | 'absent' | 'unrated';
-  isLate: boolean;
+  // Says that it was written or changed late. It shows without opening the row.
+  remark: string;
   // Null unless the reader may see the scorecard.
   recommendation: Recommendation | null;
   summary: string;
@@ -57,6 +58,15 @@ function stateOf(card: Pick<CardItem, 'state' | 'absent'>, isAwaited: boolean): 
   return !isAwaited && (card.state === 'empty' || card.state === 'draft') ? 'unrated' : card.state;
 }
 
+function remarkOf(
+  card: Pick<CardItem, 'after_decision' | 'amended_after_decision'>,
+  isAmended: boolean,
+): string {
+  if (card.after_decision) return s.late;
+  if (card.amended_after_decision) return s.amendedLate;
+  return isAmended ? s.amended : '';
+}
+
 function opinionOf(card: CardItem, isAwaited: boolean): Opinion {
   const [voice] = voicesOf([card]);
   const amendments = card.amendments ?? [];
@@ -65,16 +75,15 @@ function opinionOf(card: CardItem, isAwaited: boolean): Opinion {
   );
   // A draft is its author's alone, also on paper.
   const submitted = (card.state === 'submitted' ? card.summary : card.declined_because) ?? '';
-  const amended = amendments.findLast((one) => one.summary)?.summary;
-  const before = [voice?.first && debrief.recommendations.names[voice.first], amended && submitted];
-  details.push(
-    ...before.flatMap((text) => (text ? [debrief.recommendations.was({ first: text })] : [])),
-  );
+  const amended = amendments.findLast((one) => one.summary !== undefined)?.summary;
+  const { names, was } = debrief.recommendations;
+  if (amended !== undefined && submitted) details.push(was({ first: submitted }));
+  const first = voice?.first ? was({ first: names[voice.first] }) : '';
   return {
     person: card.person_id,
     name: card.display_name,
     state: stateOf(card, isAwaited),
-    isLate: card.after_decision,
+    remark: [remarkOf(card, amendments.length > 0), first].filter(Boolean).join(' · '),
     recommendation: voice?.recommendation ?? null,
     summary: card.absent ? '' : (amended ?? submitted),
     details,
@@ -92,10 +101,10 @@ function summaryOf(interview: ProfileInterview, isOver: boolean): RoundSummary {
       person: person_id,
       name: display_name,
       state: stateOf(card, !isOver && interview.decisions.length === 0),
-      isLate: content?.after_decision ?? false,
+      remark: content ? remarkOf(content, content.amended) : '',
       recommendation: content?.recommendation ?? null,
       summary: content?.summary ?? '',
-      details: [ratings.join(' · '), content?.amended ? s.amended : ''].filter(Boolean),
+      details: ratings.length > 0 ? [ratings.join(' · ')] : [],
     };
   });
   return {

@@ -1,8 +1,10 @@
 // An interviewer's notes and ticks as reactive state, with those that colleagues share.
+import { rating } from '#messages';
 import { freshId } from '../../api/id.ts';
 import type { Id } from '../../api/types.ts';
 import { Drafts } from '../../lib/storage.ts';
 import { session } from '../../session.svelte.ts';
+import { excerpt } from '../transcripts/excerpt.ts';
 import { type Content, type Entry, notebookApi } from './api.ts';
 import { NoteDrafts } from './drafts.ts';
 import { BLANK, type Environment, GENERAL, NotebookSync, type SaveState } from './sync.ts';
@@ -92,6 +94,16 @@ export class Notebook {
   // Saves everything now. Resolves to true once the server has it, and never rejects.
   flush(): Promise<boolean> {
     return this.sync.flush();
+  }
+
+  // Saves everything now, or rejects with what stands in the way.
+  async save(): Promise<void> {
+    if (await this.flush()) return;
+
+    const refused = this.questionIds.find((id) => this.state(id) === 'refused');
+    if (refused === undefined) throw new Error(rating.notSavedYet);
+    const start = excerpt(this.own(refused).text);
+    throw new Error(rating.noteRefused({ start, reason: this.refusal(refused) }));
   }
 
   // Call it when the page is left.

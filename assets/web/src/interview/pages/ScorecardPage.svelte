@@ -178,7 +178,7 @@
   }
   async function submit(): Promise<void> {
     // Submitting shows the notes to colleagues, so they go first.
-    if (!(await notebook.flush())) throw new Error(rating.notSavedYet);
+    await notebook.save();
     await sheet.submit();
     dialog = null;
     announce(rating.isIn);
@@ -238,7 +238,11 @@
     <ImportTranscript bind:this={importer} {interview} onimported={showTranscript} />
   {/if}
   {#if interview && !problem && sheet.card?.state !== 'submitted'}
-    <InterviewAttendance interview={id} onchange={() => Promise.all([read(), sheet.load()])} />
+    <InterviewAttendance
+      interview={id}
+      version={interview.state}
+      onchange={() => Promise.all([read(), sheet.load()])}
+    />
   {/if}
   {#if record.problem && !problem}
     <Notice kind="warn" text={readerText.noTranscript({ cause: record.problem })}>

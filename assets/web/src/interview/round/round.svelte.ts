@@ -112,7 +112,7 @@ export class Round {
   }
 
   private async submit(): Promise<void> {
-    if (!(await this.notebook.flush())) throw new Error(rating.notSavedYet);
+    await this.notebook.save();
     if (!this.sheet.writable) return;
 
     this.sheet.edit(this.implied);

@@ -27,7 +27,9 @@
     ...files.map(({ name, size }) => ({ name, size })),
     ...kept.map(({ file_name, bytes }) => ({ name: file_name, size: bytes })),
   ]);
-  let offered = $derived(earlier.filter((one) => !files.some(({ name }) => name === one.file_name)));
+  let offered = $derived(
+    earlier.filter((one) => !files.some(({ name }) => name === one.file_name)),
+  );
   // Files that were kept without being asked for give way to a new one.
   let hasChosen = false;
 
