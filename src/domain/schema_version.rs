@@ -238,6 +238,9 @@ pub const CLASS_CREDIT: u32 = 36;
 /// The schema version that adds stories and their tellings.
 pub const STORIES: u32 = 35;
 
+/// The schema version from which a question can decline the story of its theme.
+pub const SHARED_STORIES: u32 = 36;
+
 /// The schema version that adds the rounds of a saved job, and its outcome.
 pub const JOB_ROUNDS: u32 = 35;
 

@@ -9,6 +9,7 @@ pub mod history;
 pub mod library;
 pub mod recall;
 pub mod search;
+mod shared_stories;
 pub mod wording;
 
 use std::collections::{BTreeMap, HashMap};

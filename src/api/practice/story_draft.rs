@@ -189,6 +189,8 @@ async fn subject(
     let rubric = QuestionRubric::of(app, &library, entry, job.map(|job| job.id)).await?;
     let question = rubric.chosen.map_or(rubric.question, |chosen| chosen.question);
     let asks = match question.asks {
+        // An occasion also answers the other questions of the theme, and an intention does not.
+        _ if entry.theme().is_some() => QuestionType::Story,
         Some(asks) => asks,
         None => type_of(app, person.id, &entry.wording.text, None).await?,
     };

@@ -35,6 +35,9 @@ use super::questions::refresh;
 use super::review::{self, Reader};
 use crate::interviews::interview_context::room_for;
 
+/// Asks for a story that has no question. Its title is private, and a question can be shared.
+pub(super) const ANY_STORY: &str = "Tell me about something that you have done.";
+
 /// The story to tell for an open question.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -157,7 +160,8 @@ pub(super) fn keep_choice(
     story: &Story,
 ) -> Option<Command> {
     let entry = library.find(key_of(text));
-    if entry.and_then(|entry| library.story_for(entry, job)).is_some_and(|it| it.id == story.id) {
+    let chosen = entry.and_then(|entry| library.story_for(entry, job));
+    if text == ANY_STORY || chosen.is_some_and(|it| it.id == story.id) {
         return None;
     }
 

@@ -12,7 +12,7 @@ use super::needs::{CvMatch, JobNeed};
 use crate::command_policy::Policy;
 use crate::id::{AnswerId, InterviewId, JobAdId, PersonId, QuestionKey, StoryId};
 use crate::local_time::TimeOfDay;
-use crate::schema_version::{IDENTITY, KEPT_ANSWERS, NEEDS, QUESTIONS, STORIES};
+use crate::schema_version::{IDENTITY, KEPT_ANSWERS, NEEDS, QUESTIONS, SHARED_STORIES, STORIES};
 use crate::time::{Day, Time};
 
 /// Own questions and questions with notes, per person: twice the built-in ones.
@@ -168,6 +168,9 @@ impl QuestionCommand {
             QuestionChange::KeepAnswer { answer: Some(KeptAnswer::Story(_)), .. } => {
                 Policy::since(STORIES)
             }
+            QuestionChange::KeepAnswer { answer: Some(KeptAnswer::NoStory), .. } => {
+                Policy::since(SHARED_STORIES)
+            }
             QuestionChange::KeepAnswer { .. } => Policy::since(KEPT_ANSWERS),
             QuestionChange::SetRole { .. } => Policy::since(IDENTITY),
             QuestionChange::SetNeeds { .. }
@@ -195,6 +198,8 @@ pub enum KeptAnswer {
     /// One of their stories. From schema version 35 on, a question has only these, and the other
     /// kinds are stored in a story.
     Story(StoryId),
+    /// None, although another question of its theme has a story. From schema version 36 on.
+    NoStory,
 }
 
 /// A question on a job's list. A kit's text is not copied, because the kit may be closed later.
@@ -265,7 +270,7 @@ impl SavedQuestion {
     pub fn stories(&self) -> impl Iterator<Item = (Option<JobAdId>, StoryId)> {
         self.kept.iter().filter_map(|(job, kept)| match kept {
             KeptAnswer::Story(story) => Some((*job, *story)),
-            KeptAnswer::Attempt(_) | KeptAnswer::Edited(_) => None,
+            KeptAnswer::Attempt(_) | KeptAnswer::Edited(_) | KeptAnswer::NoStory => None,
         })
     }
 

@@ -16,6 +16,7 @@ mod next_question;
 pub mod practice_plan;
 pub mod rephrasing_check;
 pub mod short_name;
+pub mod theme;
 pub mod work_history;
 
 pub use follow_up::DECLINED;

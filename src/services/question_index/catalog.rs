@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, LazyLock};
 
 use greenroom_domain::accounts::person::Role;
+use greenroom_domain::interviews::analysis::QuestionType;
 use greenroom_domain::interviews::kit::essential::EssentialPoints;
 use greenroom_domain::interviews::kit::{Kit, KitQuestion};
 use greenroom_domain::search::fold;
@@ -50,6 +51,14 @@ static BUILT_IN: LazyLock<Vec<Arc<KitEntry>>> = LazyLock::new(|| {
     all.sort_by_key(|entry| entry.kit_id != COMMON_KIT);
     all
 });
+
+impl KitEntry {
+    /// Whether it asks for knowledge or code, which no story answers.
+    pub fn asks_for_knowledge(&self) -> bool {
+        let is_knowledge = self.question.asks == Some(QuestionType::Knowledge);
+        is_knowledge || self.is_code || self.question.reference.is_some()
+    }
+}
 
 impl OrganisationKit {
     /// All of them by id, as someone with this role sees them now.

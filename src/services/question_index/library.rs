@@ -17,6 +17,7 @@ use super::catalog::{self, KitEntry};
 use super::history::{Attempt, History, Occurrence, Summary};
 use super::recall::Tellings;
 use super::search::{SearchTexts, SearchWord};
+use super::shared_stories::SharedStories;
 use super::wording::{Wording, key_of};
 
 /// A saved question, prepared for search.
@@ -24,6 +25,7 @@ pub struct Saved {
     /// With its stories in the form of notes and kept answers.
     pub row: SavedQuestion,
     stories: Vec<(Option<JobAdId>, StoryId)>,
+    pub(super) wants_no_story: bool,
     wording: Arc<Wording>,
     folded_notes: String,
 }
@@ -65,7 +67,8 @@ pub struct Library {
     pub stories: Vec<Arc<Story>>,
     /// The tellings of each story.
     pub tellings: Tellings,
-    /// The places of the questions that each story was chosen for.
+    pub(super) shared: SharedStories,
+    /// The places of the questions that each story answers, first those that it was chosen for.
     story_questions: HashMap<StoryId, Vec<usize>>,
     places: HashMap<QuestionKey, usize>,
     /// The current id for each earlier wording.
@@ -82,7 +85,8 @@ impl Saved {
     pub fn of(mut row: SavedQuestion, all: &[Arc<Story>]) -> Arc<Saved> {
         let stories: Vec<_> = row.stories().collect();
         let mut words = vec![row.notes.clone()];
-        row.kept.retain(|(_, kept)| !matches!(kept, KeptAnswer::Story(_)));
+        let wants_no_story = row.kept.iter().any(|(_, kept)| *kept == KeptAnswer::NoStory);
+        row.kept.retain(|(_, kept)| !matches!(kept, KeptAnswer::Story(_) | KeptAnswer::NoStory));
 
         for (job, id) in &stories {
             let Some(story) = all.iter().find(|story| story.id == *id) else { continue };
@@ -95,13 +99,14 @@ impl Saved {
         }
 
         let wording = Wording::of(&row.text);
-        Arc::new(Saved { row, stories, wording, folded_notes: fold(&words.join(" ")) })
+        let folded_notes = fold(&words.join(" "));
+        Arc::new(Saved { row, stories, wants_no_story, wording, folded_notes })
     }
 
     pub(super) fn bytes(&self) -> usize {
         let kept = self.row.kept.iter().map(|(_, kept)| match kept {
             KeptAnswer::Edited(text) => text.len(),
-            KeptAnswer::Attempt(_) | KeptAnswer::Story(_) => 0,
+            KeptAnswer::Attempt(_) | KeptAnswer::Story(_) | KeptAnswer::NoStory => 0,
         });
         let texts = 4 * self.row.text.len() + 3 * self.folded_notes.len() + kept.sum::<usize>();
         size_of::<Saved>() + texts
@@ -220,6 +225,7 @@ impl Library {
             jobs: index.jobs.clone(),
             stories: index.stories.clone(),
             tellings: Tellings::default(),
+            shared: SharedStories::default(),
             story_questions: HashMap::new(),
             places: HashMap::with_capacity(size),
             reworded: BTreeMap::new(),
@@ -246,8 +252,9 @@ impl Library {
                 library.entries[*at].jobs.push(job.id);
             }
         }
-        library.add_story_questions();
         library.tellings = Tellings::of(&library);
+        library.shared = SharedStories::of(&library);
+        library.add_story_questions();
         library.divide_by_job();
         library.order = (0..library.entries.len()).collect();
         library.order.sort_by_cached_key(|at| {
@@ -274,7 +281,7 @@ impl Library {
 
     /// The story that was chosen for a question, or else the evidence for its need.
     /// Only a question about the employer has one for each job.
-    pub fn story_for(&self, entry: &Entry, job: Option<JobAdId>) -> Option<&Story> {
+    pub(super) fn own_story(&self, entry: &Entry, job: Option<JobAdId>) -> Option<&Story> {
         let job = job.filter(|_| entry.is_about_employer());
         let chosen = entry.saved.iter().flat_map(|saved| &saved.stories);
         let chosen = chosen.filter(|(chosen_for, _)| *chosen_for == job).map(|(_, story)| *story);
@@ -284,7 +291,7 @@ impl Library {
         chosen.chain(evidence).find_map(|story| self.story(story))
     }
 
-    /// The questions that a story was chosen for.
+    /// The questions that a story was chosen for, and those of the jobs that share it.
     pub fn questions_with(&self, story: StoryId) -> impl Iterator<Item = &Entry> {
         self.story_questions.get(&story).into_iter().flatten().map(|at| &self.entries[*at])
     }
@@ -358,13 +365,15 @@ impl Library {
         }
         for (question, story) in self.jobs.iter().flat_map(with_evidence) {
             let Some(&at) = self.places.get(&question) else { continue };
-            if self.story_for(&self.entries[at], None).is_some_and(|shown| shown.id == story) {
+            if self.own_story(&self.entries[at], None).is_some_and(|shown| shown.id == story) {
                 pairs.push((story, at));
             }
         }
 
         pairs.sort_unstable();
         pairs.dedup();
+        let listed = self.entries.iter().enumerate().filter(|(_, entry)| !entry.jobs.is_empty());
+        pairs.extend(listed.filter_map(|(at, entry)| Some((self.shared_story(entry)?.0.id, at))));
         for (story, at) in pairs {
             self.story_questions.entry(story).or_default().push(at);
         }

@@ -153,6 +153,37 @@ async fn a_second_job_starts_with_every_story_but_the_one_about_the_first_employ
 }
 
 #[tokio::test]
+async fn a_job_in_another_role_shares_the_story_of_a_theme_until_the_person_declines_it() {
+    let api = &shared().await.person("candidate").await.api;
+    let caller = listed(api, "kit=office-administration&q=annoyed").await.remove(0);
+    let draft = json!({"question_id": caller["id"], "replies": []});
+    let draft = api.post("/api/v1/me/story-drafts", draft).await.ok(200);
+    assert_eq!(draft["steps"][0]["part"], "situation", "a hypothetical is built from an occasion");
+    let body = json!({"title": "The late vet", "facts": [{"text": "I calmed the owner."}],
+        "question_id": caller["id"]});
+    let story = api.post(STORIES, body).await.ok(201);
+
+    let job = save(api, AD).await;
+    api.put(&format!("{job}/role"), json!({"role_id": "medical-office"})).await.ok(204);
+    let upset = in_job(api, &job, "no appointments left").await;
+    assert_eq!(upset["story"]["id"], story["id"]);
+    assert_eq!(upset["chosen_for"], draft["question_name"]);
+    assert!(in_job(api, &job, "chest pain").await["story"].is_null());
+    let answered = api.get(&story_path(&story)).await.ok(200);
+    assert_eq!(column(&answered["questions"], "text")[1], text(&upset["text"]));
+
+    let choice = format!("{LIST}/{}/story", text(&upset["question_id"]));
+    api.put(&choice, json!({"story_id": null})).await.ok(204);
+    assert!(in_job(api, &job, "no appointments left").await["story"].is_null());
+    assert_eq!(offered(api, &caller).await["chosen"]["id"], story["id"]);
+
+    let own = create(api, "The full diary", "I found a slot.").await;
+    api.put(&choice, json!({"story_id": own["id"]})).await.ok(204);
+    let upset = in_job(api, &job, "no appointments left").await;
+    assert_eq!((&upset["story"]["id"], &upset["chosen_for"]), (&own["id"], &Value::Null));
+}
+
+#[tokio::test]
 async fn a_story_for_a_line_of_an_ad_belongs_to_no_job() {
     let api = &shared().await.person("candidate").await.api;
     let job = save(api, AD).await;

@@ -167,12 +167,12 @@ async fn only_the_owner_chooses_a_story_and_only_before_the_answer() {
 }
 
 #[tokio::test]
-async fn a_story_without_a_question_is_asked_for_by_its_title() {
+async fn a_practice_has_the_title_of_its_story_in_nothing_that_can_be_shared() {
     let api = &shared().await.person("candidate").await.api;
     let story = super::stories::create(api, "The burst pipe", "I shut the valve.").await;
     let body = json!({"style": "coached", "story_ids": [story["id"]]});
     let practice = Practice::styled(api, body).await;
-    assert_eq!(practice.interview["questions"][0]["text"], "The burst pipe");
+    assert!(!practice.interview.to_string().contains("burst pipe"), "{}", practice.interview);
     assert_eq!(review(&practice).await["tellings"][0]["story_id"], story["id"]);
 }
 

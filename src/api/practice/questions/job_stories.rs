@@ -3,7 +3,6 @@
 use axum::Json;
 use axum::extract::State;
 use greenroom_domain::id::{JobAdId, QuestionKey};
-use greenroom_domain::interviews::analysis::QuestionType;
 use greenroom_domain::practice::job_ad::{Origin, Reason};
 use greenroom_domain::practice::questions::JobPlan;
 use greenroom_domain::practice::questions::daily_plan::Likelihood;
@@ -54,11 +53,13 @@ pub(crate) struct JobStoryItem {
     cv_line: Option<String>,
     #[schema(required)]
     story: Option<StoryName>,
+    /// If you chose the story for another question of the same theme: that question's name.
+    #[schema(required)]
+    chosen_for: Option<String>,
     /// Without a story: one of yours that may fit.
     #[schema(required)]
     suggestion: Option<StoryName>,
-    /// Whether it asks for knowledge, which no story answers.
-    #[serde(skip)]
+    /// Whether it asks for knowledge or code, which no story answers.
     is_factual: bool,
 }
 
@@ -155,6 +156,12 @@ fn to_encode(items: &[JobStoryItem], ad: &Lines, candidates: &Candidates) -> Vec
     texts
 }
 
+/// A few words for a question of a built-in kit.
+fn name_of(entry: &Entry) -> Option<String> {
+    let kit = entry.kits.first().filter(|kit| kit.is_built_in)?;
+    Some(short_name::of(&kit.kit_id, &kit.question.id))
+}
+
 impl Sources<'_> {
     /// An item with what is known without comparing texts.
     fn item(&self, entry: &Entry, likelihood: Likelihood) -> JobStoryItem {
@@ -167,14 +174,10 @@ impl Sources<'_> {
             _ => on_line.and_then(|made| self.evidence_in_cv(&made.quote)),
         };
 
-        let kit = entry.kits.first();
-        let asks = kit.and_then(|kit| kit.question.asks);
-        let built_in = kit.filter(|kit| kit.is_built_in);
-        let of_kit = built_in.map(|kit| short_name::of(&kit.kit_id, &kit.question.id));
         let story = self.library.story_for(entry, Some(self.job.id));
         JobStoryItem {
             question_id: entry.id,
-            name: of_kit.or_else(|| on_line.map(|made| short_name::of_line(&made.quote))),
+            name: name_of(entry).or_else(|| on_line.map(|made| short_name::of_line(&made.quote))),
             text: entry.wording.text.clone(),
             likelihood: match likelihood {
                 Likelihood::Certain => QuestionLikelihood::Certain,
@@ -185,8 +188,9 @@ impl Sources<'_> {
             quote: on_line.map(|made| made.quote.clone()),
             cv_line: cv_line.filter(|_| story.is_none()),
             story: story.map(StoryName::of),
+            chosen_for: self.library.shared_story(entry).and_then(|(_, other)| name_of(other)),
             suggestion: None,
-            is_factual: matches!(asks, Some(QuestionType::Knowledge | QuestionType::Fact)),
+            is_factual: entry.kits.first().is_some_and(|kit| kit.asks_for_knowledge()),
         }
     }
 

@@ -53,7 +53,7 @@ impl KeptAnswerView {
             KeptAnswer::Attempt(_) => {
                 KeptAnswerView { attempt: Some(attempts.get(entry.kept_attempt())?), text: None }
             }
-            KeptAnswer::Story(_) => return None,
+            KeptAnswer::Story(_) | KeptAnswer::NoStory => return None,
         })
     }
 }

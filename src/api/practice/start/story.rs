@@ -1,19 +1,22 @@
 //! Plans a practice in which the person tells stories of their choice.
 
+use greenroom_domain::id::JobAdId;
 use greenroom_domain::interviews::interview::{InterviewPlan, Question};
 use greenroom_domain::interviews::kit::KitQuestion;
 use greenroom_domain::practice::PracticeStyle;
+use greenroom_domain::practice::story::Story;
 use greenroom_domain::refusal::Refusal;
 use greenroom_http::error::ApiError;
 use greenroom_http::write::WriteRequest;
 use greenroom_services::app::SharedApp;
+use greenroom_services::question_index::library::Library;
 
 use super::{NewPractice, chosen, plan, question, title_of};
 use crate::practice::questions::scope::job_in;
 use crate::practice::questions::{refresh, saved};
 use crate::practice::tellings;
 
-/// Each story is asked for by a question that it answers, or else by its title.
+/// No word of a story is in the practice's title or questions, which a share link shows.
 pub(super) async fn planned(
     app: &SharedApp,
     write: &WriteRequest<NewPractice>,
@@ -31,26 +34,30 @@ pub(super) async fn planned(
     let job = write.body.job_id.as_deref().map(|id| job_in(&library, id)).transpose()?;
     let job_id = job.map(|job| job.id);
 
-    let title = match &stories[..] {
-        [only] => title_of(&only.title),
+    let texts: Vec<String> = stories.iter().map(|it| question_for(&library, it, job_id)).collect();
+    let title = match &texts[..] {
+        [only] => title_of(only),
         _ => format!("{} stories", stories.len()),
     };
     let plan = plan(app, person.id, title, job.map(|job| job.title.clone()));
     write.staged.after(chosen::attach_job(&plan, job_id, Vec::new()));
 
     let mut questions = Vec::new();
-    for story in stories {
-        let job = story.job_ad.or(job_id);
-        let entry = library.questions_with(story.id).find(|entry| {
-            library.story_for(entry, job).is_some_and(|chosen| chosen.id == story.id)
-        });
-        let text = entry.map_or(&story.title, |entry| &entry.wording.text).clone();
-        write.staged.after(tellings::keep_choice(&library, person.id, (&text, job), story));
-
+    for (story, text) in stories.into_iter().zip(texts) {
         let asked = question(&KitQuestion { text, ..KitQuestion::default() });
         let telling = tellings::for_story(app, person, (plan.id, asked.id), (story.id, None));
         write.staged.after(telling.await?);
         questions.push(asked);
     }
     Ok((plan, questions))
+}
+
+/// A question that a story answers, if possible one of this job.
+fn question_for(library: &Library, story: &Story, job: Option<JobAdId>) -> String {
+    let job = story.job_ad.or(job);
+    let answered = library
+        .questions_with(story.id)
+        .filter(|entry| library.story_for(entry, job).is_some_and(|it| it.id == story.id));
+    let entry = answered.min_by_key(|entry| job.is_some_and(|id| !entry.jobs.contains(&id)));
+    entry.map_or(tellings::ANY_STORY, |entry| entry.wording.text.as_str()).to_owned()
 }

@@ -33,6 +33,7 @@ const CLOSEST: usize = 3;
 /// Your stories for a question.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct QuestionStories {
+    /// The one that you chose for it, or else for another question of its theme.
     #[schema(required)]
     chosen: Option<StoryView>,
     /// Up to three others, the closest first. They need not fit.
@@ -43,7 +44,7 @@ pub(crate) struct QuestionStories {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct StoryChoice {
-    /// Null leaves the question without one.
+    /// Null leaves the question without one, whatever the others of its theme have.
     #[schema(required)]
     story_id: Option<StoryId>,
     /// The job that you are preparing for. A question about the employer has one story per job.
@@ -71,11 +72,15 @@ impl Place {
     }
 
     pub(super) fn choosing(&self, story: StoryId) -> QuestionChange {
+        self.keeping(KeptAnswer::Story(story))
+    }
+
+    fn keeping(&self, answer: KeptAnswer) -> QuestionChange {
         QuestionChange::KeepAnswer {
             question: self.question,
             text: self.text.clone(),
             job_ad: self.job_ad,
-            answer: Some(KeptAnswer::Story(story)),
+            answer: Some(answer),
         }
     }
 
@@ -137,6 +142,9 @@ pub(crate) async fn choose(
             let Place { question, job_ad, .. } = place;
             for job in &library.jobs {
                 write.staged.after(without_evidence(job, question).map(|it| it.by(person.id)));
+            }
+            if library.has_story_of_theme(question_by_id(&library, id)?) {
+                return Ok(place.keeping(KeptAnswer::NoStory).by(person.id));
             }
             return Ok(StoryChange::Unchoose { question, job_ad }.by(person.id));
         };

@@ -20,14 +20,14 @@ pub(crate) struct StoryView {
     /// The one job that it is for, if it is about an employer.
     #[schema(required)]
     job_id: Option<JobAdId>,
-    /// The questions for which you chose it.
+    /// The questions for which you chose it, and then those of your jobs that share it.
     questions: Vec<StoryQuestion>,
     created_at: Time,
     /// When you last edited, chose or practised it. Retention counts from here.
     updated_at: Time,
 }
 
-/// A question for which a story was chosen.
+/// A question that a story answers.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct StoryQuestion {
     id: QuestionKey,

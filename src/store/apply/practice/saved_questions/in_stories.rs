@@ -103,6 +103,9 @@ impl Rows<'_> {
         job: Option<JobAdId>,
         answer: Option<&KeptAnswer>,
     ) -> ApplyResult<()> {
+        if answer == Some(&KeptAnswer::NoStory) {
+            return self.keep(question, job, answer);
+        }
         if let Some(KeptAnswer::Story(id)) = answer {
             let found = story::find(self.db, self.person, *id)?.filter(|it| it.suits(job));
             found.ok_or_else(|| Refusal::not_found("story"))?;
