@@ -32,6 +32,9 @@ pub struct AttemptGrade {
     pub band: Option<Band>,
     /// Whether `band` is a coach's grade.
     pub by_coach: bool,
+    /// Present if it tells a story. Its key points are then the story's facts.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_telling: bool,
     /// The key points that were confirmed or ticked.
     pub made: usize,
     /// All key points.
@@ -180,7 +183,8 @@ impl AttemptGrade {
         let is_ready = is_ready && answer.recall.is_none();
 
         let concern = has_concern.then_some(next.kind);
-        AttemptGrade { band, by_coach, made, total, claimed: answer.claimed(), concern, is_ready }
+        let (is_telling, claimed) = (answer.recall.is_some(), answer.claimed());
+        AttemptGrade { band, by_coach, is_telling, made, total, claimed, concern, is_ready }
     }
 
     fn percent(self) -> usize {
