@@ -23,7 +23,7 @@ REALTIME=(speech coding call speech.room runner)
 OPERATIONS=(operation backups restore public-address tls proxy oidc ldap services)
 # Side paths of hiring, and the help. The first tier's time limit has no room for them.
 SIDE_PATHS=(hiring.week hiring.pipeline rounds phone-round languages imports screening pad-questions
-  kit-from-ad insight figures help)
+  kit-from-ad insight figures help later-changes)
 SECOND_TIER=(hiring.pseudo-language pseudo-language firefox demo call-sound pad-editor
   "${SIDE_PATHS[@]}" "${OPERATIONS[@]}" "${REALTIME[@]}")
 

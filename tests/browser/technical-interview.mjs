@@ -235,7 +235,8 @@ step('both interviewers submit a scorecard, and the debrief has the code', async
   await mei.getByRole('radio', { name: 'Code', exact: true }).check();
   const first = mei.getByRole('article').filter({ hasText: 'gift card' });
   await first.getByText('so the time is linear').waitFor();
-  await button(first, 'Run again').click();
+  await first.getByText('The final code was not run.').waitFor();
+  await button(first, 'Run').click();
   await first.getByText('Run in your browser').getByText('5 of 5').waitFor({ timeout: 180_000 });
   await shot(mei, 'debrief');
   await shot(ada, 'end');
