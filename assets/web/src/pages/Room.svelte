@@ -10,6 +10,7 @@
   import PageHead from '../parts/PageHead.svelte';
   import Lazy from '../ui/Lazy.svelte';
   import Banner from '../room/Banner.svelte';
+  import { watchReopening } from '../room/reopening.ts';
   import { reportReady } from '../room/report.ts';
   import { Room } from '../room/room.svelte.ts';
   import { decides } from '../lib/roles.ts';
@@ -19,7 +20,7 @@
   import { isUnread } from '../speech/unread.ts';
   import { t } from '#messages';
 
-  let { id }: { id: string } = $props();
+  let { id, onreopened }: { id: string; onreopened: () => void } = $props();
   const room = new Room(untrack(() => id));
 
   let view = $derived(room.view);
@@ -80,7 +81,7 @@
       { id: 'report', label: t.keys.report, keys: ['g', 'r'], run: toReport },
     ]);
   });
-  // A live room opens once its events are replayed, because the replay passes through old states.
+  // A live room opens once its events are replayed, so that it shows no old question.
   // It stays open through the end, to save what was being written.
   let opened = $state(false);
   let ended = $state(false);
@@ -88,6 +89,12 @@
     if (over || view.state === 'cancelled') ended = true;
     else if (!ended && view.kind === 'live' && view.seq >= view.last_seq) opened = true;
   });
+  $effect(() => {
+    if (!ended || view.kind !== 'live' || view.state === 'cancelled') return;
+    if (!over || room.reopened) untrack(onreopened);
+  });
+  let isClosed = $derived(view.kind === 'live' && over && room.link.state === 'ended');
+  $effect(() => (isClosed ? watchReopening(room.id, () => (room.reopened = true)) : undefined));
   let expelled = $derived(room.link.state === 'ended' && room.link.why !== 'finished');
   let meets = $derived(
     opened && !expelled && (!ended || (view.asks && view.state !== 'cancelled')),

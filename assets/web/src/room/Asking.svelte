@@ -1,15 +1,18 @@
 <!-- Questions of an interviewer's own and every planned one, and in private what should not be asked in
      them. It is a hint on the wording and holds nothing back. -->
 <script lang="ts">
-  import { onDestroy, tick } from 'svelte';
+  import { onDestroy, tick, untrack } from 'svelte';
   import { api } from '../api/routes.ts';
   import type { Concerns, Question } from '../api/types.ts';
+  import type { Slot } from '../lib/storage.ts';
   import Askable from '../rating/Askable.svelte';
   import { staffText, t } from '#messages';
   import type { Room } from './room.svelte.ts';
 
   interface Props {
     room: Room;
+    // Keeps the unasked question over a reload.
+    draft: Slot<string>;
     // Planned and not asked yet.
     planned: readonly Question[];
     // What a planned question asks for, and who looks at that.
@@ -19,14 +22,14 @@
     // A question was asked, and there is no hint on it to read.
     onasked: () => void;
   }
-  let { room, planned, about, sent, onasked }: Props = $props();
+  let { room, draft: kept, planned, about, sent, onasked }: Props = $props();
   const uid = $props.id();
   // After a pause this long somebody has stopped to think; each key for itself would cost too much.
   const PAUSE_MS = 400;
 
   let box = $state<HTMLTextAreaElement>();
   let list = $state<HTMLElement>();
-  let text = $state('');
+  let text = $state(untrack(() => kept.read() ?? ''));
   let error = $state('');
   let told = $state.raw<Concerns | null>(null);
   // The question that `told` is about is no draft any more.
@@ -35,6 +38,7 @@
   // Only what was asked for last is shown.
   let wanted = 0;
 
+  $effect(() => void kept.write(text || null));
   onDestroy(() => {
     wanted += 1;
     clearTimeout(timer);

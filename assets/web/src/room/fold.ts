@@ -84,8 +84,10 @@ export interface RoomView {
   lines: Line[];
   messages: Message[];
   runs: CodeRun[];
-  // Whether a start was taken back.
+  // Whether a start was taken back. An interview that is reopened after its end is like a new one.
   was_reset: boolean;
+  // Whether the events so far end with a finish. During a replay, `state` is ahead of them.
+  has_finished: boolean;
   started_at: Time | null;
   report_ready: boolean;
 }
@@ -110,6 +112,7 @@ export function empty(): RoomView {
     messages: [],
     runs: [],
     was_reset: false,
+    has_finished: false,
     started_at: null,
     report_ready: false,
   };
@@ -155,6 +158,13 @@ type Pending = Head &
 export function fold(view: RoomView, event: RoomEvent | Pending): RoomView | null {
   if (event.seq <= view.seq) return view;
   if (event.seq !== view.seq + 1) return null;
+  const next = applied(view, event);
+  // A live interview can be reopened, so a replay passes through states that are over.
+  const isReplayed = view.kind === 'live' && event.seq <= view.last_seq;
+  return isReplayed ? { ...next, state: view.state } : next;
+}
+
+function applied(view: RoomView, event: RoomEvent | Pending): RoomView {
   const next = { ...view, seq: event.seq };
   switch (event.kind) {
     case 'interview.started':
@@ -190,7 +200,7 @@ export function fold(view: RoomView, event: RoomEvent | Pending): RoomView | nul
     case 'answer.deleted':
       return withoutAttempt(next, event.data.question_id, event.data.follow_ups);
     case 'interview.finished':
-      return { ...next, state: 'finished' };
+      return { ...next, state: 'finished', has_finished: true };
     case 'interview.cancelled':
       return { ...next, state: 'cancelled' };
     case 'report.ready':
@@ -269,7 +279,8 @@ function head({ seq, at, by }: Head): Omit<Message, 'text'> {
 function reset(view: RoomView): RoomView {
   const questions = view.questions.map((q): Question => ({ ...q, asked_seq: null, turn: 'planned' }));
   const lines = view.lines.filter((line) => line.kind !== 'question');
-  return { ...view, state: 'lobby', started_at: null, was_reset: true, questions, lines };
+  const undone = { was_reset: !view.has_finished, has_finished: false, report_ready: false };
+  return { ...view, ...undone, state: 'lobby', started_at: null, questions, lines };
 }
 
 function asked(

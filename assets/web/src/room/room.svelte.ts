@@ -43,6 +43,9 @@ const ANSWER_BYTES_MAX = 32_768;
 const QUESTION_BYTES_MAX = 2_000;
 // What somebody else is saying is shown until it is final, or until nothing more comes of it.
 const SAYING_MS = 8_000;
+// The partial text that stands for an unsent answer, whose words stay private.
+const TYPING = '…';
+const TYPING_EVERY_MS = 3_000;
 
 export class Room {
   view = $state.raw<RoomView>(empty());
@@ -54,6 +57,10 @@ export class Room {
   here = $state.raw<readonly Present[] | null>(null);
   // What others are saying or writing just now, by person; it may still change.
   saying = $state.raw<Readonly<Record<Id, string>>>({});
+  // Who has typed an answer and not sent it.
+  typing = $state.raw<readonly Id[]>([]);
+  // The interview is open again after its socket was closed for good.
+  reopened = $state(false);
   // What the interviewers wrote down, oldest first; for them alone.
   notes = $state.raw<readonly Note[]>([]);
   // Chat messages that the server refused, until the chat's field has them again.
@@ -91,6 +98,7 @@ export class Room {
   private readonly drafts: Drafts;
   private readonly connection: Connection;
   private listeners: readonly ((frame: never) => void)[] = [];
+  private typingTimers: Record<Id, ReturnType<typeof setTimeout>> = {};
   private draftOf: Id | null = null;
   private earlier = { question: '', answer: '' };
   // The text that the meters are for.
@@ -116,7 +124,7 @@ export class Room {
       frame: (frame) => this.listeners.forEach((listener) => listener(frame as never)),
       here: (people) => (this.here = people),
       note: (note) => (this.notes = together(this.notes, [note])),
-      partial: (by, text) => this.overhear(by, text),
+      partial: (by, text) => (text === TYPING ? this.showTyping(by) : this.overhear(by, text)),
     });
     this.listening = new Listening(this.connection);
   }
@@ -131,6 +139,24 @@ export class Room {
       this.connection.stop();
       this.listening.leave();
     };
+  }
+
+  // The drafts of questions that have no answer.
+  get unsent(): { question: Question; text: string }[] {
+    const left = this.view.questions.filter(({ answer_id }) => answer_id === null);
+    return left.flatMap((question) => {
+      const id = question.question_id;
+      const text = id === this.draftOf ? this.draft : this.drafts.read(id);
+      return text.trim() === '' ? [] : [{ question, text }];
+    });
+  }
+
+  // Tells the others that an answer is being typed. Returns how to stop.
+  tellTyping(): () => void {
+    const tell = (): void => void this.send({ type: 'partial', text: TYPING });
+    tell();
+    const timer = setInterval(tell, TYPING_EVERY_MS);
+    return () => clearInterval(timer);
   }
 
   retry(): void {
@@ -270,6 +296,13 @@ export class Room {
     }, SAYING_MS);
   }
 
+  private showTyping(by: Id, isTyping = true): void {
+    clearTimeout(this.typingTimers[by]);
+    if (isTyping) this.typingTimers[by] = setTimeout(() => this.showTyping(by, false), SAYING_MS);
+    if (isTyping === this.typing.includes(by)) return;
+    this.typing = isTyping ? [...this.typing, by] : this.typing.filter((other) => other !== by);
+  }
+
   private queue(frame: DurableFrame): boolean {
     this.refusal = '';
     const taken = this.connection.send(frame);
@@ -289,6 +322,7 @@ export class Room {
       // Only now, with the answer in the durable record, may the draft go. A practice first checks
       // that the answer has its words, because another device may have sent it.
       if (view.kind === 'live') this.drafts.write(answer.question_id, '');
+      if (line?.by) this.showTyping(line.by, false);
       this.hint = null;
     }
     this.writing = this.draft.trim() === '' ? null : this.draftOf;

@@ -5,6 +5,7 @@
   import { session } from '../session.svelte.ts';
   import { t, visit } from '#messages';
   import Kept from './Kept.svelte';
+  import UnsentAnswers from './UnsentAnswers.svelte';
 
   let { id, room }: { id: string; room: Room } = $props();
   const s = visit.after;
@@ -32,5 +33,5 @@
     {/if}
   </section>
 {:else}
-  <Kept {id} {cancelled} />
+  <Kept {id} {cancelled}><UnsentAnswers {room} /></Kept>
 {/if}

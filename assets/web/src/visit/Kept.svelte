@@ -1,7 +1,7 @@
 <!-- For the candidate, when it is over: thanks, their own words as they were kept, and a way to say that
      something in them is wrong. Never a score. -->
 <script lang="ts">
-  import { onMount } from 'svelte';
+  import { onMount, type Snippet } from 'svelte';
   import { saying } from '../api/client.ts';
   import type { Contest, Guide, KeptWords } from '../api/hiring.ts';
   import { visitApi } from '../interview/api/visit.ts';
@@ -14,7 +14,7 @@
   import ContestForm from './ContestForm.svelte';
   import { byQuestion, inPieces, type KeptLine } from './kept.ts';
 
-  let { id, cancelled }: { id: string; cancelled: boolean } = $props();
+  let { id, cancelled, children }: { id: string; cancelled: boolean; children: Snippet } = $props();
   const s = visit.after;
   // So many characters tell one line from the next, for those who hear the page.
   const NAME_MAX = 40;
@@ -74,6 +74,7 @@
   <h2 id="thanks">{cancelled ? s.cancelled : thanks}</h2>
   <p>{cancelled ? s.cancelledAbout : s.thanksAbout}</p>
 </section>
+{@render children()}
 
 <section class="part stack" aria-labelledby="kept">
   <h2 id="kept">{s.title}</h2>

@@ -30,6 +30,9 @@
     if (writes) void tick().then(() => (box ?? heading)?.focus());
   });
 
+  let isTyping = $derived(room.view.state === 'live' && room.draft.trim() !== '' && !room.sending);
+  $effect(() => (isTyping ? room.tellTyping() : undefined));
+
   async function submit(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     error = room.submit();

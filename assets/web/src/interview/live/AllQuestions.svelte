@@ -35,6 +35,7 @@
 <div class="stack">
   <Asking
     {room}
+    draft={interviewer.ownQuestion}
     planned={interviewer.at.left}
     about={interviewer.about}
     sent={new Set(interviewer.sent)}

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { dateTime } from '../../formats.ts';
   import Modal from '../../parts/Modal.svelte';
+  import Notice from '../../parts/Notice.svelte';
   import { guide, t } from '#messages';
   import Button from '../../ui/Button.svelte';
   import type { Interviewer } from './interviewer.svelte.ts';
@@ -35,6 +36,9 @@
 </Modal>
 <Modal bind:open={() => interviewer.confirming === 'end', close} title={end.title}>
   <p>{meeting.isOffline ? end.aboutOffline : end.about}</p>
+  {#each meeting.room.typing as person (person)}
+    <Notice kind="warn" text={end.unsent({ name: meeting.nameOf(person) })} />
+  {/each}
   {#if remaining}<p class="soft">{remaining}</p>{/if}
   {#snippet acts()}
     <Button onclick={close}>{t.cancel}</Button>

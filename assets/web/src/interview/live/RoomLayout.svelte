@@ -23,7 +23,7 @@
     // Whether the panel is open. Staff on a wide screen always have it.
     open: boolean;
     more: Action[];
-    content: Snippet<[string]>;
+    content: Snippet<[string, boolean]>;
     action?: Snippet;
     below?: Snippet;
   }
@@ -106,7 +106,7 @@
     onclose={meeting.isCandidate ? close : null}
   >
     {#snippet content(id, visible)}
-      {#if id === 'chat'}<Chat {meeting} {visible} />{:else}{@render ownContent(id)}{/if}
+      {#if id === 'chat'}<Chat {meeting} {visible} />{:else}{@render ownContent(id, visible)}{/if}
     {/snippet}
   </Panel>
 </div>

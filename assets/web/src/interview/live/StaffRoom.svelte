@@ -18,6 +18,7 @@
   import { PadStage } from './pad.svelte.ts';
   import RoomLayout from './RoomLayout.svelte';
   import { canUndoStart, isAhead } from './rules.ts';
+  import { TypedAnswers } from './typed.svelte.ts';
 
   let { room }: { room: Room } = $props();
   // A key that is held down, or pressed twice, asks once.
@@ -27,9 +28,16 @@
   const interviewer = meeting.room.view.asks ? new Interviewer(meeting) : null;
   const scorecardUrl = `/scorecards/${meeting.room.id}`;
   const loadScorecard = () => import('../rating/ScorecardPanel.svelte');
-  const transcript = { id: 'transcript', label: live.panel.transcript };
+  const typed = new TypedAnswers(meeting);
+  let transcript = $derived({
+    id: 'transcript',
+    label: live.panel.transcript,
+    unread: typed.unseen.length,
+  });
   const own = (id: keyof typeof s.tabs) => ({ id, label: s.tabs[id] });
-  const tabs = interviewer ? [own('guide'), transcript, own('scorecard'), own('cv')] : [transcript];
+  let tabs = $derived(
+    interviewer ? [own('guide'), transcript, own('scorecard'), own('cv')] : [transcript],
+  );
 
   let tab = $state(interviewer ? 'guide' : 'transcript');
   let open = $state(true);
@@ -93,6 +101,9 @@
     if (id && topicBefore) untrack(() => pad.closeUnlessTask(id));
     topicBefore = id;
   });
+  $effect(() => {
+    if (joined && open && tab === 'transcript') typed.see(typed.all);
+  });
   // Fetched on joining, so that it opens during an outage too.
   $effect(() => void (interviewer && joined && loadScorecard().catch(() => undefined)));
 
@@ -124,11 +135,11 @@
         </Button>
       {/if}
     {/snippet}
-    {#snippet content(id)}
+    {#snippet content(id, visible)}
       {#if id === 'transcript' || !interviewer}
         <LiveTranscript {meeting} sheet={interviewer?.sheet} />
       {:else if id === 'guide'}
-        <Guide {meeting} {interviewer} />
+        <Guide {meeting} {interviewer} {typed} {visible} />
       {:else if id === 'scorecard'}
         <Lazy load={loadScorecard}>
           {#snippet children(ScorecardPanel)}

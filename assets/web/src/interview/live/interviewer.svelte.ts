@@ -6,6 +6,7 @@ import { http } from '../../lib/api/http.ts';
 import { hiring, type InterviewKit } from '../../api/hiring.ts';
 import { api } from '../../api/routes.ts';
 import type { Question } from '../../api/types.ts';
+import { type Slot, tabStore } from '../../lib/storage.ts';
 import { Notebook } from '../notebook/notebook.svelte.ts';
 import { announce } from '../../parts/announce.svelte.ts';
 import { Sheet } from '../../rating/card.svelte.ts';
@@ -19,12 +20,16 @@ import { isAhead, startsHere } from './rules.ts';
 
 // How long the end waits for the last words and notes. Notes can also be saved after it.
 const LAST_WORDS_MS = 3_000;
+// A press this soon after a colleague's question was meant for that same question.
+const TOGETHER_MS = 1_000;
 
 export class Interviewer {
   readonly notebook: Notebook;
   readonly sheet: Sheet;
   readonly kit: Resource<InterviewKit>;
   readonly coverage: Coverage;
+  // The question that is typed and not asked yet.
+  readonly ownQuestion: Slot<string>;
   // What the guide shows.
   page = $state<'question' | 'all' | 'wrap-up'>('question');
   // The open confirmation.
@@ -35,6 +40,7 @@ export class Interviewer {
 
   private readonly meeting: Meeting;
   private readonly room: Room;
+  private colleagueAskedAt = 0;
 
   constructor(meeting: Meeting) {
     const { room } = meeting;
@@ -44,12 +50,16 @@ export class Interviewer {
     this.sheet = new Sheet(room.id, meeting.me);
     this.kit = new Resource(() => hiring.interviewKit(room.id));
     this.coverage = new Coverage(room);
+    this.ownQuestion = tabStore.slot(`greenroom.question.${room.id}.${meeting.me}`);
+    if (room.view.state === 'live' && this.ownQuestion.read()) this.page = 'all';
 
     $effect(() => () => this.notebook.close());
     $effect(() => untrack(() => this.sheet.open()));
     $effect(() =>
-      room.onFrame(({ type }) => {
-        if (type === 'notebook' || type === 'welcome') void this.notebook.refresh();
+      room.onFrame((frame) => {
+        if (frame.type === 'notebook' || frame.type === 'welcome') void this.notebook.refresh();
+        const isAsked = frame.type === 'event' && frame.kind === 'question.asked';
+        if (isAsked && frame.by && frame.by !== meeting.me) this.colleagueAskedAt = Date.now();
       }),
     );
     $effect(() => {
@@ -126,6 +136,7 @@ export class Interviewer {
   // Asks the next planned question, or after the last one opens the wrap-up.
   next(): void {
     if (this.room.view.state !== 'live') return;
+    if (Date.now() - this.colleagueAskedAt < TOGETHER_MS) return;
     const [next] = this.at.left;
     if (next && this.sent.includes(next.text)) return;
     this.page = next ? 'question' : 'wrap-up';

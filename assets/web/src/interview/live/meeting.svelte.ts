@@ -63,7 +63,14 @@ export class Meeting {
     });
     room.listening.mute(this.preferences.muted || (room.view.watches && !this.joined));
 
-    const save = (): void => savePreferences(tabStore, key, this.preferences, Date.now());
+    const isFinished = $derived(room.view.state === 'finished');
+    let hasEnded = false;
+    // If the interview is reopened, a camera must not go live without a click.
+    const save = (): void => {
+      if (isFinished) hasEnded = true;
+      const mode = hasEnded ? 'lobby' : this.mode;
+      savePreferences(tabStore, key, { ...this.preferences, mode }, Date.now());
+    };
     $effect(() => {
       this.preferences.muted = room.listening.muted;
       save();

@@ -106,9 +106,8 @@ export class Round {
   private async reload(): Promise<void> {
     // The socket of a finished interview is closed for good.
     const isReopened = this.room.link.state === 'ended' && this.attendance.value?.state !== 'held';
-    if (isReopened && (await this.notebook.flush())) return location.reload();
-
-    await Promise.all([this.facts.load(), this.sheet.load()]);
+    if (isReopened && (await this.notebook.flush())) this.room.reopened = true;
+    else await Promise.all([this.facts.load(), this.sheet.load()]);
   }
 
   private async submit(): Promise<void> {
