@@ -5,6 +5,7 @@
   import { session } from '../../session.svelte.ts';
   import { heldText as s, t } from '#messages';
   import Button from '../../ui/Button.svelte';
+  import Confirm from '../../ui/Confirm.svelte';
   import { nearTime } from '../rounds/times.ts';
   import type { Attendance, Interviewer } from './attendance.svelte.ts';
   import { stepUrl } from './stepUrl.ts';
@@ -18,9 +19,12 @@
   }
   let { attendance, onreschedule, isRoundPage = false }: Props = $props();
   let root = $state<HTMLElement>();
+  // The change that would reset the room, while it waits for a confirmation.
+  let reset = $state.raw<{ label: string; run: () => Promise<void> } | null>(null);
 
   let { value, busy } = $derived(attendance);
   let isCall = $derived(value?.format === 'phone');
+  let missedLabel = $derived(isCall ? s.noAnswer : s.noShow);
   let interviewers = $derived(value?.interviewers ?? []);
   let absent = $derived(interviewers.filter((one) => one.absent));
   let isAsked = $derived(value?.state === 'unconfirmed' && value.may_miss);
@@ -47,12 +51,22 @@
     await tick();
     if (document.activeElement === document.body) root?.focus({ preventScroll: true });
   }
+  function miss(): void {
+    const run = (): Promise<void> => attendance.setMissed(true);
+    if (value?.state === 'running') reset = { label: missedLabel, run };
+    else void act(run());
+  }
+  function reopen(): void {
+    reset = { label: s.notHeld, run: () => attendance.reopen() };
+  }
+  function closeReset(): void {
+    reset = null;
+    void act(Promise.resolve());
+  }
 </script>
 
 {#snippet missed(variant: 'plain' | 'quiet')}
-  <Button {variant} {busy} onclick={() => act(attendance.setMissed(true))}>
-    {isCall ? s.noAnswer : s.noShow}
-  </Button>
+  <Button {variant} {busy} onclick={miss}>{missedLabel}</Button>
 {/snippet}
 
 {#snippet reschedule(variant: 'plain' | 'primary')}
@@ -132,11 +146,22 @@
           </Button>
         {/each}
         {#if value.may_undo_held}
-          <Button {busy} onclick={() => act(attendance.reopen())}>{s.notHeld}</Button>
+          <Button {busy} onclick={reopen}>{s.notHeld}</Button>
         {/if}
       </div>
     {/if}
   </div>
+{/if}
+
+{#if reset}
+  <Confirm
+    danger
+    title={s.resetTitle}
+    text={s.resetAbout}
+    action={reset.label}
+    run={reset.run}
+    onclose={closeReset}
+  />
 {/if}
 
 <style>

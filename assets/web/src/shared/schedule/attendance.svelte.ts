@@ -1,4 +1,5 @@
-// Whether an interview took place, and who did not attend. Each change is one click, with an undo.
+// Whether an interview took place, and who did not attend. A change has an undo, unless it resets the
+// room: the page then asks first.
 import { ApiError, saying } from '../../api/client.ts';
 import { http } from '../../lib/api/http.ts';
 import type { Schemas } from '../../lib/api/schemas.ts';
@@ -52,7 +53,8 @@ export class Attendance {
   setMissed(absent: boolean): Promise<void> {
     const request = (): Promise<Absences> => this.post({ absent });
     if (!absent) return this.change(request, s.undone);
-    return this.change(request, s.missedDone, () => this.setMissed(false));
+    const undo = this.value?.state === 'running' ? undefined : () => this.setMissed(false);
+    return this.change(request, s.missedDone, undo);
   }
 
   setAbsent(
