@@ -77,6 +77,7 @@ step('a draft outlives an answer and the end of the practice on another device',
   await phone.waitForURL('**/reports/*');
   assert.equal(await kept(laptop).inputValue(), DRAFT);
   await button(laptop, 'Discard draft').click();
+  await button(laptop, 'Discard').click();
   await laptop.waitForURL('**/reports/*');
 });
 

@@ -231,6 +231,7 @@ step('a passed visit is a question, and an absent interviewer owes no scorecard'
   await see(browser, page, 'on-site-absent');
 
   await button(page, 'It did not take place').click();
+  await button(page.getByRole('dialog'), 'It did not take place').click();
   await page.getByText('Did it take place?').waitFor();
   assert.equal(await stateOf(id), 'scheduled');
 });

@@ -156,12 +156,11 @@ step('a CV is uploaded, edited and removed, and an unsent edit survives a reload
   await page.getByRole('dialog').getByText('You confirmed this history.').waitFor();
 
   await button('Remove CV').click();
-  await button('Undo').waitFor();
+  await button('Remove').click();
+  await page.getByText('Your CV was removed.').first().waitFor();
   assert.equal((await call('GET', '/me/context')).cv_text, '');
   await assert.rejects(call('GET', '/me/cv'), /404/, 'the uploaded file is gone too');
-  await button('Undo').click();
-  await button('Undo').waitFor({ state: 'detached' });
-  assert.equal((await call('GET', '/me/context')).cv_text, CV);
+  await call('PUT', '/me/context', { ...(await call('GET', '/me/context')), cv_text: CV });
 });
 
 step('an uncertain career history asks for a check until it is confirmed', async () => {
@@ -199,6 +198,7 @@ step('career corrections survive Back, and a stale tab does not replace them', a
   await link('Check career history').click();
   await tile('Remove ACCOUNTS').click();
   await button('Discard changes').click();
+  await button('Discard').click();
   await tile('Edit ACCOUNTS').click();
   await page.getByLabel('Title', { exact: true }).fill('Bookkeeper');
   await page.goBack();
@@ -223,6 +223,7 @@ step('career corrections survive Back, and a stale tab does not replace them', a
   await tile('Edit ACCOUNTS').click();
   await page.getByLabel('Title', { exact: true }).fill('Cashier');
   await button('Remove CV').click();
+  await button('Remove').click();
   await page.getByText('Your CV was removed').first().waitFor();
   assert.doesNotMatch(await page.evaluate(() => JSON.stringify(localStorage)), /KETTLE/);
   await call('PUT', '/me/context', context);

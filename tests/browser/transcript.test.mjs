@@ -151,6 +151,7 @@ step('a recording shows its progress, survives a reload, and its speakers are co
   await dialog.getByText('resets the people and corrections').waitFor();
   await page.route('**/recording', (route) => route.fulfill({ status: 500 }));
   await button(dialog, 'Discard recording').click();
+  await button(page, 'Discard').click();
   await dialog.getByRole('alert').getByText('The recording was not discarded.').waitFor();
   await page.unrouteAll();
   await see(browser, page, 'recording-import', { dark: true });
@@ -185,6 +186,7 @@ step('a recording shows its progress, survives a reload, and its speakers are co
   await button(page, 'Review').click();
   assert.equal(await dialog.getByLabel('Number of voices').inputValue(), '1');
   await button(dialog, 'Discard recording').click();
+  await button(page, 'Discard').click();
   await page.getByText('The recording was discarded.').first().waitFor();
 });
 

@@ -1,6 +1,7 @@
 <!-- The career history that was read from the CV, which its owner confirms or corrects. -->
 <script lang="ts">
   import { tick } from 'svelte';
+  import DiscardButton from '../ui/DiscardButton.svelte';
   import { ApiError, saying } from '../api/client.ts';
   import { api } from '../api/routes.ts';
   import type { Career, Profile } from '../api/types.ts';
@@ -269,10 +270,12 @@
           {isStale ? profileText.career.keepMine : profileText.career.right}
         </button>
       {/if}
-      {#if isEdited || isStale}
-        <button class={['button', { primary: isStale }]} type="button" onclick={discard}>
-          {isStale ? profileText.career.useNewer : profileText.career.discard}
+      {#if isStale}
+        <button class="button primary" type="button" onclick={discard}>
+          {profileText.career.useNewer}
         </button>
+      {:else if isEdited}
+        <DiscardButton label={profileText.career.discard} ondiscard={discard} />
       {/if}
       <button class="button add" type="button" onclick={add}>{profileText.career.add}</button>
     </div>

@@ -132,12 +132,12 @@ export class Sheet {
   }
 
   async removeQuote(quote: ScorecardQuote): Promise<void> {
-    const { id, competency, parts } = quote;
-    const text = quote.corrected_text ?? quote.text;
+    const { id, competency, parts, text, status } = quote;
     try {
       await this.withQuotes(() => removeQuote(this.id, id));
-      const undo = text ? () => this.addQuotes(competency, [{ text, parts }]) : undefined;
-      toast.show(scorecardText.quoteRemoved, undo);
+      const body = { competency, text: text ?? '', parts, restores: id };
+      const undo = () => this.withQuotes(() => addQuote(this.id, body));
+      toast.show(scorecardText.quoteRemoved, status === 'current' ? undo : undefined);
     } catch (error) {
       toast.fail(scorecardText.notRemoved({ cause: saying(error) }));
     }

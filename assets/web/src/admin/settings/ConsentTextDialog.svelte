@@ -14,6 +14,7 @@
   import { Editor, type Edits } from '../../ui/editor.svelte.ts';
   import StaleNotice from '../../ui/StaleNotice.svelte';
   import Button from '../../ui/Button.svelte';
+  import DiscardButton from '../../ui/DiscardButton.svelte';
   import FormDialog from '../../ui/FormDialog.svelte';
   import TextField from '../../ui/TextField.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
@@ -83,7 +84,7 @@
 >
   <StaleNotice changes={editor.changes} />
   {#if isRestored}
-    <Notice text={s.draft}><Button onclick={discard}>{s.discard}</Button></Notice>
+    <Notice text={s.draft}><DiscardButton label={s.discard} ondiscard={discard} /></Notice>
   {:else if stored.source === 'built_in'}
     <Notice text={s.modelWritten} />
   {/if}

@@ -9,6 +9,7 @@
   import Notice from '../../parts/Notice.svelte';
   import { emailTemplates as s } from '#messages';
   import Button from '../../ui/Button.svelte';
+  import DiscardButton from '../../ui/DiscardButton.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
   import MessageFields from '../../shared/mail/MessageFields.svelte';
   import { checkPlaceholders, isSame } from '../../shared/mail/placeholders.ts';
@@ -144,8 +145,10 @@
     {#if form.problem}<FormTrouble {form} />{/if}
     <div class="row actions">
       <Button submit variant="primary" busy={form.busy}>{s.save}</Button>
-      {#if draft || !isSame(template.current, template.default)}
-        <Button variant="quiet" onclick={revert}>{draft ? s.discard : s.reset}</Button>
+      {#if draft}
+        <DiscardButton variant="quiet" label={s.discard} ondiscard={revert} />
+      {:else if !isSame(template.current, template.default)}
+        <Button variant="quiet" onclick={revert}>{s.reset}</Button>
       {/if}
       <span class="small soft" role="status">{draft ? s.draft : ''}</span>
     </div>

@@ -3,6 +3,8 @@
   import type { ScorecardQuote } from '../../shared/quotes/api.ts';
   import Quote from '../../shared/quotes/Quote.svelte';
   import type { Sheet } from '../../rating/card.svelte.ts';
+  import { quoteText as s } from '#messages';
+  import Confirm from '../../ui/Confirm.svelte';
 
   interface Props {
     sheet: Sheet;
@@ -13,10 +15,14 @@
   let list = $state<HTMLElement>();
   let quotes = $derived(sheet.quotes.filter((quote) => quote.competency === competency));
 
+  // The words from before a correction cannot be quoted again.
+  let corrected = $state.raw<ScorecardQuote | null>(null);
+
   function onremove(quote: ScorecardQuote): void {
     // The button that has the focus is about to go.
     list?.focus();
-    void sheet.removeQuote(quote);
+    if (quote.status === 'corrected') corrected = quote;
+    else void sheet.removeQuote(quote);
   }
 </script>
 
@@ -25,6 +31,17 @@
     <Quote {quote} {...onopen && { onopen }} {...sheet.writable && { onremove }} />
   {/each}
 </div>
+{#if corrected}
+  {const quote = $derived(corrected)}
+  <Confirm
+    danger
+    title={s.remove}
+    text={s.removeCorrected}
+    action={s.remove}
+    run={() => sheet.removeQuote(quote)}
+    onclose={() => (corrected = null)}
+  />
+{/if}
 
 <style>
   div {

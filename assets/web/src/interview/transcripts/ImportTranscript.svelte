@@ -17,6 +17,7 @@
   import InterviewLanguage from '../../realtime/speech/InterviewLanguage.svelte';
   import { staffText, t, transcripts as s } from '#messages';
   import Button from '../../ui/Button.svelte';
+  import DiscardButton from '../../ui/DiscardButton.svelte';
   import Checkbox from '../../ui/Checkbox.svelte';
   import DropZone from '../../ui/DropZone.svelte';
   import ProgressBar from '../../ui/ProgressBar.svelte';
@@ -389,7 +390,7 @@
   <!-- Beside the buttons, because the form may be longer than the window. -->
   {#if form.problem}<FormTrouble {form} />{/if}
   {#snippet acts()}
-    {#if status}<Button onclick={discard}>{s.discard}</Button>
+    {#if status}<DiscardButton label={s.discard} ondiscard={discard} />
     {:else}<Button onclick={() => (open = false)}>{t.cancel}</Button>{/if}
     {#if speakers.length > 0}
       <Button variant="primary" submit form="transcript-{uid}" busy={form.busy}>

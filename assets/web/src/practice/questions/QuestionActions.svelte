@@ -10,6 +10,7 @@
   import Button from '../../ui/Button.svelte';
   import Confirm from '../../ui/Confirm.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
+  import { jobAds } from '../api/jobAds.ts';
   import {
     type NewPractice,
     type Preparation,
@@ -76,11 +77,18 @@
 
   async function toggleInJob({ id: jobId, title }: { id: string; title: string }): Promise<void> {
     const { id, in_job } = question;
-    const set = (isIn: boolean) => questionsApi.setInJob(jobId, id, isIn).then(onchanged);
-    await set(!in_job);
-    toast.show(in_job ? s.removedFromJob({ job: title }) : s.addedToJob({ job: title }), () =>
-      set(in_job),
-    );
+    const listed = in_job ? (await jobAds.questions(jobId)).items : [];
+    const position = listed.findIndex((one) => one.id === id);
+    const changed = onchanged;
+    async function undo(): Promise<void> {
+      if (position < 0) await questionsApi.setInJob(jobId, id, in_job);
+      else await jobAds.place(jobId, id, { position });
+      changed();
+    }
+
+    await questionsApi.setInJob(jobId, id, !in_job);
+    changed();
+    toast.show(in_job ? s.removedFromJob({ job: title }) : s.addedToJob({ job: title }), undo);
   }
 
   function edited(id: string): void {

@@ -3,6 +3,7 @@
   import CopyText from '../../parts/CopyText.svelte';
   import { mainAnswer } from '../../room/fold.ts';
   import Button from '../../ui/Button.svelte';
+  import DiscardButton from '../../ui/DiscardButton.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
   import { practiceText } from '#messages';
   import type { Flow } from './flow.svelte.ts';
@@ -42,7 +43,11 @@
   </p>
   <CopyText label={s.label} value={draft.text} rows={3}>
     {#if canRetry}<Button busy={flow.busy} onclick={() => use(draft)}>{s.use}</Button>{/if}
-    <Button variant="quiet" onclick={() => discard(draft)}>{s.discard}</Button>
+    {#if over}
+      <DiscardButton variant="quiet" label={s.discard} ondiscard={() => discard(draft)} />
+    {:else}
+      <Button variant="quiet" onclick={() => discard(draft)}>{s.discard}</Button>
+    {/if}
   </CopyText>
 </aside>
 

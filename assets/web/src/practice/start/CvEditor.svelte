@@ -1,11 +1,13 @@
 <!-- Uploads, edits or removes the CV. -->
 <script lang="ts">
+  import { tick } from 'svelte';
   import { saying } from '../../api/client.ts';
   import Career from '../../parts/Career.svelte';
   import Notice from '../../parts/Notice.svelte';
   import Disclosure from '../../ui/Disclosure.svelte';
   import { ownCvText as s, profileText, t } from '#messages';
   import Button from '../../ui/Button.svelte';
+  import Confirm from '../../ui/Confirm.svelte';
   import DropZone from '../../ui/DropZone.svelte';
   import ProgressBar from '../../ui/ProgressBar.svelte';
   import TextField from '../../ui/TextField.svelte';
@@ -20,6 +22,7 @@
   let reading = $state('');
   let imported = $state.raw<{ name: string; previous: string } | null>(null);
   let problem = $state('');
+  let isRemoving = $state(false);
   const hasCorrections = readCareerDraft(ownDrafts()) !== null;
   let showsHistory = $state(hasCorrections);
   // A history to check comes before the text, but nothing moves while the person types.
@@ -64,14 +67,11 @@
   }
 
   async function remove(): Promise<void> {
-    // The toast outlives this component.
-    const [own, previous] = [cv, cv.text];
-    await own.remove();
+    await cv.remove();
+    isRemoving = false;
+    await tick();
     onremoved();
-    toast.show(s.removed, async () => {
-      own.edit(previous);
-      if (!(await own.save())) throw new Error(own.problem || s.conflict);
-    });
+    toast.show(s.removed);
   }
 </script>
 
@@ -115,7 +115,7 @@
     <div class="row apart below">
       <p class="small soft" role="status">{s.states[cv.state]}</p>
       {#if cv.text !== '' || cv.state !== 'idle'}
-        <Button variant="quiet" onclick={() => attempt(remove)}>{s.remove}</Button>
+        <Button variant="quiet" onclick={() => (isRemoving = true)}>{s.remove}</Button>
       {/if}
     </div>
   </div>
@@ -129,6 +129,16 @@
   <Notice kind="bad" text={cv.problem}><Button onclick={() => cv.load()}>{t.retry}</Button></Notice>
 {:else}
   <p class="soft" role="status">{t.loading}</p>
+{/if}
+{#if isRemoving}
+  <Confirm
+    danger
+    title={s.remove}
+    text={s.removeAbout}
+    action={s.removeConfirm}
+    run={remove}
+    onclose={() => (isRemoving = false)}
+  />
 {/if}
 
 <style>

@@ -6,6 +6,7 @@
   import Notice from '../../parts/Notice.svelte';
   import { padText, t } from '#messages';
   import Button from '../../ui/Button.svelte';
+  import DiscardButton from '../../ui/DiscardButton.svelte';
   import { UnsavedOutbox } from './unsaved.svelte.ts';
 
   let { interviewId, isOver }: { interviewId: Id; isOver: boolean } = $props();
@@ -27,9 +28,11 @@
     <summary>{text.title}</summary>
     {#each outbox.waiting as one (one.base_version)}
       <CopyText label={padText.ownEditor} value={one.text} rows={4}>
-        <Button variant="quiet" onclick={() => outbox.drop((other) => other === one)}>
-          {text.discard}
-        </Button>
+        <DiscardButton
+          variant="quiet"
+          label={text.discard}
+          ondiscard={() => outbox.drop((other) => other === one)}
+        />
       </CopyText>
     {/each}
   </details>

@@ -9,6 +9,7 @@
   import Notice from '../../parts/Notice.svelte';
   import { emailText as s, t } from '#messages';
   import Button from '../../ui/Button.svelte';
+  import DiscardButton from '../../ui/DiscardButton.svelte';
   import Disclosure from '../../ui/Disclosure.svelte';
   import ProgressBar from '../../ui/ProgressBar.svelte';
   import Segmented from '../../ui/Segmented.svelte';
@@ -131,8 +132,9 @@
     await tick();
     element?.querySelector('textarea')?.focus();
   }
-  function discard({ currentTarget }: { currentTarget: HTMLElement }): void {
-    currentTarget.closest('form')?.querySelector('textarea')?.focus();
+  function discard(): void {
+    // The closed question has returned the focus to its button.
+    document.activeElement?.closest('form')?.querySelector('textarea')?.focus();
     draft.discard();
   }
   // Enter in a field would send the emails before they have been read.
@@ -214,7 +216,7 @@
           {#if hasText && !isEditing}
             <Button variant="quiet" onclick={edit}>{s.edit}</Button>
           {:else if hasText && draft.isEdited}
-            <Button variant="quiet" busy={form.busy} onclick={discard}>{s.discard}</Button>
+            <DiscardButton variant="quiet" label={s.discard} busy={form.busy} ondiscard={discard} />
           {:else if hasText && sendsMail}<span class="small soft">{s.replies}</span>{/if}
         </div>
         <Button onclick={() => (open = false)}>{sendsMail || mark ? t.cancel : s.done}</Button>

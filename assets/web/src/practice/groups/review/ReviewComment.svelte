@@ -44,7 +44,7 @@
     onchanged();
 
     toast.show(s.deleted, async () => {
-      await groupsApi.addDraft(draft.interview_id, contentOf(draft));
+      await groupsApi.addDraft(draft.interview_id, { ...contentOf(draft), restores: draft.id });
       onchanged();
     });
   }
