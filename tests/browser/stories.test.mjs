@@ -24,6 +24,8 @@ const REPLIES = [
   'I asked a few of them why, and most had simply forgotten.',
   'No-shows went from about ten a week to three, and the other branch copied it.',
 ];
+const PLACE = 'Receptionist, Elm Vets';
+const LESSON = 'Ask people why before changing anything.';
 const SPOKEN = 'I rang the next day’s bookings every afternoon.';
 const INPUTS_MAX = 12;
 
@@ -95,28 +97,30 @@ after(async () => {
 });
 
 step('a pasted ad leads to a finished story in twelve inputs, in the person’s words', async () => {
-  const questions = ['Where and when', 'What was wrong', 'What did you do?', 'What was different'];
+  const questions = ['What was wrong', 'What did you do?', 'What was different', 'What did you learn'];
+  const replies = [...REPLIES.slice(1), LESSON];
   const inputs = [
     () => box('Job ad').fill(AD),
     () => button('Plan my interview').click(),
     () => rows().filter({ hasText: 'Tell me about a time' }).getByRole('link').first().click(),
+    () => button(PLACE).click(),
     ...questions.flatMap((question, at) => [
-      () => box(question).fill(REPLIES[at]),
-      () => button('Next').click(),
+      () => box(question).fill(replies[at]),
+      () => button(at === questions.length - 1 ? 'Save story' : 'Next').click(),
     ]),
-    () => heading('What did you learn from it?').waitFor().then(() => button('Skip').click()),
   ];
   assert.ok(inputs.length <= INPUTS_MAX);
   for (const input of inputs) await input();
 
   await button('Tell it').waitFor();
   assert.deepEqual(await facts().allTextContents(), [
-    REPLIES[0],
+    `${PLACE}.`,
     REPLIES[1],
     'I asked a few of them why.',
     'Most had simply forgotten.',
     'No-shows went from about ten a week to three.',
     'The other branch copied it.',
+    LESSON,
   ]);
 });
 
@@ -134,9 +138,9 @@ step('a story is renamed, edited and reordered, and a removed fact comes back', 
   await changeFact(5, 'Move up');
   await facts().nth(4).getByText('The other branch').waitFor();
   await changeFact(0, 'Remove');
-  await facts().nth(5).waitFor({ state: 'detached' });
+  await facts().nth(6).waitFor({ state: 'detached' });
   await button('Undo').click();
-  await facts().first().getByText(REPLIES[0]).waitFor();
+  await facts().first().getByText(PLACE).waitFor();
   await browser.look(page, 'story');
 
   await link('Back to the job').click();
@@ -178,7 +182,7 @@ step('a save whose response is lost makes one story, which Undo restores', async
     await route.fetch();
     await route.fulfill({ status: 500 });
   });
-  await reply('What did you learn', 'Ask people why before changing anything.');
+  await reply('What did you learn', LESSON);
   await page.getByRole('alert').waitFor();
   await page.unroute('**/me/stories');
   await button('Save story').click();

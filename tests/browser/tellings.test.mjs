@@ -103,6 +103,25 @@ step('the feedback of a practice that was stopped part way can be opened again',
   await browser.look(page, 'feedback-so-far');
 });
 
+step('a question’s panel counts facts, and a deleted story is no error', async () => {
+  const [question] = (await call('POST', '/me/questions', { texts: ['Why the desk?'] })).items;
+  const story = await call('POST', '/me/stories', { title: 'Calls', facts: FACTS, question_id: question.id });
+  const told = await call('POST', '/me/practices', { style: 'coached', story_ids: [story.id] });
+  await page.goto(`${server.url}/rooms/${told.id}`);
+  await tell();
+  await tick(1, 1);
+
+  await call('DELETE', `/me/stories/${story.id}`);
+  await button('Again, with cue words').click();
+  await page.getByText('This story is no longer saved').first().waitFor();
+  await box().waitFor();
+  assert.equal(await page.getByRole('alert').count(), 0);
+
+  await page.goto(`${server.url}/questions?question=${question.id}`);
+  await page.getByText('1 of 3 facts').first().waitFor();
+  assert.equal(await page.getByText(/key points/).count(), 0);
+});
+
 step('cue notes that were saved through the API become the cue words of a telling', async () => {
   const [{ id }] = (await call('POST', '/me/questions', { texts: ['Why the late shift?'] })).items;
   await call('PUT', `/me/questions/${id}/notes`, { text: 'Evening queue', revision: 0 });

@@ -37,7 +37,8 @@
 
   let rows = $derived(likely.value?.filter(({ wants_example }) => wants_example) ?? []);
   let usual = $derived(likely.value?.filter(({ wants_example }) => !wants_example) ?? []);
-  let withStory = $derived(rows.filter(({ story }) => story).length);
+  let counted = $derived(rows.filter(({ story, is_factual }) => story || !is_factual));
+  let withStory = $derived(counted.filter(({ story }) => story).length);
 
   onChange(
     () => list,
@@ -75,8 +76,8 @@
     <p class="small soft" role="status">
       {#if !session.me?.stories}
         {beforeStoriesText.waiting}
-      {:else if rows.length > 0}
-        {s.count({ count: withStory, total: rows.length })}
+      {:else if counted.length > 0}
+        {s.count({ count: withStory, total: counted.length })}
       {/if}
     </p>
     <CvChip onclosed={() => void needs.reload().then(() => plan.list.load())} />
@@ -103,6 +104,7 @@
             evidence={session.me?.stories ? null : needOf(item.id)?.evidence?.text}
             edits={editsOf(item)}
             onchoose={() => (choosing = item)}
+            onchosen={() => plan.list.load()}
           />
         {/each}
       </tbody>

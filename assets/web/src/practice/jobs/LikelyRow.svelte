@@ -1,11 +1,13 @@
 <!-- A likely question: why it is likely, the story that answers it, and the next step. -->
 <script lang="ts">
+  import { saying } from '../../api/client.ts';
   import { capitalised } from '../../formats.ts';
   import { session } from '../../session.svelte.ts';
   import ActionMenu, { type Action } from '../../ui/ActionMenu.svelte';
   import Button from '../../ui/Button.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
   import { practiceOf } from '../api/questions.ts';
+  import { storiesApi, type StoryName } from '../api/stories.ts';
   import { startFrom } from '../questions/begin.ts';
   import Result from '../questions/Result.svelte';
   import RecallBadge from '../recall/RecallBadge.svelte';
@@ -26,24 +28,42 @@
     // Those that change the list.
     edits: Action[];
     onchoose: () => void;
+    // It also runs after an undo.
+    onchosen: () => Promise<void>;
   }
-  let { job, item, note, evidence, edits, onchoose }: Props = $props();
+  let { job, item, note, evidence, edits, onchoose, onchosen }: Props = $props();
   const uid = $props.id();
   const starter = new Starter();
   const hasStories = session.me?.stories === true;
 
-  let { id, name, text, quote, story, suggestion, cv_line, listed } = $derived(item);
+  let { id, name, text, quote, story, chosen_for, suggestion, cv_line, listed } = $derived(item);
+  let wantsStory = $derived(hasStories && !item.is_factual);
   let isBegun = $derived(unfinishedOf(id, job).read() !== null);
+  let offered = $derived(isBegun ? null : suggestion);
   let build = $derived(buildUrl({ question: id, job }));
   let actions = $derived.by((): Action[] => {
     if (!hasStories) return edits;
 
     const choose = { label: story ? storiesText.chooseOther : storiesText.choose, run: onchoose };
     if (story) return [choose, ...edits];
+    if (!wantsStory) return edits;
 
-    const other = suggestion && !isBegun ? { label: storiesText.build, href: build } : choose;
-    return [other, { label: s.answerWithout, run: () => void answer() }, ...edits];
+    const builds = offered ? [{ label: storiesText.build, href: build }] : [];
+    return [...builds, choose, { label: s.answerWithout, run: () => void answer() }, ...edits];
   });
+
+  async function accept({ id: story_id, title }: StoryName): Promise<void> {
+    // The row may show another question by the time of an undo.
+    const question = id;
+    const set = (chosen: string | null) => storiesApi.choose(question, chosen, job).then(onchosen);
+
+    try {
+      await set(story_id);
+    } catch (error) {
+      return toast.fail(saying(error));
+    }
+    toast.show(storiesText.picker.chosen({ title }), () => set(null));
+  }
 
   async function answer(): Promise<void> {
     await starter.start(id, () => startFrom(`/jobs/${job}`, practiceOf([item], job)));
@@ -63,8 +83,11 @@
   <td class={['story', { none: !story && !suggestion && !cv_line && !evidence }]}>
     {#if story}
       <a href={storyUrl(story.id, job)}><bdi>{story.title}</bdi></a>
+      {#if chosen_for}<p class="small soft">{s.chosenFor({ name: chosen_for })}</p>{/if}
     {:else if suggestion}
       <p class="soft">{s.couldFit({ title: suggestion.title })}</p>
+    {:else if item.is_factual}
+      <p class="soft">{s.needsNone}</p>
     {:else if hasStories}
       <p class="soft">{cv_line ? s.noneFromCv({ line: cv_line }) : s.none}</p>
     {:else if evidence}
@@ -80,18 +103,15 @@
   </td>
   <td class="actions">
     <div>
-      {#if story || !hasStories}
+      <!-- One button serves both, so that it keeps the focus when a suggestion is accepted. -->
+      {#if story || !wantsStory || offered}
         <Button
           variant="quiet"
           aria-describedby={uid}
           busy={starter.pending === id}
-          onclick={answer}
+          onclick={() => (offered ? accept(offered) : answer())}
         >
-          {story ? storiesText.tell : questionsText.answer}
-        </Button>
-      {:else if suggestion && !isBegun}
-        <Button variant="quiet" aria-describedby={uid} aria-haspopup="dialog" onclick={onchoose}>
-          {s.choose}
+          {offered ? s.use : story ? storiesText.tell : questionsText.answer}
         </Button>
       {:else}
         <Button variant="quiet" aria-describedby={uid} href={build}>

@@ -12,8 +12,9 @@ export interface Likely extends Omit<JobStoryItem, 'question_id' | 'likelihood'>
 export async function likelyOf(job: string, list: JobList): Promise<Likely[]> {
   // Until an upgrade is finalized there are no stories, and the questions can still be answered.
   if (!session.me?.stories) {
-    const none = { wants_example: true, cv_line: null, story: null, suggestion: null };
-    return list.items.map((listed) => ({ ...listed, ...none, listed, recall: undefined }));
+    const kind = { wants_example: true, is_factual: false };
+    const none = { cv_line: null, story: null, chosen_for: null, suggestion: null };
+    return list.items.map((listed) => ({ ...listed, ...kind, ...none, listed, recall: undefined }));
   }
 
   const [{ items }, recall] = await Promise.all([storiesApi.ofJob(job), storiesApi.recall()]);

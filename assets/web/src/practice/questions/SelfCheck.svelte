@@ -6,7 +6,7 @@
   import { toast } from '../../ui/toast.svelte.ts';
   import type { QuestionAttempt } from '../api/questions.ts';
   import { reviewApi } from '../api/review.ts';
-  import { questionsText as s, reviewText } from '#messages';
+  import { questionsText as s, recallText, reviewText } from '#messages';
   import ChooseKeyPoints from './ChooseKeyPoints.svelte';
 
   interface Props {
@@ -38,7 +38,7 @@
 
 {#if answer.points.length > 0}
   <fieldset>
-    <legend class="eyebrow">{reviewText.selfCheck}</legend>
+    <legend class="eyebrow">{answer.recall ? recallText.result.tick : reviewText.selfCheck}</legend>
     {#key `${answer.answer_id} ${failures}`}
       {#each answer.points as { label, status }, index (index)}
         <Checkbox

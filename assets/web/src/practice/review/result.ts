@@ -21,7 +21,8 @@ export function resultOf(answer: ReviewedAnswer): AttemptResult | null {
 
   const objects = isWarning(next.kind) || next.kind === 'relevance' || next.about !== undefined;
   const concern = objects || (answer.tests_fail && !by_coach) ? next.kind : null;
-  return { band, by_coach, made: answer.confirmed, total: answer.points.length, claimed, concern };
+  const counts = { made: answer.confirmed, total: answer.points.length, claimed };
+  return { band, by_coach, is_telling: Boolean(answer.recall), ...counts, concern };
 }
 
 // A warning withholds all credit, so a count beside it would deny points that were made.
@@ -33,7 +34,8 @@ export function hasWarning({ concern }: AttemptResult): boolean {
 export function resultText(result: AttemptResult): string {
   const { band, by_coach, made, total } = result;
   if (by_coach && band) return s.coachGrade({ grade: s.bands[band] });
-  return hasWarning(result) ? s.notCounted : s.count({ made, total });
+  if (hasWarning(result)) return s.notCounted;
+  return result.is_telling ? s.countOfFacts({ made, total }) : s.count({ made, total });
 }
 
 // What a list adds to a count, so that a full one does not read as approval.

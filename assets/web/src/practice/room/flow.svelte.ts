@@ -4,6 +4,7 @@ import { deviceStore } from '../../lib/storage.ts';
 import { ApiError, saying } from '../../api/client.ts';
 import { contentApi } from '../api/content.ts';
 import { freshId } from '../../api/id.ts';
+import { unlessMissing } from '../api/questions.ts';
 import { type PracticeReview, reviewApi } from '../api/review.ts';
 import { api } from '../../api/routes.ts';
 import type { Id } from '../../api/types.ts';
@@ -13,7 +14,8 @@ import { ReviewLoader } from '../review/loader.svelte.ts';
 import { type Answered, isCoached, mainAnswer, open } from '../../room/fold.ts';
 import type { Room } from '../../room/room.svelte.ts';
 import { session } from '../../session.svelte.ts';
-import { practiceText as s } from '#messages';
+import { toast } from '../../ui/toast.svelte.ts';
+import { practiceText as s, storiesText } from '#messages';
 import { Coding } from './coding.svelte.ts';
 import { hasUnasked, isCatchingUp } from '../../realtime/room/steps.ts';
 import { activeTabKey, explainingKey, omittedKey, passedKey } from './storageKeys.ts';
@@ -155,7 +157,9 @@ export class Flow {
       if (!question_id) return question_id;
 
       const choice = { story_id: recall.story_id, from_memory };
-      await this.loader.change((id) => recallApi.tell(id, question_id, choice));
+      const told = this.loader.change((id) => recallApi.tell(id, question_id, choice));
+      // Without its story, the question is answered like any other.
+      if ((await unlessMissing(told)) === false) toast.show(storiesText.gone);
       return question_id;
     });
   }

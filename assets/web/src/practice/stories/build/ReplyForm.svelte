@@ -10,6 +10,7 @@
   import type { Story } from '../../api/stories.ts';
   import { buildText as s, t } from '#messages';
   import type { Building } from './building.svelte.ts';
+  import Places from './Places.svelte';
   import { Recorder } from './recorder.svelte.ts';
 
   // The server's limit for one reply.
@@ -135,6 +136,9 @@
       <Button submit big variant="primary" {busy}>{building.isLast ? s.save : s.next}</Button>
     </div>
   </div>
+  {#if part === 'situation' && !missing && building.text === ''}
+    <Places onchoose={(place) => isBusy() || send(place)} />
+  {/if}
 </form>
 
 <style>
