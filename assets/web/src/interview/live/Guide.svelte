@@ -18,17 +18,9 @@
   import type { Meeting } from './meeting.svelte.ts';
   import Probes from './Probes.svelte';
   import { canUndoStart, isAhead } from './rules.ts';
-  import type { TypedAnswers as Typed } from './typed.svelte.ts';
-  import TypedAnswers from './TypedAnswers.svelte';
   import { askedFor } from '../../shared/rounds/adjustments.ts';
 
-  interface Props {
-    meeting: Meeting;
-    interviewer: Interviewer;
-    typed: Typed;
-    visible: boolean;
-  }
-  let { meeting, interviewer, typed, visible }: Props = $props();
+  let { meeting, interviewer }: { meeting: Meeting; interviewer: Interviewer } = $props();
   let root = $state<HTMLElement>();
   // The question whose notes are shown instead of the current one's. Null is the general notes.
   let pinned = $state<Id | null | undefined>();
@@ -106,10 +98,6 @@
     {/if}
     {#if shown}
       <GuideQuestion {meeting} {interviewer} question={shown} isCurrent={!isEarlier} />
-      {#if visible}
-        {const followUp = $derived(isEarlier ? undefined : at.question?.question_id)}
-        <TypedAnswers {meeting} {typed} questions={[shownId, followUp]} />
-      {/if}
     {:else if page === 'wrap-up'}
       <h2>{s.wrapUp.title}</h2>
       <p class="soft">{s.wrapUp.about}</p>

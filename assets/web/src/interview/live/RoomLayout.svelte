@@ -23,7 +23,7 @@
     // Whether the panel is open. Staff on a wide screen always have it.
     open: boolean;
     more: Action[];
-    content: Snippet<[string, boolean]>;
+    content: Snippet<[string]>;
     action?: Snippet;
     below?: Snippet;
   }
@@ -106,7 +106,7 @@
     onclose={meeting.isCandidate ? close : null}
   >
     {#snippet content(id, visible)}
-      {#if id === 'chat'}<Chat {meeting} {visible} />{:else}{@render ownContent(id, visible)}{/if}
+      {#if id === 'chat'}<Chat {meeting} {visible} />{:else}{@render ownContent(id)}{/if}
     {/snippet}
   </Panel>
 </div>

@@ -18,7 +18,7 @@
   import { PadStage } from './pad.svelte.ts';
   import RoomLayout from './RoomLayout.svelte';
   import { canUndoStart, isAhead } from './rules.ts';
-  import { TypedAnswers } from './typed.svelte.ts';
+  import TypedAnswers from './TypedAnswers.svelte';
 
   let { room }: { room: Room } = $props();
   // A key that is held down, or pressed twice, asks once.
@@ -28,16 +28,9 @@
   const interviewer = meeting.room.view.asks ? new Interviewer(meeting) : null;
   const scorecardUrl = `/scorecards/${meeting.room.id}`;
   const loadScorecard = () => import('../rating/ScorecardPanel.svelte');
-  const typed = new TypedAnswers(meeting);
-  let transcript = $derived({
-    id: 'transcript',
-    label: live.panel.transcript,
-    unread: typed.unseen.length,
-  });
+  const transcript = { id: 'transcript', label: live.panel.transcript };
   const own = (id: keyof typeof s.tabs) => ({ id, label: s.tabs[id] });
-  let tabs = $derived(
-    interviewer ? [own('guide'), transcript, own('scorecard'), own('cv')] : [transcript],
-  );
+  const tabs = interviewer ? [own('guide'), transcript, own('scorecard'), own('cv')] : [transcript];
 
   let tab = $state(interviewer ? 'guide' : 'transcript');
   let open = $state(true);
@@ -101,9 +94,6 @@
     if (id && topicBefore) untrack(() => pad.closeUnlessTask(id));
     topicBefore = id;
   });
-  $effect(() => {
-    if (joined && open && tab === 'transcript') typed.see(typed.all);
-  });
   // Fetched on joining, so that it opens during an outage too.
   $effect(() => void (interviewer && joined && loadScorecard().catch(() => undefined)));
 
@@ -135,11 +125,11 @@
         </Button>
       {/if}
     {/snippet}
-    {#snippet content(id, visible)}
+    {#snippet content(id)}
       {#if id === 'transcript' || !interviewer}
         <LiveTranscript {meeting} sheet={interviewer?.sheet} />
       {:else if id === 'guide'}
-        <Guide {meeting} {interviewer} {typed} {visible} />
+        <Guide {meeting} {interviewer} />
       {:else if id === 'scorecard'}
         <Lazy load={loadScorecard}>
           {#snippet children(ScorecardPanel)}
@@ -156,6 +146,9 @@
           {#snippet children(RoomCv)}<RoomCv interview={room.id} />{/snippet}
         </Lazy>
       {/if}
+    {/snippet}
+    {#snippet below()}
+      <TypedAnswers {meeting} isInTranscript={open && tab === 'transcript'} />
     {/snippet}
   </RoomLayout>
 {:else}
