@@ -157,6 +157,7 @@ step('selected candidates are exported, rejected and reinstated', async () => {
   assert.equal(await button(page, 'Undo').count(), 0);
   await row('Amélie Roux', 'rejected').getByText('Before interview').waitFor();
   await steps.chooseAction(page, 'Reinstate', 'Priya Raman');
+  await button(dialog(), 'Reinstate Priya Raman').click();
   await row('Priya Raman', 'to_schedule').waitFor();
 });
 

@@ -118,6 +118,7 @@ step('a reinstatement and a withdrawal that are entered again take their emails 
   await page.goto(`${restored.url}${position}`);
   await openView(page, 'All');
   await chooseAction(page, 'Reinstate', NAMES.hired);
+  await button(page, `Reinstate ${NAMES.hired}`).click();
   await page.getByText(`${NAMES.hired} was reinstated.`).first().waitFor();
   await chooseAction(page, 'Mark as withdrawn', NAMES.withdrawn);
   await confirm(page, `Mark ${NAMES.withdrawn} as withdrawn`);

@@ -8,7 +8,7 @@
   import { boardText, positions } from '#messages';
   import Confirm from '../../ui/Confirm.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
-  import { idsOf } from './rules.ts';
+  import { idsOf, namesOf } from './rules.ts';
   import StatusDialog from './StatusDialog.svelte';
   import type { Dialog, Workflow } from './workflow.svelte.ts';
 
@@ -83,6 +83,16 @@
         />
       {/snippet}
     </Lazy>
+  {:else if dialog.kind === 'reinstate'}
+    {const { rows } = $derived(dialog)}
+    {const action = $derived(s.reinstate({ count: rows.length, names: namesOf(rows) }))}
+    <Confirm
+      title={action}
+      text={s.reinstateAbout}
+      {action}
+      run={() => workflow.setStatus(rows, null)}
+      {onclose}
+    />
   {:else if dialog.kind === 'remove'}
     {const { row } = $derived(dialog)}
     <Confirm

@@ -23,6 +23,7 @@ export type Dialog =
     }
   | { kind: 'status'; rows: PipelineRow[]; status: ChosenStatus }
   | { kind: 'appointment'; interview: string; name: string }
+  | { kind: 'reinstate'; rows: PipelineRow[] }
   | { kind: 'remove'; row: PipelineRow }
   | { kind: 'failed'; problem: string };
 
@@ -30,6 +31,9 @@ const s = boardText.status;
 
 const isStatus = (step: Step): step is Step & Status =>
   ['hired', 'offer_declined', 'rejected', 'withdrawn'].includes(step);
+
+// Setting a status again would give it another author and date, and forget that they were told.
+const hasStatus = (row: PipelineRow): boolean => row.status !== null && row.stage !== 'new';
 
 export class Workflow {
   // The first is shown, and the others follow it.
@@ -61,11 +65,18 @@ export class Workflow {
   }
 
   private take(step: Step, rows: PipelineRow[]): void {
-    if (step === 'shortlist' || step === 'reinstate') {
+    const hasLeft = rows.some(({ stage }) => stage === 'rejected' || stage === 'withdrawn');
+    if (step === 'reinstate' && hasLeft) {
+      this.open({ kind: step, rows });
+    } else if (step === 'shortlist' || step === 'reinstate') {
       void this.setAtOnce(rows, null);
     } else if (step === 'told' || step === 'keep' || step === 'unkeep') {
       void this.mark(step, rows);
-    } else if (step === 'offer_declined' && cancelledBy(rows).length === 0) {
+    } else if (
+      step === 'offer_declined' &&
+      cancelledBy(rows).length === 0 &&
+      !rows.some(hasStatus)
+    ) {
       void this.setAtOnce(rows, step);
     } else if (isStatus(step)) {
       this.open({ kind: 'status', rows, status: step });
@@ -81,7 +92,7 @@ export class Workflow {
     await this.ondone(rows);
     const cleared = rows[0]?.stage === 'new' ? s.shortlisted : s.reinstated;
     const text = (status ? s.done[status] : cleared)({ count: rows.length, names: namesOf(rows) });
-    const isReversible = !status || cancelledBy(rows).length === 0;
+    const isReversible = !rows.some(hasStatus) && (!status || cancelledBy(rows).length === 0);
     toast.show(text, isReversible ? () => this.restore(rows, items) : undefined);
   }
 
@@ -103,20 +114,14 @@ export class Workflow {
     this.busy = false;
   }
 
-  // Candidates who had the same status and reason share one request.
+  // The candidates who were new share one request, and so do the others.
   private async restore(before: PipelineRow[], after: PipelineRow[]): Promise<void> {
-    const groups: Record<string, { status: Status | null; reason: string; ids: string[] }> = {};
-    for (const row of before) {
-      const status = row.stage === 'new' ? 'new' : (row.status?.status ?? null);
-      const reason = row.status?.reason ?? '';
-      (groups[`${status} ${reason}`] ??= { status, reason, ids: [] }).ids.push(row.person_id);
-    }
-
+    const wereNew = before.filter(({ stage }) => stage === 'new').map((row) => row.person_id);
     let saved = 0;
     try {
-      for (const { ids, status, reason } of Object.values(groups)) {
-        const rows = after.filter((row) => ids.includes(row.person_id));
-        await pipeline.setStatus(this.position, rows.map(expectedOf), status, reason);
+      for (const status of ['new', null] as const) {
+        const rows = after.filter((row) => wereNew.includes(row.person_id) === (status === 'new'));
+        if (rows.length > 0) await pipeline.setStatus(this.position, rows.map(expectedOf), status);
         saved += rows.length;
       }
     } catch (error) {
