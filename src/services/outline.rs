@@ -48,7 +48,7 @@ pub struct Outline {
     pub sections: Vec<Section>,
     /// The guide.
     pub questions: Vec<PlannedQuestion>,
-    /// The questions with neither a section nor a submitted answer. A suggestion is no section.
+    /// The questions with no section, submitted answer or code. A suggestion is no section.
     pub not_found: Vec<QuestionId>,
 }
 

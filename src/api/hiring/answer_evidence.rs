@@ -11,7 +11,8 @@ use greenroom_domain::interviews::analysis::{
     Analysis, Conflict, Evidence, Sentence, Signal, StarPart,
 };
 use greenroom_domain::interviews::content_check::PointStatus;
-use greenroom_domain::interviews::interview::MemberRole;
+use greenroom_domain::interviews::interview::{MemberRole, Question};
+use greenroom_domain::interviews::room::Room;
 use greenroom_domain::permission::{CardPermission, RoomPermission};
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
@@ -41,9 +42,20 @@ pub(crate) struct EvidenceListResponse {
     spoken: Vec<SpokenAnswer>,
     /// The weak matches that wait for confirmation, in order of time.
     suggested: Vec<SuggestedAnswer>,
+    /// The questions that the candidate answered in the code pad, in the order of the guide.
+    coded: Vec<CodedAnswer>,
     /// Whether a model is still matching the transcript to the guide, so that `spoken` may change.
     pending: bool,
     about: &'static str,
+}
+
+/// A question for which the candidate wrote code.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct CodedAnswer {
+    question_id: QuestionId,
+    question: String,
+    #[schema(required)]
+    competency: Option<String>,
 }
 
 /// One answer with its highlighted passages.
@@ -52,6 +64,7 @@ pub(crate) struct AnswerEvidence {
     answer_id: AnswerId,
     question_id: QuestionId,
     question: String,
+    /// For a follow-up, that of the question before it.
     #[schema(required)]
     competency: Option<String>,
     seq: u64,
@@ -107,12 +120,20 @@ pub(crate) async fn list(
         let room = &access.room;
         let answers = query::interviews::interview::answers(db, room.plan.id)?;
         let spoken = !query::hiring::guest_request::no_delivery(db, room.plan.id)?;
-        let competencies: BTreeMap<QuestionId, Option<String>> =
-            room.questions.iter().map(|item| (item.id, item.competency.clone())).collect();
+        let competencies = competencies_of(room);
         let items = answers
             .iter()
             .map(|answer| view(answer, competencies.get(&answer.question_id), spoken))
             .collect();
+
+        let in_code = query::interviews::pad_authors::answered_questions(db, room)?;
+        let coded = room.questions.iter().filter(|question| in_code.contains(&question.id));
+        let coded = coded.map(|question| CodedAnswer {
+            question_id: question.id,
+            question: question.text.clone(),
+            competency: competencies.get(&question.id).cloned().flatten(),
+        });
+
         let outline = outline::read(&shared_app, db, room)?;
         let spoken = speech::answers(room, &outline);
         let suggested = speech::suggestions(room, &outline);
@@ -120,11 +141,34 @@ pub(crate) async fn list(
             items,
             spoken,
             suggested,
+            coded: coded.collect(),
             pending: outline.pending,
             about: ABOUT,
         })
     };
     Ok(Json(app.replica.read(read).await?))
+}
+
+/// What each question assesses. One that is not in the guide follows up the question before it, as
+/// the room shows it.
+fn competencies_of(room: &Room) -> BTreeMap<QuestionId, Option<String>> {
+    let mut questions: Vec<&Question> = room.questions.iter().collect();
+    questions.sort_by_key(|question| question.asked_seq.unwrap_or(u64::MAX));
+
+    let mut found = BTreeMap::new();
+    let mut topic = None;
+    for question in questions {
+        let in_guide = room.questions.iter().find(|other| {
+            other.text == question.text && query::interviews::room::was_planned(other, &room.plan)
+        });
+        if question.competency.is_some() {
+            topic = question.competency.as_ref();
+        } else if let Some(planned) = in_guide {
+            topic = planned.competency.as_ref();
+        }
+        found.insert(question.id, topic.cloned());
+    }
+    found
 }
 
 fn view(

@@ -28,6 +28,7 @@ pub struct PlannedQuestion {
 
 pub(super) fn load(app: &App, db: &Connection, room: &Room) -> Result<Vec<PlannedQuestion>, Fault> {
     let kit = query::hiring::scorecard::kit(db, room.plan.id)?;
+    let in_code = query::interviews::pad_authors::answered_questions(db, room)?;
     let planned = |question: &Question| {
         let mut in_kit = kit.iter().flat_map(|kit| &kit.questions);
         let rubric = in_kit.find(|other| other.text.trim() == question.text.trim()).cloned();
@@ -37,7 +38,7 @@ pub(super) fn load(app: &App, db: &Connection, room: &Room) -> Result<Vec<Planne
             text: question.text.clone(),
             competency: question.competency.clone(),
             rubric: rubric.unwrap_or_default(),
-            is_answered: question.answer_id.is_some(),
+            is_answered: question.answer_id.is_some() || in_code.contains(&question.id),
             is_visible: true,
         }
     };

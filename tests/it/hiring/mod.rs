@@ -2,6 +2,7 @@
 //! candidate's side.
 
 mod access;
+mod answer_evidence;
 mod applicants;
 mod availability;
 mod booking;

@@ -1,6 +1,11 @@
-//! Finds the pads in which an erasure has to mask a person's code.
+//! Finds where a person wrote code: the pads that an erasure has to mask, and the questions that a
+//! candidate answered there.
 
-use greenroom_domain::id::{InterviewId, PersonId};
+use std::collections::BTreeSet;
+
+use greenroom_domain::id::{InterviewId, PersonId, QuestionId};
+use greenroom_domain::interviews::interview::MemberRole;
+use greenroom_domain::interviews::room::Room;
 use greenroom_domain::limit;
 use rusqlite::Connection;
 
@@ -35,4 +40,26 @@ pub fn unmasked(db: &Connection, person: PersonId) -> Result<Vec<Vec<InterviewId
         }
     }
     Ok(groups)
+}
+
+/// The questions for which a candidate typed in the pad. Starter code is no answer: it is loaded
+/// with a question or a language. The limit of a pad's edits bounds the work.
+pub fn answered_questions(db: &Connection, room: &Room) -> Result<BTreeSet<QuestionId>, Fault> {
+    let mut statement = db.prepare_cached(
+        "SELECT by, question_id FROM pad_edit
+         WHERE interview = ?1 AND (question_id IS NOT NULL OR language IS NULL) ORDER BY version",
+    )?;
+    let mut rows = statement.query([room.plan.id])?;
+    let mut answered = BTreeSet::new();
+    let mut current: Option<QuestionId> = None;
+    while let Some(row) = rows.next()? {
+        let by: PersonId = row.get("by")?;
+        let moved_to: Option<QuestionId> = row.get("question_id")?;
+        if moved_to.is_some() {
+            current = moved_to;
+        } else if room.members.get(&by) == Some(&MemberRole::Candidate) {
+            answered.extend(current);
+        }
+    }
+    Ok(answered)
 }
