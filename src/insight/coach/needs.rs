@@ -11,6 +11,7 @@ mod questions;
 mod ranking;
 mod sentences;
 mod small_print;
+mod structure;
 mod vocabulary;
 
 pub(super) use ad_lines::AdLines;

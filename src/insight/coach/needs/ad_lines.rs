@@ -85,6 +85,7 @@ impl AdLines {
         let unlisted: Vec<AdLine> = unlisted.take(limit::REQUIREMENTS_MAX).collect();
         all.extend(unlisted);
         all.retain(|line| !is_about_applying(&line.text));
+        sentences.structure.keep_body(&mut all);
 
         let sentences = sentences.into_texts();
         let pasted = plain(&ad.split_whitespace().collect::<Vec<_>>().join(" "));

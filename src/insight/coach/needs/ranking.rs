@@ -7,6 +7,7 @@ use greenroom_domain::practice::job_ad::Reason;
 use super::ad_lines::{AdLine, AdLines, is_askable, is_waived};
 use super::clause::{self, Clause};
 use super::questions::is_qualification;
+use super::structure::names_sections;
 use super::vocabulary::{LINKS, bare, is_opener, opens_with_verb};
 use super::{NEED_BYTES_MAX, OFFERED_MAX, READ_MAX};
 use crate::cv::profile::lines::Words;
@@ -168,6 +169,7 @@ fn candidate(ad: &AdLines, line: &AdLine, clause: Clause) -> Option<Candidate> {
         && text.len() <= NEED_BYTES_MAX
         && !text.contains('@')
         && !is_banner(&text)
+        && !names_sections(&text)
         && (had_subject || !is_exclaimed(&text, &ad.pasted))
         && (is_task && !text.contains(':') || !is_only_service(&words))
         && is_askable(&text)

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 
 use super::ad_lines::{AdLine, plain};
+use super::structure::Structure;
 use super::vocabulary::{HEADING_ENDS, opens_with_verb};
 use crate::cv::profile::job_description::is_about_terms;
 use crate::cv::profile::lines::{Lines, Words};
@@ -37,6 +38,7 @@ pub(super) struct Sentences {
     all: Vec<(u32, String)>,
     /// The code points of the sections on physical demands, and of the application form.
     conditions: Vec<Range<u32>>,
+    pub(super) structure: Structure,
 }
 
 impl Sentences {
@@ -68,7 +70,7 @@ impl Sentences {
 
         let form = all.iter().find(|(_, text)| is_short(text) && Words::of(text).starts_with(FORM));
         conditions.extend(form.map(|(from, _)| *from..u32::MAX));
-        Sentences { all, conditions }
+        Sentences { all, conditions, structure: Structure::of(&lines) }
     }
 
     /// Whether a code point is below a heading such as "Physical demands".

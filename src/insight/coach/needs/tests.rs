@@ -121,6 +121,32 @@ fn terms_conditions_headings_and_repeats_are_no_needs() {
 }
 
 #[test]
+fn a_line_that_names_sections_or_leads_into_a_list_is_not_offered() {
+    let asked = ["Knowledge of charity law", "Technical Writing Skills"];
+    for heading in [
+        "Skills, Education, and Experience",
+        "Education, Work Experience, And Professional Certifications",
+        "Essential skills and experience",
+        "Preferred",
+        "Experience with these databases:",
+    ] {
+        let ad = format!("Clerk\n\nRequirements\n- {}\n- {heading}\n- {}", asked[0], asked[1]);
+        assert_eq!(offered(&ad), set(&asked), "{heading}");
+    }
+}
+
+#[test]
+fn a_sentence_among_the_closing_notices_is_offered_only_by_an_ad_without_a_list() {
+    let closing = "Norvale is an equal opportunity employer. The successful candidate will \
+        complete the county's induction questionnaire. Please send your CV by Friday.";
+    let ad = format!("Clerk\n\nDuties\n- {}\n\n{closing}", DUTIES.join("\n- "));
+    assert_eq!(offered(&ad), set(&DUTIES));
+
+    let ad = "We offer 30 days of holiday. The Clerk will file insurance claims. Apply today.";
+    assert_eq!(offered(ad), set(&["file insurance claims"]));
+}
+
+#[test]
 fn a_duty_may_have_the_words_of_small_print() {
     for duty in [
         "Advise managers on adjustments for disabled applicants",

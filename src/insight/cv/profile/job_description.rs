@@ -15,6 +15,7 @@ use boilerplate::is_boilerplate;
 use free_headings::{begins_with_verb, is_in_duty_list};
 use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::limit;
+pub(crate) use sections::HEADING_WORDS;
 use sections::{Heading, Section};
 use serde::{Deserialize, Serialize};
 pub(crate) use verbs::VERBS;

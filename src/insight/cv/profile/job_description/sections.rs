@@ -100,7 +100,7 @@ const PHRASES: [(Section, &str); 5] = [
 ];
 
 /// A heading without a colon consists of these words, so "Strong writing skills" is none.
-const VOCABULARY: WordList = WordList::of(
+pub(crate) const HEADING_WORDS: WordList = WordList::of(
     "a abilities about accountabilities additional and application apply are attributes basic be \
      benefits bonus bring but can candidate certifications company compensation competencies \
      conditions contact core criteria culture day description desirable desired details \
@@ -141,7 +141,7 @@ pub(super) fn heading(lines: &Lines<'_>, line: &Line) -> Option<Heading> {
     let colon = tokens.clone().take(LEAD_IN_WORDS_MAX).find(has_colon);
     let label = tokens.start..colon.map_or(tokens.end, |at| at + 1);
     let words = lines.words(&label);
-    let is_usual = label.len() <= HEADING_WORDS_MAX && words.each().all(|one| VOCABULARY.has(one));
+    let is_usual = label.len() <= HEADING_WORDS_MAX && words.each().all(|one| HEADING_WORDS.has(one));
     let opens = |section| Heading::Opens(section, label.end);
     match colon {
         Some(_) if label == *tokens && line.is_bullet => {
