@@ -1,9 +1,10 @@
 //! Finds the built-in role that is nearest to a job.
 //!
 //! **Invariant:** only the person or a job title chooses a role. The rest of an ad also describes
-//! the employer and the colleagues, so it can only rule a role out. A question of the wrong trade
-//! is worse than a general one.
+//! the employer and the colleagues, so it can only rule a role out, or decide between two that share
+//! a title. A question of the wrong trade is worse than a general one.
 
+mod names;
 mod terms;
 
 use std::collections::BTreeMap;
@@ -12,6 +13,7 @@ use std::sync::LazyLock;
 use greenroom_domain::interviews::kit::Kit;
 use serde::Deserialize;
 
+use self::names::Names;
 use super::kit_library::words_of;
 use super::needs::Need;
 use super::practice_plan::{CODING_KIT, COMMON_KIT};
@@ -42,9 +44,9 @@ const DEPARTMENTS: WordList = WordList::of(
 
 /// Other words of a title that say nothing about the trade.
 const MODIFIERS: WordList = WordList::of(
-    "1 2 3 1st 2nd 3rd casual day deputy experienced full general graduate i ii iii job jr junior \
-     needed night of part principal relief remote required seasonal senior shift sr temporary time \
-     vacancy vice wanted weekend",
+    "1 2 3 1st 2nd 3rd casual day deputy entry experienced full general graduate i ii iii job jr \
+     junior level needed night of part principal relief remote required seasonal senior shift sr \
+     temporary time vacancy vice wanted weekend",
 );
 
 /// One of these joins a job to its subject.
@@ -88,6 +90,9 @@ const LABELS: WordList = WordList::of("description job overview position role su
 /// A shorter ad says too little for a missing word to rule a role out.
 const FULL_AD_WORDS_MIN: usize = 60;
 
+/// One sign of another trade may describe the employer, as in "a school with a nursery".
+const SIGNS_MIN: usize = 2;
+
 /// An entry of `assets/questions/kit-keywords.toml`, which explains the fields.
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
@@ -98,12 +103,17 @@ struct Keywords {
     search: Names,
     in_ad: Names,
     not_in_ad: Names,
+    in_place_of: Substitute,
 }
 
-/// Names, each as its words.
+/// When a kit takes the titles of other roles that an ad has put in doubt.
 #[derive(Default, Deserialize)]
-#[serde(from = "String")]
-struct Names(Vec<Vec<String>>);
+#[serde(default, deny_unknown_fields)]
+struct Substitute {
+    roles: Vec<String>,
+    signs: Names,
+    unless: Names,
+}
 
 static KEYWORDS: LazyLock<BTreeMap<String, Keywords>> = LazyLock::new(|| {
     toml::from_str(include_str!("../../../assets/questions/kit-keywords.toml"))
@@ -125,16 +135,27 @@ impl<'a> Job<'a> {
     /// The id of the role's kit, or [`NO_ROLE`].
     pub fn nearest(self, engine: &Engine, ad: &str) -> &'a str {
         let by_title = || role_in(ad, self.title).or_else(|| role_in(ad, &title_in(engine, ad)?));
-        self.role.or_else(|| by_title().filter(|id| !is_in_doubt(id, ad))).unwrap_or(NO_ROLE)
+        self.role.or_else(|| checked(by_title()?, ad)).unwrap_or(NO_ROLE)
     }
 }
 
-/// Whether an ad shows that its title may mean another trade, as "teacher" does in a nursery.
-fn is_in_doubt(role: &str, ad: &str) -> bool {
-    let Some(Keywords { in_ad, not_in_ad, .. }) = KEYWORDS.get(role) else { return false };
+/// A title's role, unless the ad shows that the title may mean another trade. Then it is that
+/// trade's role if the ad leaves no doubt, as for a teacher in a nursery.
+fn checked(role: &'static str, ad: &str) -> Option<&'static str> {
+    let Some(Keywords { in_ad, not_in_ad, .. }) = KEYWORDS.get(role) else { return Some(role) };
     let words = words_of(ad);
     let needs_proof = !in_ad.0.is_empty() && words.len() >= FULL_AD_WORDS_MIN;
-    needs_proof && !in_ad.is_in(&words) || not_in_ad.is_in(&words)
+    let is_in_doubt = needs_proof && !in_ad.is_in(&words) || not_in_ad.is_in(&words);
+    if !is_in_doubt {
+        return Some(role);
+    }
+
+    let takes_over = |Substitute { roles, signs, unless }: &Substitute| {
+        roles.iter().any(|id| id == role)
+            && signs.places(&words).count() >= SIGNS_MIN
+            && !unless.is_in(&words)
+    };
+    KEYWORDS.iter().find(|(_, it)| takes_over(&it.in_place_of)).map(|(id, _)| id.as_str())
 }
 
 /// The kits that can be a job's role, including [`NO_ROLE`].
@@ -154,12 +175,16 @@ pub fn keywords(kit_id: &str) -> Vec<String> {
 pub fn title_in(engine: &Engine, ad: &str) -> Option<String> {
     let ad = after_employer(ad);
     let parsed = engine.job(ad).title.map(|title| terms::without(&title).to_owned());
+    if let Some(field) = parsed.as_deref().and_then(|title| field_above(ad, title)) {
+        return Some(field.to_owned());
+    }
+
     for line in headings(ad) {
         if parsed.as_deref().is_some_and(|title| line.contains(title) && is_title(title)) {
             return parsed;
         }
         if line.len() <= HEADING_BYTES_MAX && !line.contains(':') && is_title(line) {
-            return Some(line.to_owned());
+            return Some(without_details(line).to_owned());
         }
     }
 
@@ -170,6 +195,29 @@ pub fn title_in(engine: &Engine, ad: &str) -> Option<String> {
     confirmed.map(str::to_owned).or(parsed)
 }
 
+/// The heading, if it names the trade of a title that has no role and stands only in a sentence:
+/// "Application Support" above "We are looking for an application analyst".
+fn field_above<'a>(ad: &'a str, title: &str) -> Option<&'a str> {
+    let has_role = |text: &str| role_of(text).is_some_and(|id| id != NO_ROLE);
+    if has_role(title) || headings(ad).any(|line| line.starts_with(title)) {
+        return None;
+    }
+
+    let own = words_of(title);
+    let shares_word = |name: &str| words_of(name).iter().any(|word| own.contains(word));
+    heading(ad).filter(|name| !name.contains(title) && shares_word(name) && has_role(name))
+}
+
+/// The part of a long heading that names the job: "[Rigger] (nights, four days a week) - Leeds".
+fn without_details(line: &str) -> &str {
+    if words_of(line).len() <= UNKNOWN_WORDS_MAX {
+        return line;
+    }
+    let pieces = line.split(" - ").flat_map(|piece| piece.split(['(', ')', '|', '–', '—']));
+    let pieces: Vec<&str> = pieces.map(str::trim).filter(|piece| !piece.is_empty()).collect();
+    pieces.iter().find(|piece| is_title(piece)).or(pieces.first()).copied().unwrap_or(line)
+}
+
 /// The line that stands where a title would, for an occupation that no list has.
 pub fn heading(ad: &str) -> Option<&str> {
     let is_label = |text: &str| words_of(text).iter().any(|word| LABELS.has(word));
@@ -177,11 +225,8 @@ pub fn heading(ad: &str) -> Option<&str> {
         Some((label, value)) if is_label(label) => value.trim_matches(['*', ' ']),
         _ => line,
     });
-    let mut line = lines.find(|line| !is_label(line) && !is_employer(&words_of(line)))?;
-
-    if words_of(line).len() > UNKNOWN_WORDS_MAX {
-        line = line.split(" - ").next()?.split(['(', '|', '–', '—']).next()?.trim_end();
-    }
+    let line = lines.find(|line| !is_label(line) && !is_employer(&words_of(line)))?;
+    let line = without_details(line);
 
     let words = words_of(line);
     let is_prose = line.ends_with(['.', '!', '?', ':', ','])
@@ -330,13 +375,22 @@ fn by_title(part: &[String], all: &[String]) -> Option<(usize, &'static str)> {
 }
 
 /// The role whose field is all that a part says about the trade: "head of marketing", "cook
-/// in Leeds".
+/// in Leeds". Of two fields, a department comes first: "sales and customer service".
 fn by_field(part: &[String], all: &[String]) -> Option<&'static str> {
     let is_alone = |(start, end): (usize, usize)| {
         let after = part[end..].split(|word| word == "in").next().unwrap_or_default();
-        is_neutral(&part[..start]) && is_neutral(after)
+        let has_second = || {
+            matches!(after, [and, second @ ..] if and == "and" && is_field(second))
+                && DEPARTMENTS.has(&part[end - 1])
+        };
+        is_neutral(&part[..start]) && (is_neutral(after) || has_second())
     };
     allowed(all).find(|(_, it)| it.fields.places(part).any(is_alone)).map(|(id, _)| id)
+}
+
+/// Whether some words are one field of a role, and nothing else.
+fn is_field(words: &[String]) -> bool {
+    KEYWORDS.values().any(|it| it.fields.places(words).any(|at| at == (0, words.len())))
 }
 
 /// The roles that no word of a title rules out.
@@ -350,43 +404,6 @@ fn is_neutral(words: &[String]) -> bool {
 
 fn is_employer(words: &[String]) -> bool {
     words.last().is_some_and(|word| ORGANISATIONS.has(word))
-}
-
-impl From<String> for Names {
-    fn from(text: String) -> Names {
-        Names(text.split(',').map(words_of).filter(|name| !name.is_empty()).collect())
-    }
-}
-
-impl Names {
-    /// Where each name last starts and ends among some words.
-    fn places(&self, words: &[String]) -> impl Iterator<Item = (usize, usize)> {
-        self.0.iter().filter_map(move |name| {
-            let mut starts = (0..words.len()).rev();
-            starts.find_map(|start| Some((start, start + spelling(name, &words[start..])?)))
-        })
-    }
-
-    fn is_in(&self, words: &[String]) -> bool {
-        self.places(words).next().is_some()
-    }
-}
-
-/// How many of the first words spell a name, in the singular or the plural. Ads write a compound
-/// as one word or as two: "boiler maker", "helpdesk".
-fn spelling(name: &[String], words: &[String]) -> Option<usize> {
-    let is_form = |word: &str, own: &str| matches!(word.strip_prefix(own), Some("" | "s"));
-    let Some(own) = name.first() else { return Some(0) };
-    let word = words.first()?;
-
-    let (in_name, in_words) = if is_form(word, own) {
-        (1, 1)
-    } else if let Some(end) = own.strip_prefix(word.as_str()) {
-        is_form(words.get(1)?, end).then_some((1, 2))?
-    } else {
-        is_form(word.strip_prefix(own.as_str())?, name.get(1)?).then_some((2, 1))?
-    };
-    Some(in_words + spelling(&name[in_name..], &words[in_words..])?)
 }
 
 #[cfg(test)]

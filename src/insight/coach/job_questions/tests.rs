@@ -186,7 +186,7 @@ fn a_role_that_spans_trades_keeps_the_questions_of_this_one() {
 
 #[test]
 fn an_ad_can_put_its_titles_role_in_doubt_but_not_the_persons_choice() {
-    let ad = "Assistant teacher\n\nDuties\n- Feed the toddlers and change their diapers";
+    let ad = "Assistant teacher\n\nDuties\n- Feed the toddlers and read to them";
     assert_eq!(Job::default().nearest(&ENGINE, ad), "any-job");
 
     let chosen = Job { role: Some("teacher"), ..Job::default() };

@@ -63,8 +63,41 @@ fn other_titles_choose_their_own_kit_however_an_ad_writes_them() {
 }
 
 #[test]
+fn a_title_is_the_part_of_its_heading_that_names_the_job() {
+    let engine = Engine::built_in();
+    for (ad, title, role) in [
+        ("Rigger (nights, four days a week) - Port Talbot", "Rigger", "construction-worker"),
+        ("Norvale Steel | Rigger (nights, four days a week)", "Rigger", "construction-worker"),
+        (
+            "Application Support\n\nNorvale is looking for an Application Analyst who likes SQL.",
+            "Application Support",
+            "it-support",
+        ),
+        ("Marketing\n\nWe are looking for an interpreter to join us.", "interpreter", NO_ROLE),
+    ] {
+        assert_eq!(title_in(&engine, ad).as_deref(), Some(title));
+        assert_eq!(Job::default().nearest(&engine, ad), role, "{ad}");
+    }
+}
+
+#[test]
+fn a_teacher_gets_the_childcare_kit_only_if_the_ad_leaves_no_doubt() {
+    let engine = Engine::built_in();
+    for (text, role) in [
+        ("Plan each day for our toddlers, and follow the child care regulations.", "childcare"),
+        ("Teach in a school with its own nursery.", NO_ROLE),
+        ("Teach first grade, beside our nursery and our toddler group.", NO_ROLE),
+        ("Plan lessons for thirty students.", "teacher"),
+    ] {
+        let ad = format!("Lead Teacher\n\n{text}");
+        assert_eq!(Job::default().nearest(&engine, &ad), role, "{text}");
+    }
+}
+
+#[test]
 fn the_keywords_name_only_kits_that_exist() {
-    for id in KEYWORDS.keys() {
+    let replaced = KEYWORDS.values().flat_map(|it| &it.in_place_of.roles);
+    for id in KEYWORDS.keys().chain(replaced) {
         assert!(Path::new(&format!("{ROOT}/assets/kits/{id}.toml")).exists(), "{id}");
     }
 }

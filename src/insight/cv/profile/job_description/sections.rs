@@ -141,7 +141,8 @@ pub(super) fn heading(lines: &Lines<'_>, line: &Line) -> Option<Heading> {
     let colon = tokens.clone().take(LEAD_IN_WORDS_MAX).find(has_colon);
     let label = tokens.start..colon.map_or(tokens.end, |at| at + 1);
     let words = lines.words(&label);
-    let is_usual = label.len() <= HEADING_WORDS_MAX && words.each().all(|one| HEADING_WORDS.has(one));
+    let is_usual =
+        label.len() <= HEADING_WORDS_MAX && words.each().all(|one| HEADING_WORDS.has(one));
     let opens = |section| Heading::Opens(section, label.end);
     match colon {
         Some(_) if label == *tokens && line.is_bullet => {
