@@ -135,7 +135,7 @@ step('the roster follows the class, and a reminder says that it is not emailed',
   await handIn('Ben', [ANSWER, LONG]);
   await handIn('Chloe', [ANSWER]);
   await page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
-  await button('Remind 1').click();
+  await button('Remind 3').click();
   await says('No email is sent');
   await button('Remind them').click();
   await says('You can remind again');
@@ -224,7 +224,7 @@ step('by question, a hand-in that is taken back holds up no other', async () => 
 
   await shows('Ben', 'To review');
   await button('Ben').click();
-  await says('Incomplete, so it will not count yet');
+  await says('2 of 4 answered. Accepting gives full credit');
   await button('Accept and open next').click();
   await shows('Ben', 'Accepted');
 });
@@ -258,7 +258,8 @@ step('an assignment that is partly marked has its own file for Canvas', async ()
   await link.click();
   const file = readFileSync(await (await download).path(), 'utf8');
   assert.match(file, /^Amara,.*,1\r$/m);
-  assert.doesNotMatch(file, /Ben/);
+  assert.match(file, /^Ben,.*,1\r$/m);
+  assert.doesNotMatch(file, /Chloe/);
 });
 
 step('an archived group still shows earlier answers, and takes no comments', async () => {
@@ -510,7 +511,7 @@ step('an admin adds a coach without hiring rights, and hands the group over', as
   await button('Add person').click();
   await page.getByLabel('Name', { exact: true }).fill('Sam Berg');
   await page.getByLabel('Email', { exact: true }).fill('sam@example.org');
-  await page.getByLabel('May coach groups').check();
+  await dialog().getByLabel('Role').selectOption({ label: 'Coach' });
   await button('Add person', dialog()).click();
   await page.getByRole('cell', { name: 'Coach', exact: true }).waitFor();
   assert.equal((await read('/people?q=sam')).items[0].role, 'candidate');
@@ -521,5 +522,25 @@ step('an admin adds a coach without hiring rights, and hands the group over', as
   await button('Hand over').click();
   await page.getByRole('link', { name: group.name }).click();
   await says('Only its coaches see its members');
+});
+
+step('disabling the only coach warns before, and leaves a task until there is another', async () => {
+  await page.goto(`${server.url}/people?show=staff`);
+  await button('Actions for Sam Berg').click();
+  await button('Disable').click();
+  await dialog().getByText(`The group ${group.name} has no other coach.`).waitFor();
+  await dialog().getByLabel('New coach').waitFor();
+  await browser.look(page, 'group-last-coach');
+  await button('Disable', dialog()).click();
+  await heading('Groups without a coach').waitFor();
+  await shows('Sam Berg', 'Disabled');
+  await page.getByRole('cell', { name: 'Coach', exact: true }).waitFor();
+  await browser.look(page, 'group-without-coach');
+
+  await button(`Choose a coach: ${group.name}`).click();
+  await dialog().getByLabel('New coach').selectOption({ label: 'Ruth Owen' });
+  await button('Hand over').click();
+  await heading('Groups without a coach').waitFor({ state: 'detached' });
+  assert.equal((await read(`/groups/${group.id}`)).role, 'coach');
   assert.deepEqual(browser.trouble, []);
 });

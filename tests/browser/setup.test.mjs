@@ -151,8 +151,8 @@ step('a server for coaching has members and coaches, and no calibrations or hiri
     await button('Add person').click();
     await dialog.getByLabel('Name', { exact: true }).fill('Sam Berg');
     await dialog.getByLabel('Email', { exact: true }).fill(`${role}@example.org`);
-    assert.deepEqual(await dialog.getByRole('option').allTextContents(), ['Member', 'Admin', 'Service account']);
-    await dialog.getByLabel('May coach groups').setChecked(role === 'Coach');
+    assert.deepEqual(await dialog.getByRole('option').allTextContents(), ['Member', 'Coach', 'Admin', 'Service account']);
+    await dialog.getByLabel('Role').selectOption({ label: role });
     await dialog.getByRole('button', { name: 'Add person' }).click();
     await page.getByRole('cell', { name: role, exact: true }).waitFor();
     await page.keyboard.press('Escape');

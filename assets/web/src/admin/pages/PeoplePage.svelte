@@ -5,7 +5,6 @@
   import { api } from '../../shared/api/admin.ts';
   import type { Person } from '../../api/types.ts';
   import { showsHiring } from '../../lib/roles.ts';
-  import { Coaches } from '../people/coaches.ts';
   import GettingStarted from '../operation/GettingStarted.svelte';
   import PageHead from '../../parts/PageHead.svelte';
   import ServerNotices from '../../parts/ServerNotices.svelte';
@@ -13,6 +12,7 @@
   import PasswordRequests from '../people/PasswordRequests.svelte';
   import DuplicateAccounts from '../people/DuplicateAccounts.svelte';
   import FormerIssuers from '../people/FormerIssuers.svelte';
+  import GroupsWithoutCoach from '../people/GroupsWithoutCoach.svelte';
   import PeopleTable from '../people/PeopleTable.svelte';
   import type { Pair } from '../people/pairs.ts';
   import ReconnectDialog from '../people/ReconnectDialog.svelte';
@@ -50,7 +50,6 @@
   const labels = isForPractice ? { ...s.groups, candidates: peopleText.members } : s.groups;
   const options = GROUPS.map((value) => ({ value, label: labels[value] }));
   const emptyText = isForPractice ? peopleText.noMembers : s.noCandidates;
-  const coaches = new Coaches();
   let welcome = $derived(queryParam('welcome') !== null);
 
   // They follow the address, because the command palette links here while the page is open.
@@ -127,8 +126,9 @@
     const listed = rows.find(({ id }) => id === person.id);
     if (!listed) return people.update((all) => [person, ...all]);
 
-    // The response to a change lacks the sign-in methods, so the row is read again.
-    replace({ sign_in_methods: listed.sign_in_methods ?? [], ...person });
+    // The response to a change lacks the sign-in methods and coaching, so the row is read again.
+    const { sign_in_methods = [], is_coach = false } = listed;
+    replace({ sign_in_methods, is_coach, ...person });
     void http.get('/people/{id}', { path: { id: person.id } }).then(replace, () => people.load());
     void reloadTasks();
   }
@@ -155,6 +155,7 @@
   <FormerIssuers reload={reloadTasks} onmove={() => void ontaskdone()} />
   <DuplicateAccounts {pairs} {showsResolved} onchange={ontaskdone} />
   <PasswordRequests onopen={(opened) => (dialog = opened)} ondone={() => searchField?.focus()} />
+  <GroupsWithoutCoach onchange={ontaskdone} />
   {#if greets}
     <GettingStarted {onadd} />
   {:else}
@@ -174,7 +175,7 @@
     </div>
     <Loaded resource={people}>
       {#if rows.length > 0}
-        <PeopleTable {rows} {coaches} {onchange} onopen={(opened) => (dialog = opened)} />
+        <PeopleTable {rows} {onchange} onopen={(opened) => (dialog = opened)} />
         <ShowMore list={people} />
       {:else}
         <p class="soft">{search ? s.noMatch : emptyText}</p>
@@ -187,4 +188,4 @@
 {#if isReconnecting}
   <ReconnectDialog onchange={ontaskdone} onclose={() => (isReconnecting = false)} />
 {/if}
-<PeopleDialogs bind:dialog {coaches} {onchange} {onerase} onrelease={() => void people.load()} />
+<PeopleDialogs bind:dialog {onchange} {onerase} onrelease={() => void people.load()} />

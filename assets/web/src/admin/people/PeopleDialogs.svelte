@@ -6,6 +6,7 @@
     | { kind: 'add'; role: Role }
     | { kind: 'add-list'; role: Role; text: string }
     | { kind: 'factor' | 'methods'; person: Person }
+    | { kind: 'last-coach'; person: Person; proceed: () => Promise<void> }
     | { kind: 'links'; people: Person[] }
     | {
         kind: 'edit' | 'link' | 'new-address' | 'tokens' | 'erase' | 'handover' | 'disable';
@@ -25,22 +26,21 @@
   import { toast } from '../../ui/toast.svelte.ts';
   import AddListDialog from './AddListDialog.svelte';
   import EraseAccount from './EraseAccount.svelte';
+  import LastCoachDialog from './LastCoachDialog.svelte';
   import LinkDialog from './LinkDialog.svelte';
   import LinksDialog from './LinksDialog.svelte';
   import MethodsPanel from './MethodsPanel.svelte';
   import PersonDialog from './PersonDialog.svelte';
   import ResetFactor from './ResetFactor.svelte';
-  import type { Coaches } from './coaches.ts';
 
   interface Props {
-    coaches: Coaches;
     dialog: Dialog | null;
     onchange: (person: Person) => void;
     onerase: (person: Person) => void;
     // Another account has given up its address.
     onrelease: () => void;
   }
-  let { dialog = $bindable(), coaches, onchange, onerase, onrelease }: Props = $props();
+  let { dialog = $bindable(), onchange, onerase, onrelease }: Props = $props();
   const s = admin.people;
   let addedFromList: Person[] = [];
 
@@ -79,6 +79,11 @@
     if (result) toast.show(`${s.disabled({ name: display_name })} ${result}`);
     else toast.show(s.disabled({ name: display_name }), () => set(false));
   }
+  // Disabling may go on with another dialog.
+  async function afterLastCoach(proceed: () => Promise<void>): Promise<void> {
+    await proceed();
+    if (dialog?.kind === 'last-coach') dialog = null;
+  }
   async function erased(person: Person): Promise<void> {
     dialog = null;
     toast.show(s.erase.done({ name: person.display_name }));
@@ -89,7 +94,6 @@
 
 {#if dialog?.kind === 'add'}
   <PersonDialog
-    {coaches}
     defaultRole={dialog.role}
     ondone={created}
     {onlist}
@@ -97,13 +101,16 @@
     {onclose}
   />
 {:else if dialog?.kind === 'edit'}
-  <PersonDialog {coaches} person={dialog.person} ondone={edited} {onrelease} {onclose} />
+  <PersonDialog person={dialog.person} ondone={edited} {onrelease} {onclose} />
 {:else if dialog?.kind === 'add-list'}
   <AddListDialog text={dialog.text} defaultRole={dialog.role} {onadded} {onclose} />
 {:else if dialog?.kind === 'links'}
   <LinksDialog people={dialog.people} {onclose} />
 {:else if dialog?.kind === 'link' || dialog?.kind === 'new-address'}
   <LinkDialog person={dialog.person} replaced={dialog.kind === 'new-address'} {onclose} />
+{:else if dialog?.kind === 'last-coach'}
+  {const { person, proceed } = $derived(dialog)}
+  <LastCoachDialog {person} proceed={() => afterLastCoach(proceed)} {onclose} />
 {:else if dialog?.kind === 'factor'}
   <ResetFactor person={dialog.person} {onclose} />
 {:else if dialog?.kind === 'methods'}

@@ -5,9 +5,10 @@
   import { hasWork, staffing } from '../../shared/api/staffing.ts';
   import type { Person } from '../../api/types.ts';
   import { isPlaceholder } from '../../lib/address.ts';
+  import { http } from '../../lib/api/http.ts';
   import { go } from '../../router.svelte.ts';
   import { session } from '../../session.svelte.ts';
-  import { isMemberRole, roleName } from '../../shared/people/roleNames.ts';
+  import { roleName } from '../../shared/people/roleNames.ts';
   import {
     accessRequestText,
     accountText,
@@ -25,16 +26,14 @@
   import Table from '../../ui/Table.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
   import type { Dialog } from './PeopleDialogs.svelte';
-  import type { Coaches } from './coaches.ts';
   import { shortLabel } from './methods.ts';
 
   interface Props {
-    coaches: Coaches;
     rows: readonly Person[];
     onchange: (person: Person) => void;
     onopen: (dialog: Dialog) => void;
   }
-  let { rows, coaches, onchange, onopen }: Props = $props();
+  let { rows, onchange, onopen }: Props = $props();
   const s = admin.people;
   // Where everyone has only a password, the column would say nothing.
   let showsMethods = $derived(rows.some(hasEntry));
@@ -56,12 +55,18 @@
     const { id, display_name: name, applicant_ids } = person;
     const set = async (to: boolean): Promise<void> => onchange(await api.setDisabled(id, to));
     await set(disabled);
-    if (!disabled) await coaches.load();
 
     const ofDisabled = applicant_ids?.length ? applicantRecordText.disabled : s.disabled;
     toast.show((disabled ? ofDisabled : s.enabled)({ name }), () => set(!disabled));
   }
-  async function disable(person: Person): Promise<void> {
+  async function disable({ id }: Person): Promise<void> {
+    // Their groups may have changed since the list was read.
+    const person = await http.get('/people/{id}', { path: { id } });
+    const proceed = (): Promise<void> => disableAfterHandover(person);
+    if (person.only_coach_of) onopen({ kind: 'last-coach', person, proceed });
+    else await proceed();
+  }
+  async function disableAfterHandover(person: Person): Promise<void> {
     if (hasWork(await staffing.workload(person.id))) onopen({ kind: 'disable', person });
     else await setDisabled(person, true);
   }
@@ -101,7 +106,7 @@
 
 <Table showHeader compact label={s.title} {columns} {rows}>
   {#snippet cells(person)}
-    {const role = $derived(roleName(person.role, coaches.has(person)))}
+    {const role = $derived(roleName(person.role, person.is_coach))}
     <th scope="row">
       <button type="button" aria-haspopup="dialog" onclick={() => onopen({ kind: 'edit', person })}>
         <Avatar name={person.display_name} />
@@ -116,7 +121,7 @@
               {methodsText.noAddress}
             {/if}
           </span>
-          {#if coaches.has(person) && !isMemberRole(person.role)}
+          {#if person.is_coach && person.role !== 'candidate' && person.role !== 'admin'}
             <Badge tone="good">{peopleText.coach}</Badge>
           {/if}
           {#if person.id === session.me?.id}

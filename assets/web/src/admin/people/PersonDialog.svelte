@@ -6,9 +6,8 @@
   import { address, Form, needed } from '../../parts/form.svelte.ts';
   import Notice from '../../parts/Notice.svelte';
   import { isPlaceholder } from '../../lib/address.ts';
-  import { hires } from '../../lib/roles.ts';
+  import LastCoachNotice from '../../shared/people/LastCoachNotice.svelte';
   import {
-    isMemberRole,
     offeredRoles,
     roleDescription,
     roleName,
@@ -20,7 +19,9 @@
   import RadioGroup from '../../ui/RadioGroup.svelte';
   import Select from '../../ui/Select.svelte';
   import TextField from '../../ui/TextField.svelte';
-  import type { Coaches } from './coaches.ts';
+  import { allowCoaching, setCoaches } from './coaching.ts';
+  import NewCoach from './NewCoach.svelte';
+  import { Resource } from '../../ui/resource.svelte.ts';
   import { fullLabel } from './methods.ts';
   import { facts } from '../../lib/merge.ts';
   import { Editor } from '../../ui/editor.svelte.ts';
@@ -28,7 +29,6 @@
   import { http } from '../../lib/api/http.ts';
 
   interface Props {
-    coaches: Coaches;
     person?: Person;
     defaultRole?: Role;
     ondone: (person: Person, hasNewAddress: boolean) => void;
@@ -39,7 +39,6 @@
     onclose: () => void;
   }
   let {
-    coaches,
     person,
     defaultRole = 'candidate',
     ondone,
@@ -51,9 +50,14 @@
   const before = untrack(() => person);
   const form = new Form();
   // A person cannot become a service account, nor the reverse.
-  const options = offeredRoles(before?.role)
-    .filter((value) => !before || (value === 'service') === (before.role === 'service'))
-    .map((value) => ({ value, label: roleName(value) }));
+  const roles = offeredRoles(before?.role)
+    .filter((value) => !before || (value === 'service') === (before.role === 'service'));
+  // A coach without another role is stored as a candidate who may coach.
+  type Choice = Role | 'coach';
+  const options = roles.flatMap((value): { value: Choice; label: string }[] => {
+    const option = { value, label: roleName(value) };
+    return value === 'candidate' ? [option, { value: 'coach', label: peopleText.coach }] : [option];
+  });
   const path = { id: before?.id ?? '' };
   type Account = Pick<Person, 'display_name' | 'email' | 'role'>;
   const blank = { display_name: '', email: '', role: untrack(() => defaultRole) };
@@ -72,17 +76,20 @@
       }),
   });
   let { display_name: name, email, role } = $derived(editor.values);
-  let wasCoach = $derived(!!before && coaches.has(before));
-  let isCoach = $derived(wasCoach);
-  let offersCoaching = $derived(
-    coaches.value !== null &&
-      role !== 'admin' &&
-      role !== 'service' &&
-      before?.state !== 'disabled',
+  const wasCoach = !!before?.is_coach;
+  let isCoach = $state(wasCoach);
+  let choice = $derived<Choice>(role === 'candidate' && isCoach ? 'coach' : role);
+  // An admin needs no permission, and a service account gets none.
+  let offersCoaching = $derived(role !== 'admin' && role !== 'service');
+  // Their groups may have changed since the list was read.
+  const current = new Resource(async () => (before ? http.get('/people/{id}', { path }) : null));
+  let lostGroups = $derived(
+    offersCoaching && !isCoach ? ((current.value ?? before)?.only_coach_of ?? []) : [],
   );
-  let hasChosenRole = !!before;
+  let successor = $state('');
   // Kept, so that trying again after a failure does not add them twice.
   let added: Person | undefined;
+  let hasHandedOver = false;
 
   const methods = before?.sign_in_methods ?? [];
   let entered = $derived({ email: email.trim().toLowerCase(), display_name: name.trim(), role });
@@ -104,8 +111,9 @@
     return before?.former_email ? methodsText.formerly({ email: before.former_email }) : '';
   });
 
-  function chooseCoaching(isOn: boolean): void {
-    if (!hasChosenRole) editor.values.role = isOn ? 'candidate' : defaultRole;
+  function choose(chosen: Choice): void {
+    if (chosen === 'coach' || chosen === 'candidate') isCoach = chosen === 'coach';
+    editor.values.role = chosen === 'coach' ? 'candidate' : chosen;
   }
 
   async function run(): Promise<void> {
@@ -126,13 +134,18 @@
     const target =
       before ?? (added ??= await http.post('/people', { body: { ...entered, ...taking } }));
     const changesCoaching = offersCoaching && isCoach !== wasCoach;
-    if (changesCoaching) await coaches.set(target.id, isCoach);
-    if (!before) return ondone(target, false);
+    if (successor && !hasHandedOver && lostGroups.length > 0) {
+      await setCoaches(lostGroups, [target.id, successor]);
+      hasHandedOver = true;
+    }
+    if (changesCoaching) await allowCoaching(target.id, isCoach);
+    const is_coach = changesCoaching ? isCoach : wasCoach;
+    if (!before) return ondone({ ...target, is_coach }, false);
 
     const changes = Object.entries(entered).filter(
       ([field, value]) => editor.base[field as keyof typeof entered] !== value,
     );
-    if (changes.length === 0) return changesCoaching ? ondone(before, false) : onclose();
+    if (changes.length === 0) return changesCoaching ? ondone({ ...before, is_coach }, false) : onclose();
 
     const isAnswered = methods.length > 0 && entered.email !== editor.base.email;
     const answer = isAnswered ? { same_person: !asksOwner || owner === 'same' } : {};
@@ -140,8 +153,7 @@
     if (!(await editor.save((headers) => http.patch('/people/{id}', { path, headers, body }))))
       return;
 
-    if (before.role === 'admin') void coaches.load();
-    ondone(editor.stored as Person, 'email' in body);
+    ondone({ ...(editor.stored as Person), is_coach }, 'email' in body);
   }
 </script>
 
@@ -198,26 +210,17 @@
   <Select
     name="role"
     label={s.role}
-    about={roleDescription(role)}
+    about={roleDescription(role, isCoach)}
     {options}
     error={form.errors['role']}
-    bind:value={editor.values.role}
-    onchange={() => (hasChosenRole = true)}
+    bind:value={() => choice, choose}
   />
-  {#if offersCoaching}
-    <Checkbox
-      label={peopleText.mayCoach}
-      about={isMemberRole(role) ? peopleText.coachAbout : peopleText.mayCoachAbout}
-      bind:checked={isCoach}
-      onchange={chooseCoaching}
-    />
-    {#if isCoach && hires(role)}
-      <Notice text={peopleText.alsoHires({ role: roleName('candidate') })} />
-    {:else if wasCoach && !isCoach}
-      <Notice kind="warn" text={peopleText.losesGroups} />
-    {/if}
-  {:else if coaches.problem}
-    <Notice kind="warn" text={peopleText.coachesUnknown} />
+  {#if offersCoaching && role !== 'candidate'}
+    <Checkbox label={peopleText.mayCoach} about={peopleText.mayCoachAbout} bind:checked={isCoach} />
+  {/if}
+  {#if lostGroups.length > 0}
+    <LastCoachNotice groups={lostGroups} />
+    <NewCoach leaver={path.id} error={form.errors['person_ids']} bind:value={successor} />
   {/if}
   {#snippet secondary()}
     {#if onlist}

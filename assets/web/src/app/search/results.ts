@@ -4,7 +4,7 @@ import { http } from '../../lib/api/http.ts';
 import type { Schemas } from '../../lib/api/schemas.ts';
 import type { Command } from '../../commands.svelte.ts';
 import { go } from '../../router.svelte.ts';
-import { isMemberRole, roleName } from '../../shared/people/roleNames.ts';
+import { roleName } from '../../shared/people/roleNames.ts';
 import { searchText as s, t } from '#messages';
 
 export interface Results {
@@ -31,10 +31,9 @@ export async function search(words: string): Promise<Results> {
     ...found.positions.map(({ id, title, closed }) =>
       link(`position-${id}`, title, `/positions/${id}`, [closed ? s.closedPosition : s.position]),
     ),
-    ...found.people.map(({ id, display_name, email, email_unconfirmed, role }) =>
+    ...found.people.map(({ id, display_name, email, email_unconfirmed, role, is_coach }) =>
       link(`person-${id}`, display_name, `/people?q=${encodeURIComponent(email)}`, [
-        // A result does not say whether a member is a coach.
-        ...(isMemberRole(role) ? [] : [roleName(role)]),
+        roleName(role, is_coach),
         ...(email_unconfirmed ? [t.addressNotConfirmed] : []),
         email,
       ]),

@@ -1,17 +1,17 @@
-<!-- An admin's tasks about who signs in to which account. Each leads to the People page. -->
+<!-- An admin's tasks about accounts and coaches. Each leads to the People page. -->
 <script lang="ts">
   import KeyRound from '@lucide/svelte/icons/key-round';
   import Users from '@lucide/svelte/icons/users';
   import Address from '../../shared/people/Address.svelte';
   import { today } from '../../shared/today/today.svelte.ts';
-  import { accountTaskText as s, todayText } from '#messages';
+  import { accountTaskText as s, lastCoachText, todayText } from '#messages';
   import TaskRow from './TaskRow.svelte';
 
   // Whether the first of these is the first task of the page.
   let { isFirst }: { isFirst: boolean } = $props();
   const action = { label: todayText.review, href: '/people' };
   let first = $derived(
-    today.sharedAccounts[0] ?? today.addressQuestions[0] ?? today.passwordRequests[0],
+    today.sharedAccounts[0] ?? today.addressQuestions[0] ?? today.passwordRequests[0] ?? today.groupsWithoutCoach[0],
   );
 </script>
 
@@ -50,6 +50,16 @@
     >
       <p class="small"><Address person={request} /></p>
     </TaskRow>
+  {/each}
+  {#each today.groupsWithoutCoach as group (group.id)}
+    <TaskRow
+      kind="group_without_coach"
+      icon={Users}
+      title={lastCoachText.task({ group: group.name })}
+      facts={[lastCoachText.members({ count: group.members })]}
+      {action}
+      primary={isFirst && group === first}
+    />
   {/each}
   {#if today.missingEntries > 0}
     <TaskRow

@@ -16,6 +16,7 @@
   import FormDialog from '../../ui/FormDialog.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';
   import TextField from '../../ui/TextField.svelte';
+  import LastCoachNotice from './LastCoachNotice.svelte';
 
   interface Props {
     /** The id of the person, unless they erase themselves. */
@@ -53,6 +54,7 @@
 >
   <p>{about}</p>
   {#if preview.problem}<Notice kind="bad" text={preview.problem} />{/if}
+  {#if preview.value?.only_coach_of}<LastCoachNotice groups={preview.value.only_coach_of} />{/if}
   {#if person && preview.value?.has_other_record}<Notice text={s.otherRecord} />{/if}
   {#if preview.value?.has_duplicate}<Notice kind="warn" text={s.duplicate} />{/if}
   {#if preview.value?.has_other_name}

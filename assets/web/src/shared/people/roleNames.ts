@@ -1,4 +1,5 @@
-// The roles as this server presents them. Without hiring, a `candidate` is a member or a coach.
+// The roles as this server presents them. A `candidate` who may coach is a coach, and without hiring
+// any other is a member.
 import { type Role, ROLES } from '../../api/types.ts';
 import { serverHires } from '../../lib/roles.ts';
 import { session } from '../../session.svelte.ts';
@@ -6,16 +7,17 @@ import { peopleText, t } from '#messages';
 
 const HIRING_ROLES: readonly Role[] = ['interviewer', 'manager', 'observer'];
 
-export function isMemberRole(role: Role): boolean {
+function isMemberRole(role: Role): boolean {
   return role === 'candidate' && !serverHires(session.me);
 }
 
 export function roleName(role: Role, isCoach = false): string {
-  if (!isMemberRole(role)) return t.roles[role];
-  return isCoach ? peopleText.coach : peopleText.member;
+  if (role === 'candidate' && isCoach) return peopleText.coach;
+  return isMemberRole(role) ? peopleText.member : t.roles[role];
 }
 
-export function roleDescription(role: Role): string {
+export function roleDescription(role: Role, isCoach = false): string {
+  if (role === 'candidate' && isCoach) return peopleText.coachAbout;
   return isMemberRole(role) ? peopleText.memberAbout : t.rolesAbout[role];
 }
 

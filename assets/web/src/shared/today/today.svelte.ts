@@ -42,10 +42,12 @@ class TodayState {
   passwordRequests = $derived(this.all?.password_requests ?? []);
   addressQuestions = $derived(this.all?.address_questions ?? []);
   sharedAccounts = $derived(this.all?.shared_accounts ?? []);
+  groupsWithoutCoach = $derived(this.all?.groups_without_coach ?? []);
   missingEntries = $derived(this.all?.missing_entries ?? 0);
   // The tasks that an admin does on the People page.
   accountTaskCount = $derived(
     [this.passwordRequests, this.addressQuestions, this.sharedAccounts].flat().length +
+      this.groupsWithoutCoach.length +
       (this.missingEntries > 0 ? 1 : 0),
   );
   choosesRetention = $derived(this.all?.choose_retention ?? false);

@@ -12,13 +12,13 @@ export function dueLabel({ due_at }: Assignment): string {
 }
 
 export function missingCount(assignment: Assignment): number {
-  const { members, handed_in, excused } = assignment.counts;
-  return isOpen(assignment) ? members - handed_in - (excused ?? 0) : 0;
+  return isOpen(assignment) ? assignment.counts.not_handed_in : 0;
 }
 
 export function progressLabel(assignment: Assignment): string {
   if (!isOpen(assignment)) return s.opens({ day: date(assignment.opens_at) });
 
-  const handedIn = assignment.counts.handed_in;
-  return s.progress({ handedIn, members: handedIn + missingCount(assignment) });
+  const { members, not_handed_in, excused } = assignment.counts;
+  const expected = members - (excused ?? 0);
+  return s.progress({ handedIn: expected - not_handed_in, members: expected });
 }

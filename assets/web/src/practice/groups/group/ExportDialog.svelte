@@ -20,7 +20,7 @@
   let waiting = $derived(table.value?.to_review ?? group.to_review);
   let unlisted = $derived(withoutRow(table.value?.items ?? []));
   let [workbook, csv] = $derived(groupExports(group.id));
-  let unfinished = $derived(table.value ? partlyMarked(table.value, Date.now()) : []);
+  let unfinished = $derived(table.value ? partlyMarked(table.value) : []);
   let others = $derived([
     { href: csv?.href, label: s.csv },
     { href: canvasExport(group.id), label: s.canvas },

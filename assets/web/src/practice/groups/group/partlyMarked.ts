@@ -1,23 +1,20 @@
 // The assignments in which only some people have a mark. Canvas needs a file for each of them.
-// The server decides what a file holds, by the same rules.
 import type { Schemas } from '../../../lib/api/schemas.ts';
 
-export function partlyMarked(
-  { assignments, items }: Schemas['GroupTable'],
-  now: number,
-): Schemas['TableColumn'][] {
-  const isAhead = (at?: string | null): boolean => Date.parse(at ?? '') > now;
+const UNDECIDED: readonly unknown[] = [
+  'not_open',
+  'to_review',
+  'not_due',
+  'extended',
+] satisfies Schemas['WorkCredit'][];
 
-  return assignments.filter(({ opens_at, due_at }, index) => {
-    const isUndecided = ({ cells, membership }: Schemas['TableRow']): boolean => {
-      const work = cells[index];
-      if (work?.counts || work?.excused) return false;
-      if (isAhead(opens_at)) return true;
-      if (work?.redo) return false;
-      if (work?.complete) return work.waiting > 0;
-      const canHandIn = membership === 'member' || membership === 'invited';
-      return canHandIn && (isAhead(due_at) || isAhead(work?.extended_to));
-    };
+export function partlyMarked({
+  assignments,
+  items,
+}: Schemas['GroupTable']): Schemas['TableColumn'][] {
+  return assignments.filter((_, index) => {
+    const isUndecided = ({ credits }: Schemas['TableRow']): boolean =>
+      UNDECIDED.includes(credits[index]);
     return items.some(isUndecided) && !items.every(isUndecided);
   });
 }

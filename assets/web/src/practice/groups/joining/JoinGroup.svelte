@@ -50,7 +50,7 @@
 
   function explain(cause: unknown): never {
     if (!(cause instanceof ApiError)) throw cause;
-    hasEnded ||= cause.status === 404;
+    hasEnded ||= cause.status === 404 && cause.key !== 'group_without_coach';
     throw cause.code === 'auth.second_factor' ? new Error(s.needsCode, { cause }) : cause;
   }
   async function join(): Promise<void> {

@@ -74,7 +74,7 @@
   <Loaded {resource}>
     {#snippet children(work)}
       {const { coaches, due_at, open, practice, rounds, status } = $derived(work.assignment)}
-      {const count = $derived(status.complete ? 0 : unanswered(work).length)}
+      {const count = $derived(status.complete || status.done ? 0 : unanswered(work).length)}
       {const isLate = $derived(status.answered < status.questions && isPastDue(work.assignment))}
       {const running = $derived(practice?.finished ? null : practice?.interview_id)}
       {const endsPractice = $derived(changes.some(({ interview_id }) => interview_id === running))}

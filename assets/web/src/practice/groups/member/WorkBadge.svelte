@@ -8,7 +8,7 @@
   let { assignment }: { assignment: OwnAssignment } = $props();
   let { gone, complete, state, answered, questions } = $derived(assignment.status);
   let isAccepted = $derived(
-    assignment.status.counts && !!assignment.status.outcome && state === 'reviewed',
+    assignment.status.outcome === 'accepted' && assignment.status.waiting === 0,
   );
 </script>
 

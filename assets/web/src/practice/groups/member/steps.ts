@@ -24,8 +24,7 @@ export function nextStep(assignment: OwnAssignment): Step {
 
 // Whether the group expects nothing more.
 export function isDone({ status }: OwnAssignment): boolean {
-  const isWithdrawn = status.gone === 'taken_back' || status.gone === 'left';
-  return status.complete && !status.redo && (!isWithdrawn || status.state === 'reviewed');
+  return status.done;
 }
 
 // A member need not hand in a retry, so it is listed for only a week after a hand-in or review.

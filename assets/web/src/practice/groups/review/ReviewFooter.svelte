@@ -130,7 +130,9 @@
   function summary(): string {
     const unchanged = reading.steps.filter((step) => step.unchanged).length;
     if (needsOutcome && unchanged > 0) return outcomeText.someUnchanged({ count: unchanged });
-    if (needsOutcome && status && !status.complete) return outcomeText.incomplete;
+    if (needsOutcome && status && !status.complete && !status.counts) {
+      return outcomeText.incomplete({ answered: status.answered, questions: status.questions });
+    }
     if (drafts > 0) return s.unsent({ count: drafts });
     if (!inBatch && leadsOn) return s.unseen({ count: unseen.length });
     if (!status || hasComments) return '';

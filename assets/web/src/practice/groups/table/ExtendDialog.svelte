@@ -29,7 +29,7 @@
     status: cells[n],
   }));
 
-  let id = $state((options.find(({ status }) => !status?.complete) ?? options.at(-1))?.value ?? '');
+  let id = $state((options.find(({ status }) => !status?.done) ?? options.at(-1))?.value ?? '');
   let chosen = $derived(options.find(({ value }) => value === id));
   let day = $derived(dayOf(chosen?.status?.extended_to));
   let rule = $derived.by((): string | undefined => {

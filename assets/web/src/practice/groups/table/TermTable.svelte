@@ -56,8 +56,9 @@
   function hasReceipt({ gone, complete, state }: WorkStatus): boolean {
     return !!gone && (gone !== 'taken_back' || complete || state === 'reviewed');
   }
-  function credit(row: TableRow): { count: number; total: number } {
-    return { count: row.cells.filter((cell) => cell.counts).length, total: term.expectedOf(row) };
+  function credit({ credits }: TableRow): { count: number; total: number } {
+    const required = credits.filter((one) => one !== 'excused' && one !== 'not_open');
+    return { count: credits.filter((one) => one === 'earned').length, total: required.length };
   }
   async function more(): Promise<void> {
     busy = true;

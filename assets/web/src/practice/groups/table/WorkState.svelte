@@ -39,14 +39,14 @@
     <Badge>{s.excused}</Badge>
   {:else if status.redo}
     <Badge tone="warn">{s.redo}</Badge>
-  {:else if stage === 'reviewed' && status.outcome}
-    <Badge tone={status.counts ? 'good' : 'neutral'}>{s.accepted}</Badge>
+  {:else if status.outcome === 'accepted'}
+    <Badge tone="good">{s.accepted}</Badge>
   {:else if stage === 'handed_in'}
     <Badge tone="warn">{s.notReviewed}</Badge>
   {:else if stage === 'not_started'}
     <span class="soft">{isOpen ? s.states.not_started : s.notOpen}</span>
   {:else}
-    <Badge tone={stage === 'reviewed' ? 'good' : 'neutral'}>{s.states[stage]}</Badge>
+    <Badge tone={status.counts ? 'good' : 'neutral'}>{s.states[stage]}</Badge>
   {/if}
   {#if notes.length > 0}<span class="small soft">{notes.join(', ')}</span>{/if}
 </span>

@@ -5,7 +5,6 @@ import type { Schemas } from '../../../lib/api/schemas.ts';
 import { queryParam, setQueryParam } from '../../../router.svelte.ts';
 import { Resource } from '../../../ui/resource.svelte.ts';
 import { groupsApi, type TableColumn, type TableRow, type WorkStatus } from '../api.ts';
-import { isOpen } from '../assignment/dueDate.ts';
 import { type Entry, ReviewQueue } from '../review/queue.svelte.ts';
 
 export const phone = new MediaQuery('max-width: 44rem');
@@ -52,13 +51,6 @@ export class Term extends ReviewQueue {
 
   get assignment(): string {
     return this.chosen ?? '';
-  }
-
-  // The assignments that are asked of a person so far, and any others that count for them.
-  expectedOf({ cells }: TableRow): number {
-    const isExpected = (column: TableColumn, at: number): boolean =>
-      !!cells[at]?.counts || (isOpen(column) && !cells[at]?.excused);
-    return this.columns.filter(isExpected).length;
   }
 
   statusOf(row: TableRow, assignment: string): WorkStatus | undefined {
