@@ -23,5 +23,12 @@
 </script>
 
 <Loaded resource={people}>
-  <Select name="person_ids" label={s.newCoach} about={s.newCoachAbout} {options} {error} bind:value />
+  <Select
+    name="person_ids"
+    label={s.newCoach}
+    about={s.newCoachAbout}
+    {options}
+    {error}
+    bind:value
+  />
 </Loaded>

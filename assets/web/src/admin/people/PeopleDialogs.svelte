@@ -93,13 +93,7 @@
 </script>
 
 {#if dialog?.kind === 'add'}
-  <PersonDialog
-    defaultRole={dialog.role}
-    ondone={created}
-    {onlist}
-    {onrelease}
-    {onclose}
-  />
+  <PersonDialog defaultRole={dialog.role} ondone={created} {onlist} {onrelease} {onclose} />
 {:else if dialog?.kind === 'edit'}
   <PersonDialog person={dialog.person} ondone={edited} {onrelease} {onclose} />
 {:else if dialog?.kind === 'add-list'}

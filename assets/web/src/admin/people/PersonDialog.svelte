@@ -7,11 +7,7 @@
   import Notice from '../../parts/Notice.svelte';
   import { isPlaceholder } from '../../lib/address.ts';
   import LastCoachNotice from '../../shared/people/LastCoachNotice.svelte';
-  import {
-    offeredRoles,
-    roleDescription,
-    roleName,
-  } from '../../shared/people/roleNames.ts';
+  import { offeredRoles, roleDescription, roleName } from '../../shared/people/roleNames.ts';
   import { addressChangeText, admin, choiceText, methodsText, peopleText } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Checkbox from '../../ui/Checkbox.svelte';
@@ -38,20 +34,14 @@
     onrelease: () => void;
     onclose: () => void;
   }
-  let {
-    person,
-    defaultRole = 'candidate',
-    ondone,
-    onlist,
-    onrelease,
-    onclose,
-  }: Props = $props();
+  let { person, defaultRole = 'candidate', ondone, onlist, onrelease, onclose }: Props = $props();
   const s = admin.people;
   const before = untrack(() => person);
   const form = new Form();
   // A person cannot become a service account, nor the reverse.
-  const roles = offeredRoles(before?.role)
-    .filter((value) => !before || (value === 'service') === (before.role === 'service'));
+  const roles = offeredRoles(before?.role).filter(
+    (value) => !before || (value === 'service') === (before.role === 'service'),
+  );
   // A coach without another role is stored as a candidate who may coach.
   type Choice = Role | 'coach';
   const options = roles.flatMap((value): { value: Choice; label: string }[] => {
@@ -145,7 +135,8 @@
     const changes = Object.entries(entered).filter(
       ([field, value]) => editor.base[field as keyof typeof entered] !== value,
     );
-    if (changes.length === 0) return changesCoaching ? ondone({ ...before, is_coach }, false) : onclose();
+    if (changes.length === 0)
+      return changesCoaching ? ondone({ ...before, is_coach }, false) : onclose();
 
     const isAnswered = methods.length > 0 && entered.email !== editor.base.email;
     const answer = isAnswered ? { same_person: !asksOwner || owner === 'same' } : {};

@@ -11,7 +11,10 @@
   let { isFirst }: { isFirst: boolean } = $props();
   const action = { label: todayText.review, href: '/people' };
   let first = $derived(
-    today.sharedAccounts[0] ?? today.addressQuestions[0] ?? today.passwordRequests[0] ?? today.groupsWithoutCoach[0],
+    today.sharedAccounts[0] ??
+      today.addressQuestions[0] ??
+      today.passwordRequests[0] ??
+      today.groupsWithoutCoach[0],
   );
 </script>
 
