@@ -83,7 +83,8 @@ pub(crate) static RELEASE: Undo = Undo {
             version: 35,
             sql: include_str!("../../../migrations/state/0035_stories.down.sql"),
             blockers: &[Blocker {
-                // Every node must agree, so the last audit entry stands in for the time.
+                // Nodes' clocks differ, and all must agree on whether a link has expired. The time
+                // of the last audit entry is the same on each, so it is used as the present.
                 rows: "SELECT 1 FROM chosen_rubric WHERE body ->> 'story' IS NOT NULL
                     AND interview IN (
                         SELECT interview FROM hand_in WHERE withdrawn_at IS NULL OR is_suspended
