@@ -1,1 +1,4 @@
 -- Rolls 0036_hiring_steps.sql back.
+
+-- Class lists.
+DROP TABLE list_check;

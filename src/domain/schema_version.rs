@@ -198,6 +198,9 @@ pub const PRIVATE_WORK: u32 = 34;
 /// The schema version from which an erasure finds a member's row of a class list.
 pub const CLASS_ROWS: u32 = 34;
 
+/// The schema version from which coaches check a class list that may still have an erased member.
+pub const LIST_CHECKS: u32 = 36;
+
 /// The schema version from which a restore lists the links of groups.
 pub const GROUP_LINKS: u32 = 34;
 

@@ -7,3 +7,4 @@ pub(crate) mod confirmation;
 pub(crate) mod ended_links;
 mod import;
 pub(crate) mod invitations;
+pub(crate) mod list_check;

@@ -94,6 +94,9 @@ pub(crate) struct GroupResponse {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     ended_links: Option<EndedGroupLinks>,
+    /// For its coaches, true while the class list may still have an erased member. Else absent.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    check_list: bool,
 }
 
 /// Builds the responses for one caller.
@@ -234,6 +237,8 @@ impl Viewer {
         let ended = can(GroupPermission::Coach).then(|| ended_links::of(db, &self.app, group.id));
         Ok(Some(GroupResponse {
             ended_links: ended.transpose()?.flatten(),
+            check_list: can(GroupPermission::Coach)
+                && groups::list_check::of(db, group.id)?.is_some(),
             id: group.id,
             link_used_up: group.is_link_used_up() && can(GroupPermission::Coach),
             name: group.name,

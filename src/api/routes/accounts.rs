@@ -188,7 +188,6 @@ fn people() -> Vec<Route> {
             .access(Tokens::Refused, Audit::None),
         delete("/api/v1/me", Person, privacy::erase_me)
             .summary("Erase your account and its data")
-            .query(&[CLASS_ROWS])
             .access(Tokens::Refused, Audit::Handler(&["person.erase"])),
         get("/api/v1/people", ManagePeople, accounts::list).summary("List people").query(&[
             LIMIT,

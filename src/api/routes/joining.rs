@@ -2,18 +2,19 @@
 
 use greenroom_domain::operations::rate_policy::RateClass;
 use greenroom_domain::permission::Permission::{ManagePeople, Person, Public};
-use greenroom_domain::schema_version::GROUP_LINKS;
+use greenroom_domain::schema_version::{GROUP_LINKS, LIST_CHECKS};
 use greenroom_formats::tables;
 use greenroom_http::router::access::{Audit, Tokens};
 use greenroom_http::router::query::PAGED;
 use greenroom_http::router::{Route, delete, get, patch, post, put};
 
 use crate::accounts::forgot_password;
-use crate::groups::joining::{account, class_list, confirmation, ended_links, invitations};
+use crate::groups::joining::{account, class_list, confirmation, ended_links, invitations, list_check};
 use crate::hiring::tasks::password_requests;
 
 const ROW: &str = "/api/v1/groups/{id}/rows/{row}";
 const ROW_MEMBER: &str = "/api/v1/groups/{id}/rows/{row}/member";
+const LIST_CHECK: &str = "/api/v1/groups/{id}/list-check";
 
 pub(super) fn table() -> Vec<Route> {
     [joining(), rows()].into_iter().flatten().collect()
@@ -34,6 +35,13 @@ fn rows() -> Vec<Route> {
             .access(Tokens::Refused, Audit::Router("group.list_change")),
         delete(ROW_MEMBER, Person, class_list::detach)
             .summary("Detach a member from a row of a class list")
+            .access(Tokens::Refused, Audit::Router("group.list_change")),
+        get(LIST_CHECK, Person, list_check::show)
+            .summary("Get the rows of a class list that may be those of erased members")
+            .since(LIST_CHECKS),
+        post(LIST_CHECK, Person, list_check::finish)
+            .summary("Erase the rows of erased members, and end the task")
+            .since(LIST_CHECKS)
             .access(Tokens::Refused, Audit::Router("group.list_change")),
     ]
 }

@@ -14,9 +14,10 @@ use serde::{Deserialize, Serialize};
 use super::SEATS_MAX;
 use super::joining::INVITATIONS_MAX;
 use crate::command_policy::Policy;
-use crate::id::{ClassListRowId, GroupId, PersonId};
-use crate::schema_version::CLASS_LISTS;
+use crate::id::{ClassListRowId, GroupId, PersonId, ReceiptId};
+use crate::schema_version::{CLASS_LISTS, LIST_CHECKS};
 use crate::text_validation::Email;
+use crate::time::Time;
 
 /// Rows of one list: a full group, and as many people as can be waiting to join it.
 pub const ROWS_MAX: usize = SEATS_MAX as usize + INVITATIONS_MAX;
@@ -114,13 +115,28 @@ pub enum ClassListCommand {
         /// The row.
         row: ClassListRowId,
     },
+    /// Ends the task to check the list for erased members, and erases their rows.
+    Check {
+        /// The group.
+        group: GroupId,
+        /// The time of the latest erasure that the coach saw. The task stays for a later one.
+        seen: Time,
+        /// The rows that the coach says are theirs.
+        rows: Vec<ClassListRowId>,
+        /// Each row's receipt is derived from it.
+        receipt: ReceiptId,
+    },
 }
 
 impl ClassListCommand {
     /// An import emails the join link, and the rest decide who gets credit.
     pub(crate) fn policy(&self) -> Policy {
         let policy = Policy::since(CLASS_LISTS).interactive();
-        if matches!(self, Self::Remove { .. }) { policy.vital() } else { policy }
+        match self {
+            Self::Import { .. } | Self::Correct { .. } | Self::Attach { .. } => policy,
+            Self::Remove { .. } => policy.vital(),
+            Self::Check { .. } => Policy::since(LIST_CHECKS).interactive().vital(),
+        }
     }
 }
 

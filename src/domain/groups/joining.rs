@@ -211,8 +211,8 @@ pub enum JoiningCommand {
         /// The result. A waiting email is tried again.
         state: EmailState,
     },
-    /// Records that the class list rows with a member's typed address are theirs, despite the name.
-    /// It shares a batch with their erasure.
+    /// Records an admin's word that the class list rows with a member's typed address are theirs,
+    /// despite the name. It shares a batch with their erasure.
     ClaimRows {
         /// The account.
         person: PersonId,

@@ -7,6 +7,7 @@ pub mod comment;
 pub mod erased_row;
 pub mod group_invitation;
 pub mod hand_in;
+pub mod list_check;
 pub mod receipt;
 pub mod roster;
 pub mod second_account;

@@ -44,6 +44,7 @@ pub(super) const GROUPS: &[Table] = &[
         )),
     table("matched_row", &[PERSON]).export(Internal),
     table("erased_row", &[]),
+    table("list_check", &[]).times(&[Past("at")]),
     table("assignment", &[])
         .times(&[Fixed("opens_at due_at"), Past("created_at reminded_at")])
         .texts(&[

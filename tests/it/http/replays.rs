@@ -124,6 +124,8 @@ const NEEDS_OWN_NODE: &[&str] = &[
     "/api/v1/admin/issuers/move",
     // `hiring/access/offers` replays it.
     "/api/v1/positions/{id}/candidates/{person}/offer/letters",
+    // `privacy/typed_addresses` replays it.
+    "/api/v1/groups/{id}/list-check",
     // `operations/group_links` replays it.
     "/api/v1/groups/{id}/ended-links/send",
     // `operations/restores` replays it.

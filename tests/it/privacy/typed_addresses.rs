@@ -1,5 +1,6 @@
 //! What erasing a member who never confirmed their address does to a class list.
 
+use hyper::Method;
 use serde_json::{Value, json};
 
 use super::erasure::gone_from_files;
@@ -47,6 +48,34 @@ impl<'a> List<'a> {
         self.rows().await.iter().map(|row| row["student_number"].clone()).collect()
     }
 
+    fn check_path(&self) -> String {
+        format!("{}/list-check", self.path)
+    }
+
+    async fn has_task(&self) -> bool {
+        self.org.admin.api.get(&self.path).await.ok(200)["check_list"] == true
+    }
+
+    /// The coach's answer to the task: the rows with these student numbers are erased members'.
+    async fn answer(&self, numbers: &[&str]) -> Value {
+        let task = self.org.admin.api.get(&self.check_path()).await.ok(200);
+        let rows = task["rows"].as_array().unwrap().iter();
+        let chosen = rows.filter(|row| numbers.iter().any(|it| row["student_number"] == *it));
+        let ids = Vec::from_iter(chosen.map(|row| &row["row_id"]));
+        json!({"erased_at": task["erased_at"], "row_ids": ids})
+    }
+
+    async fn check(&self, answer: Value) -> Reply {
+        self.org.admin.api.post(&self.check_path(), answer).await
+    }
+
+    /// The student numbers of the rows that the task points to.
+    async fn likely(&self) -> Value {
+        let task = self.org.admin.api.get(&self.check_path()).await.ok(200);
+        let rows = task["rows"].as_array().unwrap().iter().filter(|row| row["likely"] == true);
+        rows.map(|row| row["student_number"].clone()).collect()
+    }
+
     /// The table, the invitations and the export, as text.
     async fn shown(&self) -> String {
         let mut all = String::new();
@@ -82,8 +111,8 @@ async fn erase(member: Person) {
     member.api.delete("/api/v1/me").await.ok(200);
 }
 
-/// Lists a student in a new group. A stranger, and then the student, join by the shared link with
-/// the listed address, and are erased. Only the second erasure may take the row.
+/// Lists a student in a new group. A stranger with the listed name, one with the listed address, and
+/// the student with both join by the shared link, and are erased. Only the last may take the row.
 ///
 /// `mark` is a word of letters and digits that no other call uses. Returns the student's traces.
 pub(crate) async fn erase_class_row(org: &Org, mark: &str) -> Vec<String> {
@@ -93,11 +122,18 @@ pub(crate) async fn erase_class_row(org: &Org, mark: &str) -> Vec<String> {
     let list = List::of(org, &format!("{number},Ivo {surname},{email}")).await;
     let traces = vec![surname.clone(), number, email.clone()];
 
-    erase(list.join("Kai Berg", &email).await).await;
-    let shown = list.shown().await;
-    assert!(traces.iter().all(|it| shown.contains(it)), "a stranger took the row: {shown}");
+    let name = format!("Ivo {surname}");
+    for (name, email) in [(name.as_str(), "private@example.net"), ("Kai Berg", email.as_str())] {
+        erase(list.join(name, email).await).await;
+        let shown = list.shown().await;
+        assert!(traces.iter().all(|it| shown.contains(it)), "{name} took the row: {shown}");
 
-    erase(list.join(&format!("Ivo {surname}"), &email).await).await;
+        assert_eq!(list.likely().await, json!([traces[1]]), "the coach is asked");
+        list.check(list.answer(&[]).await).await.ok(204);
+        assert!(!list.has_task().await);
+    }
+
+    erase(list.join(&name, &email).await).await;
     let shown = list.shown().await;
     assert!(!traces.iter().any(|it| shown.contains(it)), "the student is still listed: {shown}");
     traces
@@ -192,22 +228,57 @@ async fn a_listed_student_who_types_a_classmates_address_leaves_her_the_row() {
 }
 
 #[tokio::test]
-async fn a_student_with_an_unlisted_address_takes_only_a_row_that_can_mean_nobody_else() {
+async fn a_name_alone_takes_no_row_until_a_coach_confirms_it() {
     let org = Org::start().await;
-    let staff = org.person("manager").await;
-    let rows = "1,Ivo Quxolatl,iq@uni.example\n2,Li Wei,lw1@uni.example\n3,Li Wei,lw2@uni.example\n\
-        4,Pauline Lindner,pl@uni.example";
-    let list = List::of(&org, &format!("{rows}\n5,Ola Dahl,{}", staff.email)).await;
+    let rows = "1,Ivo Quxolatl,iq@uni.example\n2,Kara Berg,kb@uni.example\n3,Li Wei,lw@uni.example";
+    let list = List::of(&org, rows).await;
     org.admin.api.post("/api/v1/admin/backups", json!({})).await.ok(201);
+    erase(list.join("Li Wei", "lw@uni.example").await).await;
+    assert!(!list.has_task().await, "the erasure took his row");
 
-    for name in ["Li Wei", "Paul Lindner", "Pauline", "Ola Dahl", "Ivo Quxolatl"] {
-        let member = list.join(name, "private@example.net").await;
-        let preview = member.api.get("/api/v1/me/erasure").await.ok(200);
-        assert_eq!(preview["unmatched_class_lists"], json!(["Autumn"]), "{name}");
-        erase(member).await;
+    let impostor = list.join("Kara Berg", "private@example.net").await;
+    let preview = impostor.api.get("/api/v1/me/erasure").await.ok(200);
+    impostor.api.delete("/api/v1/me?class_rows=true").await.ok(200);
+    assert_eq!(list.numbers().await, json!(["2", "1"]));
+    assert!(!preview.to_string().contains("Autumn"), "{preview}");
+
+    // An answer from before the next erasure leaves that one open.
+    let earlier = list.answer(&[]).await;
+    erase(list.join("Ivo Quxolatl", "private@example.net").await).await;
+    list.check(earlier).await.ok(204);
+    assert_eq!(list.likely().await, json!(["1"]));
+
+    let member = list.join("Zed Zwickel", "zz@example.net").await;
+    let answer = list.answer(&["1"]).await;
+    member.api.get(&list.check_path()).await.refused(403, "access.denied");
+    member.api.post(&list.check_path(), answer.clone()).await.refused(403, "access.denied");
+    assert_eq!(member.api.get(&list.path).await.ok(200)["check_list"], Value::Null);
+
+    for is_replayed in [false, true] {
+        let call = org.admin.api.call(Method::POST, &list.check_path());
+        let reply = call.key("one-check-of-the-list").json(&answer).send().await;
+        assert_eq!((reply.status, reply.is_replayed()), (204, is_replayed));
     }
-    assert_eq!(list.rows().await.len(), 4);
-    gone_from_files(&org.node, &["Quxolatl", "iq@uni.example"].map(str::to_owned)).await;
+    assert!(!list.has_task().await);
+
+    // A name that fits no row still gets a task, which keeps nothing of the member.
+    erase(member).await;
+    assert!(list.has_task().await);
+    assert_eq!((list.likely().await, list.numbers().await), (json!([]), json!(["2"])));
+    let traces = ["Quxolatl", "iq@uni.example", "Zwickel", "zz@example.net"];
+    gone_from_files(&org.node, &traces.map(str::to_owned)).await;
+}
+
+#[tokio::test]
+async fn a_check_takes_no_row_from_a_member_who_has_joined_meanwhile() {
+    let org = Org::start().await;
+    let list = List::of(&org, "1,Kara Berg,kb@uni.example\n2,Li Wei,lw@uni.example").await;
+    erase(list.join("Kara Berg", "private@example.net").await).await;
+    let answer = list.answer(&["1", "2"]).await;
+
+    list.join("Kara Berg", "kb@uni.example").await;
+    assert_eq!(list.check(answer).await.status, 409);
+    assert_eq!(list.numbers().await, json!(["1", "2"]));
 }
 
 #[tokio::test]
@@ -237,7 +308,7 @@ async fn a_row_that_a_coach_matched_goes_under_any_name() {
 }
 
 #[tokio::test]
-async fn the_preview_says_that_a_row_under_another_name_stays_and_one_choice_erases_it() {
+async fn a_row_under_another_name_stays_until_a_coach_or_an_admin_erases_it() {
     let (org, smtp) = with_mail().await;
     let rows = "1,Robert Zwickel,rz@uni.example\n2,Margaret Quill,mq@uni.example";
     let list = List::of(&org, rows).await;
@@ -247,12 +318,11 @@ async fn the_preview_says_that_a_row_under_another_name_stays_and_one_choice_era
     let preview = bobby.api.get("/api/v1/me/erasure").await.ok(200);
     assert_eq!(preview["class_lists"], json!(["Autumn"]));
     assert!(!preview.to_string().contains("Zwickel"), "{preview}");
-    erase(bobby).await;
-    assert!(list.shown().await.contains("Zwickel"));
-
-    let bobby = list.join("Bobby", "rz@uni.example").await;
     bobby.api.delete("/api/v1/me?class_rows=true").await.ok(200);
-    assert_eq!(open(&org.node.api(), &token).await.ok(200)["invitee"], Value::Null);
+    assert!(list.shown().await.contains("Zwickel"), "a member cannot claim it");
+
+    list.check(list.answer(&["1"]).await).await.ok(204);
+    open(&org.node.api(), &token).await.refused(404, "not_found");
 
     let peggy = format!("/api/v1/people/{}", list.join("Peggy", "mq@uni.example").await.id);
     let preview = org.admin.api.get(&format!("{peggy}/erasure")).await.ok(200);
@@ -272,7 +342,8 @@ async fn the_choice_takes_no_row_from_a_person_who_has_an_account() {
     list.join("Kara Berg", "kb@uni.example").await;
 
     for stranger in strangers {
-        stranger.api.delete("/api/v1/me?class_rows=true").await.ok(200);
+        let path = format!("/api/v1/people/{}?class_rows=true", stranger.id);
+        org.admin.api.delete(&path).await.ok(204);
     }
     let numbers = list.numbers().await.to_string();
     assert!(numbers.contains("\"1\"") && numbers.contains("\"2\""), "{numbers}");

@@ -49,7 +49,7 @@ pub(crate) struct AccountErasureResponse {
     has_other_name: bool,
 }
 
-/// The choice that an erasure offers.
+/// The choice that an admin has in an erasure.
 #[derive(Deserialize)]
 pub(crate) struct ErasureQuery {
     /// Whether the rows in the preview's `class_lists` are this person's, and are erased too.
@@ -75,14 +75,10 @@ pub(crate) struct ErasurePreviewResponse {
     /// because it may be another person's.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     has_other_name: bool,
-    /// The groups whose class list has the unconfirmed address under another name. That row stays,
-    /// unless the erasure has `class_rows=true`.
+    /// The groups in which the member has a row by an unconfirmed address, under another name. Their
+    /// coaches decide about it, unless an admin erases the member with `class_rows=true`.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     class_lists: Vec<String>,
-    /// The groups whose class list has no row that is matched to this member. A row there is erased
-    /// only if its name can mean nobody else.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    unmatched_class_lists: Vec<String>,
     /// Whether the address is unconfirmed, so that class lists keep it under another person's name.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     has_typed_address: bool,
@@ -152,13 +148,11 @@ pub(crate) async fn preview(
     let read = move |db: &query::Connection| {
         let mut open_applications = Vec::new();
         let mut uncertain_lines = 0;
-        let mut unmatched = Vec::new();
         let mut only_coach_of = Vec::new();
         for record in &records {
             if let Some(account) = query::accounts::person::by_id(db, *record)? {
                 only_coach_of.extend(last_coach::depending_on(db, &account)?);
             }
-            unmatched.extend(typed_row::unmatched(db, *record)?);
             uncertain_lines += query::interviews::uncertain_lines::erased_with(db, *record)?;
             open_applications
                 .extend(query::hiring::pipeline::open_applications(db, *record, staff)?);
@@ -177,7 +171,6 @@ pub(crate) async fn preview(
             has_duplicate: left.has_same_name,
             has_other_name: left.has_other_name,
             class_lists: rows.into_iter().map(|(group, _)| group.name).collect(),
-            unmatched_class_lists: unmatched.into_iter().map(|it| it.group.name).collect(),
         })
     };
     Ok(Json(app.replica.read(read).await?))
@@ -186,12 +179,11 @@ pub(crate) async fn preview(
 /// Erases the caller.
 pub(crate) async fn erase_me(
     State(app): State<SharedApp>,
-    Query(choice): Query<ErasureQuery>,
     write: WriteRequest<EmptyBody>,
 ) -> Result<Reply<AccountErasureResponse>, ApiError> {
     let person = write.caller.person()?.id;
     let left = app.replica.read(move |db| left_behind::of(db, person, None)).await?;
-    let done = erase(&app, &write, person, choice).await?;
+    let done = erase(&app, &write, person, ErasureQuery { class_rows: false }).await?;
     let CommandOutcome::Erased { receipt, at, counts } = &done.outcome else {
         return Err(Refusal::not_found("person").into());
     };

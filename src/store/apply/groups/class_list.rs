@@ -3,6 +3,7 @@
 //! **Invariant:** a member has at most one row in a group, and attaching writes only that row.
 
 pub(in crate::apply) mod accounts;
+mod check;
 pub(in crate::apply) mod erasure;
 pub(in crate::apply) mod rows;
 
@@ -42,12 +43,13 @@ pub(in crate::apply) fn apply(
     envelope: &Envelope,
     command: &ClassListCommand,
 ) -> ApplyResult<CommandOutcome> {
-    use ClassListCommand::{Attach, Correct, Import, Remove};
+    use ClassListCommand::{Attach, Check, Correct, Import, Remove};
 
     let (Import { group, .. }
     | Correct { group, .. }
     | Attach { group, .. }
-    | Remove { group, .. }) = command;
+    | Remove { group, .. }
+    | Check { group, .. }) = command;
     let coach = caller(db, envelope)?;
     let group = groups::permitted(db, &coach, *group, Coach)??.id;
     let list = List { db, at: envelope.at, group, students: class_list::students(db, group)? };
@@ -60,6 +62,7 @@ pub(in crate::apply) fn apply(
         Correct { row, new_id, correction, .. } => list.correct(*row, *new_id, correction)?,
         Attach { row, person, .. } => list.attach(*row, *person)?,
         Remove { row, .. } => list.remove(*row)?,
+        Check { seen, rows, receipt, .. } => list.check(*seen, rows, *receipt)?,
     }
     Ok(CommandOutcome::Done)
 }

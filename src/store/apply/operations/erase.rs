@@ -73,7 +73,7 @@ pub(crate) fn person(
     profiles::unfinished_uploads(db, &id, at.is_none())?;
     record_removed_identities(db, &id, at)?;
     unowned_imports(db, &id, &mut counts)?;
-    class_list::erasure::erase(db, person, at.is_none(), &mut counts)?;
+    class_list::erasure::erase(db, person, at, &mut counts)?;
     // Older nodes delete these records, and all nodes must agree. A backup has no peers.
     if has(db, "scorecard")? && (at.is_none() || version >= ACCESS) {
         anonymise::keep_records(db, &id)?;

@@ -276,7 +276,7 @@ fn expire_profiles(
     Ok(())
 }
 
-pub(super) fn write_receipt(
+pub(in crate::apply) fn write_receipt(
     db: &Connection,
     at: Time,
     receipt: ReceiptId,

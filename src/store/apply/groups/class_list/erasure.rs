@@ -1,7 +1,8 @@
 //! Takes an erased person off the class lists, with their invitations.
 //!
-//! **Invariant:** an address or name that the person only typed takes no row from its owner. Where
-//! the two cannot be told apart, the row goes, and the owner's emailed link still opens the group.
+//! **Invariant:** a member chooses their name, so a name alone takes no row, and neither does a
+//! typed address alone. The coaches decide about those (`check`). Where both fit, the row goes, and
+//! the emailed link still opens the group for the owner of the mailbox.
 
 use greenroom_domain::accounts::person::Person;
 use greenroom_domain::groups::class_list::Likeness;
@@ -9,44 +10,37 @@ use greenroom_domain::id::{GroupId, PersonId};
 use greenroom_domain::operations::mail::EmailState;
 use greenroom_domain::operations::privacy::DeletionCounts;
 use greenroom_domain::schema_version::{CLASS_ROWS, DELETION_DATES};
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use super::accounts;
+use super::check::Leaver;
 use crate::apply::groups::joining::invitations;
 use crate::query::accounts::{address, person};
-use crate::query::groups::class_list::{self, ListRow};
-use crate::query::groups::group_invitation;
-use crate::query::groups::typed_row::{self, Unmatched};
+use crate::query::groups::class_list::{self, IS_HELD, ListRow, Student};
+use crate::query::groups::{group_invitation, typed_row};
 use crate::tables::has;
 use crate::{Fault, query};
 
 const INVITATIONS: &str = "group_invitation";
 const ROWS: &str = "class_list_row";
 
-/// Deletes a person's rows and invitations. Call it while their memberships still exist.
+/// Deletes a person's rows and invitations. Call it while their memberships still exist. A backup
+/// has no `at`.
 pub(in crate::apply) fn erase(
     db: &Connection,
     id: PersonId,
-    is_backup: bool,
+    at: Option<Time>,
     counts: &mut DeletionCounts,
 ) -> Result<(), Fault> {
     if !has(db, INVITATIONS)? {
         return Ok(());
     }
     let version = query::schema_version::current(db)?;
+    let is_backup = at.is_none();
     let keeps_ids = !is_backup && version >= CLASS_ROWS;
-    let mut earlier = Vec::new();
-    if keeps_ids {
-        earlier = ids_about(db, id)?;
-        for Unmatched { group, row } in typed_row::unmatched(db, id)? {
-            if let Some(row) = row
-                && !is_taken(db, id, &row)?
-            {
-                earlier.push(row.id.to_string());
-                erase_listed(db, (group.id, &row), true, counts)?;
-            }
-        }
-    }
+    let earlier = if keeps_ids { ids_about(db, id)? } else { Vec::new() };
+    let leaver = Leaver::of(db, id, at)?;
 
     // Older nodes keep more, and all nodes must agree. A backup has no peers.
     if is_backup || version >= CLASS_ROWS {
@@ -65,8 +59,37 @@ pub(in crate::apply) fn erase(
         count(counts, ROWS, db.execute("DELETE FROM class_list_row WHERE person = ?1", [id])?);
     }
 
-    // A backup from before they joined has the row but not the account, so it needs these ids.
-    for row in earlier {
+    if let Some(leaver) = leaver {
+        leaver.ask_coaches(db)?;
+    }
+    record_deleted(db, earlier)
+}
+
+/// Deletes a row without a member, which a coach says is an erased member's. `None` if it must not
+/// leave the backups, because an account has proved its address or a legal hold covers it.
+pub(super) fn erase_confirmed(
+    db: &Connection,
+    group: GroupId,
+    Student { row, invitation, .. }: &Student,
+) -> Result<Option<DeletionCounts>, Fault> {
+    let is_held = format!("SELECT 1 FROM class_list_row WHERE id = ?1 AND {IS_HELD}");
+    // No account has a row's id, so every account counts as another person.
+    if is_taken(db, PersonId(row.id.0), row)?
+        || db.prepare_cached(&is_held)?.exists([row.id.to_string()])?
+    {
+        return Ok(None);
+    }
+
+    let mut counts = DeletionCounts::new();
+    erase_listed(db, (group, row), false, &mut counts)?;
+    record_deleted(db, invitation.iter().map(|it| it.to.id.to_string()).collect())?;
+    Ok(Some(counts))
+}
+
+/// Keeps the ids of those rows and invitations that are gone. A backup from before their member
+/// joined has them but not the account.
+fn record_deleted(db: &Connection, ids: Vec<String>) -> Result<(), Fault> {
+    for row in ids {
         db.prepare_cached(
             "INSERT OR IGNORE INTO erased_row (id) SELECT ?1
              WHERE NOT EXISTS (SELECT 1 FROM class_list_row WHERE id = ?1)

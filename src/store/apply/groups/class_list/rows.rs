@@ -69,8 +69,10 @@ pub(super) fn delete(db: &Connection, id: ClassListRowId) -> Result<(), Fault> {
 
 /// Deletes the list of a group.
 pub(in crate::apply) fn delete_all(db: &Connection, group: GroupId) -> Result<(), Fault> {
-    if has(db, "matched_row")? {
-        db.execute("DELETE FROM matched_row WHERE group_id = ?1", [group])?;
+    for table in ["matched_row", "list_check"] {
+        if has(db, table)? {
+            db.execute(&format!("DELETE FROM {table} WHERE group_id = ?1"), [group])?;
+        }
     }
     class_list::select(db, "group_id = ?1", [group])?.iter().try_for_each(|row| delete(db, row.id))
 }

@@ -140,7 +140,7 @@ impl Story<'_> {
     }
 
     pub(super) async fn erase_student(&mut self) {
-        self.say("A listed student joins another class by its shared link, and is erased");
+        self.say("A listed student, and strangers with his name or address, join and are erased");
         let mark: String = fresh_email("row").chars().filter(char::is_ascii_alphanumeric).collect();
         erase_class_row(&self.site.org, &mark).await;
     }
