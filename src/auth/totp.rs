@@ -59,7 +59,8 @@ pub fn step_by(secret: &str, code: &str, clocks: [Time; 2]) -> Option<u64> {
 
 /// The time step of a valid code: the current one, or one either side to allow for clock skew.
 pub fn step_of(secret: &str, code: &str, now: Time) -> Option<u64> {
-    let code = code.trim();
+    // Apps show the code in two groups, and people type or paste it so.
+    let code: String = code.chars().filter(|c| !c.is_whitespace() && *c != '-').collect();
     if code.len() != 6 || !code.bytes().all(|b| b.is_ascii_digit()) {
         return None;
     }
@@ -128,6 +129,9 @@ mod tests {
             assert_eq!(step_of(secret, code, now.plus_ms(30_000)), Some(step));
             assert_eq!(step_of(secret, code, now.plus_ms(-30_000)), Some(step));
             assert_eq!(step_of(secret, code, now.plus_ms(90_000)), None);
+        }
+        for grouped in ["287 082", " 287\u{a0}082\n", "287-082"] {
+            assert_eq!(step_of(secret, grouped, Time(59_000)), Some(1), "{grouped}");
         }
         for malformed in ["", "28708", "2870822", "abcdef", "\u{661}87082"] {
             assert_eq!(step_of(secret, malformed, Time(59_000)), None, "{malformed}");
