@@ -201,6 +201,9 @@ pub const CLASS_ROWS: u32 = 34;
 /// The schema version from which coaches check a class list that may still have an erased member.
 pub const LIST_CHECKS: u32 = 36;
 
+/// The schema version from which disabling, enabling and a new address have their own audit entries.
+pub const ACCOUNT_AUDIT: u32 = 36;
+
 /// The schema version from which a restore lists the links of groups.
 pub const GROUP_LINKS: u32 = 34;
 

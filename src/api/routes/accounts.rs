@@ -211,7 +211,7 @@ fn people() -> Vec<Route> {
             .summary("Update a person")
             .access(
                 Tokens::Limited("gets no link, changes no address, and promotes within limits"),
-                Audit::Handler(&["person.change"]),
+                Audit::Handler(&["person.address", "person.change", "person.disable", "person.enable"]),
             ),
         delete("/api/v1/people/{id}", ManagePeople, privacy::erase_person)
             .summary("Erase a person")

@@ -70,7 +70,7 @@ fn joining() -> Vec<Route> {
         post("/api/v1/me/email/confirm", Person, confirmation::confirm)
             .summary("Confirm your address")
             .unkeyed("repeating it changes nothing")
-            .access(Tokens::Refused, Audit::Handler(&["person.change", "person.combine"])),
+            .access(Tokens::Refused, Audit::Handler(&["person.address", "person.change", "person.combine"])),
         get("/api/v1/groups/{id}/invitations", Person, invitations::list)
             .summary("List the invited people who have not joined")
             .query(PAGED),

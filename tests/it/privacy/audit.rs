@@ -5,9 +5,32 @@ use serde_json::{Value, json};
 use crate::api::{items, text};
 use crate::deadline::until;
 use crate::node::run;
-use crate::org::{Org, PASSWORD};
+use crate::org::{Org, PASSWORD, fresh_email};
 
 const LOG: &str = "/api/v1/admin/audit";
+
+#[tokio::test]
+async fn disabling_enabling_and_a_new_address_have_their_own_entries() {
+    let org = Org::start().await;
+    let person = org.person("interviewer").await;
+    let path = format!("/api/v1/people/{}", person.id);
+    let moved = json!({"email": fresh_email("moved"), "same_person": true});
+
+    for (body, expected) in [
+        (json!({"disabled": true}), vec!["person.disable"]),
+        (json!({"disabled": false, "role": "manager"}), vec!["person.change", "person.enable"]),
+        (moved, vec!["person.address"]),
+        (json!({"display_name": "Ida Lund"}), vec!["person.change"]),
+    ] {
+        let reply = org.admin.api.patch(&path, body).await;
+        reply.ok(200);
+        let mut entries = items(&org.admin.api.get(LOG).await.ok(200));
+        entries.retain(|entry| entry["request_id"] == reply.header("x-request-id"));
+        let mut actions = Vec::from_iter(entries.iter().map(|entry| text(&entry["action"])));
+        actions.retain(|action| action != "person.invite");
+        assert_eq!(actions, expected);
+    }
+}
 
 #[tokio::test]
 async fn audit_log_records_actor_address_and_request_id() {

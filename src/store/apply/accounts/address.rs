@@ -20,7 +20,7 @@ use crate::apply::groups::joining;
 use crate::apply::{ApplyResult, accounts};
 use crate::query::accounts::address::account_with;
 use crate::query::accounts::applicant_record;
-use crate::{audit, query};
+use crate::query;
 
 /// Gives an account the address, unless it already has a proven one, and takes in the records with
 /// it. If another enabled account has the address, both stay.
@@ -64,7 +64,7 @@ pub(in crate::apply) fn prove(
             params![id, email],
         )?;
         ties::take_in(db, &accounts::existing(db, id)?)?;
-        audit::record(db, envelope, "person.change", id)?;
+        people::audit_entries::record(db, envelope, &person)?;
     }
 
     // Older nodes stop here, and all nodes must have the same rows.

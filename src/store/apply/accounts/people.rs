@@ -1,6 +1,7 @@
 //! Applies setup and account commands: accounts, invite links, sessions and contexts.
 
 pub(in crate::apply) mod account_changes;
+pub(in crate::apply) mod audit_entries;
 
 use greenroom_domain::accounts::person::{BY_INTERVIEW, CandidateContext, Person, Role, Session};
 use greenroom_domain::command::{CommandOutcome, Envelope, NewPerson};
@@ -92,6 +93,7 @@ pub(in crate::apply) fn change(
     role: Option<Role>,
     disabled: Option<bool>,
 ) -> ApplyResult<CommandOutcome> {
+    let original = existing(db, id)?;
     if let Some(email) = email
         && applicant_record::known(db)?
     {
@@ -144,7 +146,7 @@ pub(in crate::apply) fn change(
         revoke_all(db, id, envelope.at)?;
     }
     let person = account_changes::account_changed(db, envelope.at, &before, person)?;
-    audit::record(db, envelope, "person.change", id)?;
+    audit_entries::record(db, envelope, &original)?;
     Ok(CommandOutcome::Person { person: Box::new(person) })
 }
 

@@ -12,7 +12,7 @@ use rusqlite::{Connection, params};
 
 use super::ties;
 use crate::apply::ApplyResult;
-use crate::apply::accounts::people::account_changes;
+use crate::apply::accounts::people::{account_changes, audit_entries};
 use crate::apply::accounts::{email_taken, existing};
 use crate::apply::hiring::search_index::keeping_cv_terms;
 use crate::audit;
@@ -34,7 +34,7 @@ pub(in crate::apply) fn rename(
             return Err(email_taken().into());
         }
         store_with_records(db, envelope.at, &account, email)?;
-        audit::record(db, envelope, "person.change", id)?;
+        audit_entries::record(db, envelope, &account)?;
     }
     Ok(ties::take_in(db, &existing(db, id)?)?)
 }
