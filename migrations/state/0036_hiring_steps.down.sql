@@ -2,3 +2,7 @@
 
 -- Class lists.
 DROP TABLE list_check;
+
+-- Sessions.
+ALTER TABLE session DROP COLUMN device;
+ALTER TABLE session DROP COLUMN browser;

@@ -10,3 +10,7 @@ CREATE TABLE list_check (
     at       INTEGER NOT NULL,
     PRIMARY KEY (group_id, id)
 ) STRICT, WITHOUT ROWID;
+
+-- The browser and the device on which a session began.
+ALTER TABLE session ADD COLUMN browser TEXT;
+ALTER TABLE session ADD COLUMN device TEXT;

@@ -6,3 +6,4 @@ pub mod identity;
 pub mod person;
 pub mod sign_in_method;
 pub mod sign_in_policy;
+pub mod user_agent;

@@ -204,6 +204,9 @@ pub const LIST_CHECKS: u32 = 36;
 /// The schema version from which disabling, enabling and a new address have their own audit entries.
 pub const ACCOUNT_AUDIT: u32 = 36;
 
+/// The schema version from which a session names its browser and device.
+pub const SESSION_DEVICES: u32 = 36;
+
 /// The schema version from which a restore lists the links of groups.
 pub const GROUP_LINKS: u32 = 34;
 

@@ -16,9 +16,10 @@ use std::time::{Duration, Instant};
 
 use axum::body::Bytes;
 use axum::extract::{FromRequest, FromRequestParts, Request};
-use axum::http::{StatusCode, header};
+use axum::http::{HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use futures_util::FutureExt;
+use greenroom_domain::accounts::user_agent::UserAgent;
 use greenroom_domain::command::{Command, CommandOutcome};
 use greenroom_domain::id::PersonId;
 use greenroom_domain::limit;
@@ -51,6 +52,7 @@ pub struct WriteRequest<T> {
     request_id: String,
     /// The client's network.
     from: Option<String>,
+    agent: Option<HeaderValue>,
     /// The `Idempotency-Key` header, before its owner is known.
     unscoped_key: Option<UnscopedKey>,
     key: Option<ScopedKey>,
@@ -116,6 +118,7 @@ struct Head {
     caller: Caller,
     request_id: String,
     from: Option<String>,
+    agent: Option<HeaderValue>,
     /// The idempotency key, and the request's method and path.
     keyed: Option<(String, String)>,
     staged: StagedCommands,
@@ -131,7 +134,9 @@ impl Head {
         let keyed = key.map(|key| (key, format!("{} {}", parts.method, parts.uri.path())));
         let staged = StagedCommands::new(parts.extensions.remove());
         staged.after(audit::route_entry(&caller, &mut parts).await);
-        let head = Head { caller, request_id: request_id.unwrap_or_default(), from, keyed, staged };
+        let agent = parts.headers.get(header::USER_AGENT).cloned();
+        let request_id = request_id.unwrap_or_default();
+        let head = Head { caller, request_id, from, agent, keyed, staged };
         Ok((head, Request::from_parts(parts, body)))
     }
 
@@ -141,7 +146,7 @@ impl Head {
         body: T,
         material: impl FnOnce(&str, &T) -> FingerprintInput,
     ) -> WriteRequest<T> {
-        let Head { caller, request_id, from, keyed, staged } = self;
+        let Head { caller, request_id, from, agent, keyed, staged } = self;
         let unscoped_key =
             keyed.map(|(key, target)| UnscopedKey { key, material: material(&target, &body) });
         WriteRequest {
@@ -150,6 +155,7 @@ impl Head {
             staged,
             request_id,
             from,
+            agent,
             unscoped_key,
             key: None,
             in_flight: None,
@@ -159,9 +165,9 @@ impl Head {
 
 impl<T> WriteRequest<T> {
     fn with_body<U>(self, body: U) -> WriteRequest<U> {
-        let WriteRequest { caller, staged, request_id, from, unscoped_key, key, in_flight, .. } =
+        let WriteRequest { caller, staged, request_id, from, agent, unscoped_key, key, in_flight, .. } =
             self;
-        WriteRequest { body, caller, staged, request_id, from, unscoped_key, key, in_flight }
+        WriteRequest { body, caller, staged, request_id, from, agent, unscoped_key, key, in_flight }
     }
 
     /// Scopes the key to the caller and marks it in flight. Handlers do that for anonymous callers.
@@ -204,6 +210,11 @@ impl<T> WriteRequest<T> {
     /// The request id and the client's network, for the audit log.
     pub fn origin(&self) -> AuditOrigin {
         AuditOrigin { request_id: Some(self.request_id.clone()), from: self.from.clone() }
+    }
+
+    /// The client's browser and device.
+    pub fn agent(&self) -> UserAgent {
+        user_agent(self.agent.as_ref())
     }
 
     /// Whether the request has an idempotency key.
@@ -313,6 +324,11 @@ impl WriteOutcome {
     }
 }
 
+/// The browser and the device in a `User-Agent` header.
+pub fn user_agent(header: Option<&HeaderValue>) -> UserAgent {
+    UserAgent::parse(header.map(HeaderValue::as_bytes).unwrap_or_default())
+}
+
 /// Builds a response, with `Idempotency-Replayed` if it is a replay.
 pub(crate) fn build_response(
     status: StatusCode,
@@ -322,7 +338,7 @@ pub(crate) fn build_response(
     let mut response = (status, body).into_response();
     if replayed {
         let name = header::HeaderName::from_static("idempotency-replayed");
-        response.headers_mut().insert(name, header::HeaderValue::from_static("true"));
+        response.headers_mut().insert(name, HeaderValue::from_static("true"));
     }
     response
 }

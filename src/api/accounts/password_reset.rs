@@ -170,7 +170,7 @@ pub(crate) async fn reset(
         }
     };
 
-    let session = session::start(&app, person, Proof::Password(code)).await?;
+    let session = session::start(&app, person, Proof::Password(code), write.agent()).await?;
     let sign_in = session.stage(&write.staged);
     let done = write.run(&app, async || Ok(sign_in)).await?;
     let CommandOutcome::SignedIn { person, session } = &done.outcome else {

@@ -2,6 +2,7 @@
 
 use axum::http::Extensions;
 use greenroom_domain::accounts::person::Person;
+use greenroom_domain::accounts::user_agent::UserAgent;
 use greenroom_domain::groups::joining::JoiningCommand;
 use greenroom_domain::id::PersonId;
 use greenroom_http::auth::caller::Caller;
@@ -59,8 +60,9 @@ pub(crate) async fn stage_combine(
 ) -> Result<(), ApiError> {
     let Some(from) = of_invited(app, invited).await? else { return Ok(()) };
 
-    let sign_in = session::start(app, from, Proof::Password(code)).await?.stage(staged);
-    staged.before(sign_in);
+    // Combining ends this session at once, so it needs no browser.
+    let session = session::start(app, from, Proof::Password(code), UserAgent::default()).await?;
+    staged.before(session.stage(staged));
     staged.after([JoiningCommand::Combine { from, into: invited.id }.into()]);
     Ok(())
 }

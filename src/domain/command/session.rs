@@ -5,8 +5,9 @@ use serde::{Deserialize, Serialize};
 use super::Policy;
 use crate::accounts::person::Session;
 use crate::accounts::sign_in_policy::{SessionMethod, SignInPolicy};
+use crate::accounts::user_agent::UserAgent;
 use crate::id::{PersonId, SessionId};
-use crate::schema_version::{IDENTITY, KEYS, SUCCESSORS, TRUST};
+use crate::schema_version::{IDENTITY, KEYS, SESSION_DEVICES, SUCCESSORS, TRUST};
 use crate::time::{Day, Time};
 
 /// A command on sessions and API tokens.
@@ -64,6 +65,13 @@ pub enum SessionCommand {
         /// Whether a second factor was presented.
         used_factor: bool,
     },
+    /// Records the browser and the device on which a session began.
+    RecordAgent {
+        /// The session.
+        session: SessionId,
+        /// What the client said.
+        agent: UserAgent,
+    },
     /// Postpones the expiry of a session that is in use.
     Renew {
         /// The session.
@@ -102,6 +110,7 @@ impl SessionCommand {
             Self::RecordProof { .. } | Self::Renew { .. } | Self::InitializePolicy { .. } => {
                 Policy::since(IDENTITY).vital()
             }
+            Self::RecordAgent { .. } => Policy::since(SESSION_DEVICES).vital(),
             Self::SetPolicy { .. } | Self::AllowRecovery { .. } => {
                 Policy::since(IDENTITY).interactive().vital()
             }

@@ -263,6 +263,9 @@ fn session(
         SessionCommand::RecordProof { session, method, used_factor } => {
             accounts::sign_in_policy::record_proof(db, envelope, *session, *method, *used_factor)
         }
+        SessionCommand::RecordAgent { session, agent } => {
+            accounts::sign_in_policy::record_agent(db, *session, agent)
+        }
         SessionCommand::Renew { session, expires_at } => {
             accounts::sign_in_policy::renew(db, envelope.at, *session, *expires_at)
         }

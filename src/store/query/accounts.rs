@@ -17,3 +17,4 @@ pub mod sign_in_method;
 pub mod sign_in_policy;
 pub mod tokens_and_keys;
 pub mod totp;
+pub mod user_agent;

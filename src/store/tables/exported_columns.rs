@@ -9,7 +9,8 @@ const COLUMNS: &str = "
         sign_in_email sign_in_email_confirmed language browser_language recovery_generation \
         owner_account
     former_address: person email at
-    session: id person generation created_at expires_at revoked_at interview method used_factor
+    session: id person generation created_at expires_at revoked_at interview method used_factor \
+        browser device
     api_token: session person name read_only last_used_on
     outside_identity: issuer subject person role said_at claimed_email keeps_role container \
         status name email aliases invited_name

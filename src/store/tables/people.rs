@@ -20,7 +20,7 @@ pub(super) const ACCOUNTS: &[Table] = &[
         .export(Rows("former-addresses", "at")),
     table("session", &[PERSON])
         .times(&[Past("revoked_at"), Lifetime])
-        .texts(&[Structured("method")])
+        .texts(&[Structured("method browser device")])
         .retention(Temporary)
         .export(Rows("sign-ins", "created_at")),
     table("sign_in_policy", &[]).texts(&[Structured("body")]),

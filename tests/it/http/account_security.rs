@@ -50,8 +50,12 @@ async fn sessions_are_listed_and_revoking_them_closes_their_sockets() {
     let person = org.person("candidate").await;
     let api = org.node.api();
     let second = Person::of(&api, sign_in(&api, &person, None).await.ok(200));
-    let third = Person::of(&api, sign_in(&api, &person, None).await.ok(200));
+    let agent = "Mozilla/5.0 (Android 16; Mobile; rv:143.0) Gecko/143.0 Firefox/143.0";
+    let phone = api.clone().with("user-agent", agent);
+    let third = Person::of(&api, sign_in(&phone, &person, None).await.ok(200));
     let list = items(&person.api.get("/api/v1/me/sessions").await.ok(200));
+    assert_eq!((&list[0]["browser"], &list[0]["device"]), (&json!("Firefox"), &json!("Android")));
+    assert_eq!(list[1]["browser"], Value::Null);
     let current: Vec<bool> = list.iter().map(|login| login["current"] == true).collect();
     assert_eq!(current, [false, false, true], "the newest first");
     let practice = fixtures::started(&second.api).await;

@@ -59,6 +59,12 @@ pub(crate) struct SessionResponse {
     expires_at: Time,
     /// Whether this request used it.
     current: bool,
+    /// The browser that signed in, such as `Firefox`. Null if it is not known.
+    #[schema(required)]
+    browser: Option<String>,
+    /// Its kind of device or operating system, such as `iPhone` or `Windows`. Null if not known.
+    #[schema(required)]
+    device: Option<String>,
 }
 
 /// A new secret for an authenticator app.
@@ -82,16 +88,23 @@ pub(crate) async fn sessions(
     Query(paging): Query<Paging>,
 ) -> Result<Json<Page<SessionResponse>>, ApiError> {
     let current = caller.session();
-    let items = signed_in(&app, caller.person()?.id)
-        .await?
-        .iter()
-        .map(|session| SessionResponse {
-            id: session.id,
-            created_at: session.created_at,
-            expires_at: session.expires_at,
-            current: Some(session.id) == current,
-        })
-        .collect();
+    let sessions = signed_in(&app, caller.person()?.id).await?;
+    let read = move |db: &query::Connection| {
+        let mut items = Vec::new();
+        for session in &sessions {
+            let agent = query::accounts::user_agent::of(db, session.id)?;
+            items.push(SessionResponse {
+                id: session.id,
+                created_at: session.created_at,
+                expires_at: session.expires_at,
+                current: Some(session.id) == current,
+                browser: agent.browser,
+                device: agent.device,
+            });
+        }
+        Ok(items)
+    };
+    let items = app.replica.read(read).await?;
     Ok(Json(paging.paginate(items)?))
 }
 

@@ -239,7 +239,7 @@ async fn accept_command(
     let body = &write.body;
     let LinkGrant { person, generation, guest_interview, joins, sets_password } =
         resolve_link(app, &body.token).await?;
-    let session = session::start(app, person.id, Proof::Invitation).await?;
+    let session = session::start(app, person.id, Proof::Invitation, write.agent()).await?;
     let session = session.stage_embedded(&write.staged);
     if let Some(CopiedLink { person, interview, copied_by, .. }) =
         CopiedLink::open(&app.secrets, &body.token)

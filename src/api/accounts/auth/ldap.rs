@@ -11,6 +11,7 @@ use greenroom_clients::ldap::{Answer, Entry, Membership, Pause, User, Verdict};
 use greenroom_domain::accounts::directory::ISSUER;
 use greenroom_domain::accounts::person::{Person, Role};
 use greenroom_domain::accounts::sign_in_method::SignInMethodCommand;
+use greenroom_domain::accounts::user_agent::UserAgent;
 use greenroom_domain::command::Envelope;
 use greenroom_domain::error_key::{ErrorKey, Explanation};
 use greenroom_domain::id::PersonId;
@@ -33,6 +34,7 @@ pub(super) async fn sign_in(
     code: Option<&str>,
     link: Option<&str>,
     browser: &mut KnownBrowser,
+    agent: UserAgent,
 ) -> Result<Option<SignOn>, ApiError> {
     let Some(directory) = &app.ldap else { return Ok(None) };
 
@@ -47,7 +49,7 @@ pub(super) async fn sign_in(
     let Some((entry, membership)) = verified else { return Ok(None) };
 
     browser.add(&entry.id);
-    let outcome = open(app, directory, &entry, &membership, code).await?;
+    let outcome = open(app, directory, &entry, &membership, code, agent).await?;
 
     // An admin's link could still set a password, and the account would be listed as invited.
     let now = app.replica.now();
@@ -92,6 +94,7 @@ pub(super) async fn offer_link(
     app: &SharedApp,
     person: &Person,
     password: &str,
+    agent: UserAgent,
 ) -> Result<Option<SignOn>, ApiError> {
     let Some(directory) = &app.ldap else { return Ok(None) };
     let id = person.id;
@@ -119,7 +122,7 @@ pub(super) async fn offer_link(
     if !details.has(email) || record(app, &entry).await?.is_some() {
         return Ok(None);
     }
-    open(app, directory, &entry, &membership, None).await.map(Some)
+    open(app, directory, &entry, &membership, None, agent).await.map(Some)
 }
 
 async fn open(
@@ -128,6 +131,7 @@ async fn open(
     entry: &Entry,
     membership: &Membership,
     code: Option<&str>,
+    agent: UserAgent,
 ) -> Result<SignOn, ApiError> {
     let previous = record(app, entry).await?;
     let role = membership.role(&directory.client.settings.roles, previous);
@@ -138,7 +142,8 @@ async fn open(
         details,
         role: ClaimedRole { role, gap: None },
     };
-    let outcome = sign_on(app, SignOnRequest { identity, is_directory: true }, code, None).await?;
+    let request = SignOnRequest { identity, is_directory: true, agent };
+    let outcome = sign_on(app, request, code, None).await?;
 
     if previous.is_none() {
         record(app, entry).await?;

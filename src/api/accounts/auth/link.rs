@@ -292,7 +292,7 @@ pub(crate) async fn complete(
     let code = body.code.as_deref();
     let is_directory = attempt.pending.is_directory;
     let proof = if is_directory { Proof::Directory(code) } else { Proof::ProviderLink(code) };
-    let command = session::start(&app, person, proof).await?.stage(&write.staged);
+    let command = session::start(&app, person, proof, write.agent()).await?.stage(&write.staged);
     let done = write.run(&app, async || Ok(command)).await?;
     app.limiter.succeeded(AuthAttempt::Code(person));
 

@@ -31,7 +31,7 @@ use greenroom_http::auth::external_identity::ClaimedIdentity;
 use greenroom_http::error::ApiError;
 use greenroom_http::extract::base_url::BaseUrl;
 use greenroom_http::extract::pagination::{Page, Paging};
-use greenroom_http::write::read_key;
+use greenroom_http::write::{read_key, user_agent};
 use greenroom_services::app::{App, SharedApp};
 use greenroom_store::query;
 use serde::{Deserialize, Serialize};
@@ -249,7 +249,8 @@ pub(crate) async fn callback(
         Err(_) => return Ok(record_failure(&app, client, "failed", "the `sub` claim is invalid")),
     };
 
-    let request = SignOnRequest { identity, is_directory: false };
+    let agent = user_agent(headers.get(header::USER_AGENT));
+    let request = SignOnRequest { identity, is_directory: false, agent };
     let outcome = match sign_on(&app, request, None, Some(flow.used_mark())).await {
         Ok(outcome) => outcome,
         Err(ApiError::Refused(refusal)) => return Ok(failed("refused", &refusal.detail)),

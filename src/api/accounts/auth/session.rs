@@ -9,9 +9,11 @@ use greenroom_auth::totp;
 use greenroom_cluster::fresh;
 use greenroom_domain::accounts::person::Session;
 use greenroom_domain::accounts::sign_in_policy::{SessionMethod, StaffRequirement};
+use greenroom_domain::accounts::user_agent::UserAgent;
 use greenroom_domain::command::{Batch, Command, SecondFactor, SessionCommand};
 use greenroom_domain::id::{PersonId, SessionId};
 use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::schema_version::SESSION_DEVICES;
 use greenroom_http::error::ApiError;
 use greenroom_http::middleware::rate_limit;
 use greenroom_http::write::StagedCommands;
@@ -38,26 +40,26 @@ pub(crate) enum Proof<'a> {
 pub(crate) struct NewSession {
     pub(crate) session: Session,
     sign_in: Command,
-    record_proof: Command,
+    /// They record how and where it began.
+    records: Vec<Command>,
 }
 
 impl NewSession {
     /// Returns the request's main command, and stages the rest.
     pub(crate) fn stage(self, staged: &StagedCommands) -> Command {
-        staged.after([self.record_proof]);
+        staged.after(self.records);
         self.sign_in
     }
 
     /// The same for a main command that stores the session itself.
     pub(crate) fn stage_embedded(self, staged: &StagedCommands) -> Session {
-        staged.after([self.record_proof]);
+        staged.after(self.records);
         self.session
     }
 
     /// One command that applies `before` and signs in.
     pub(crate) fn batch(self, before: Vec<Command>) -> Command {
-        let after = vec![self.record_proof];
-        Command::Batch(Box::new(Batch { before, main: self.sign_in, after }))
+        Command::Batch(Box::new(Batch { before, main: self.sign_in, after: self.records }))
     }
 }
 
@@ -66,6 +68,7 @@ pub(crate) async fn start(
     app: &SharedApp,
     person: PersonId,
     proof: Proof<'_>,
+    agent: UserAgent,
 ) -> Result<NewSession, ApiError> {
     let factor = match proof {
         Proof::Password(code) | Proof::Directory(code) | Proof::ProviderLink(code) => {
@@ -98,11 +101,16 @@ pub(crate) async fn start(
 
     let used_factor = factor.is_some();
     let record = SessionCommand::RecordProof { session: session.id, method, used_factor };
+    let mut records: Vec<Command> = vec![record.into()];
+    if agent != UserAgent::default() && app.has_schema(SESSION_DEVICES).await? {
+        records.push(SessionCommand::RecordAgent { session: session.id, agent }.into());
+    }
+
     let sign_in = match factor {
         Some(factor) => SessionCommand::SignInWithFactor { session: session.clone(), factor },
         None => SessionCommand::SignIn { session: session.clone() },
     };
-    Ok(NewSession { session, sign_in: sign_in.into(), record_proof: record.into() })
+    Ok(NewSession { session, sign_in: sign_in.into(), records })
 }
 
 /// The presented factor, if the account has one. Applying the sign-in verifies and spends it.

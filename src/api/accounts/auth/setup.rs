@@ -209,7 +209,7 @@ async fn command(app: &SharedApp, write: &WriteRequest<SetupBody>) -> Result<Com
 
     let policy = SignInPolicy::NEW_INSTALLATION;
     write.staged.after([SessionCommand::InitializePolicy { policy }.into()]);
-    let session = session::start(app, id, Proof::Password(None)).await?;
+    let session = session::start(app, id, Proof::Password(None), write.agent()).await?;
     let session = session.stage_embedded(&write.staged);
     Ok(AccountCommand::SetUp { organisation, admin: Box::new(admin), session }.into())
 }

@@ -315,8 +315,8 @@ async fn open_session(
 
     let LoginBody { email, password, code, link_token, .. } = &write.body;
     let link = link_token.as_deref();
-    let outcome =
-        Box::pin(ldap::sign_in(app, email, password, code.as_deref(), link, browser)).await?;
+    let sign_in = ldap::sign_in(app, email, password, code.as_deref(), link, browser, write.agent());
+    let outcome = Box::pin(sign_in).await?;
     Ok((outcome.ok_or(refusal)?, false))
 }
 
@@ -336,13 +336,13 @@ async fn open_local_session(
 
     // Only a browser sends `keep_signed_in`, and a script could not follow the offer.
     if body.keep_signed_in.is_some()
-        && let Some(offer) = Box::pin(ldap::offer_link(app, person, &body.password)).await?
+        && let Some(offer) = Box::pin(ldap::offer_link(app, person, &body.password, write.agent())).await?
     {
         return Ok(Some((offer, false)));
     }
 
     let proof = Proof::Password(body.code.as_deref());
-    let command = session::start(app, person.id, proof).await?.stage(&write.staged);
+    let command = session::start(app, person.id, proof, write.agent()).await?.stage(&write.staged);
     let done = write.run(app, async || Ok(command)).await?;
     let CommandOutcome::SignedIn { person, session } = done.outcome else {
         return Err(session_ended().into());

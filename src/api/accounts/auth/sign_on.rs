@@ -7,6 +7,7 @@ use greenroom_auth::cluster_secrets::sign_on_link::{PendingLink, SignOnToken};
 use greenroom_auth::rate_limiter::AuthAttempt;
 use greenroom_domain::accounts::person::{Person, Role, Session};
 use greenroom_domain::accounts::sign_in_method::{LINK_MS, SignInMethodCommand};
+use greenroom_domain::accounts::user_agent::UserAgent;
 use greenroom_domain::command::{
     Command, CommandOutcome, Envelope, ExternalSubject, IdempotencyKey,
 };
@@ -29,6 +30,7 @@ pub(crate) struct SignOnRequest {
     pub(crate) identity: ClaimedIdentity,
     /// A directory checks only a password, so the account's second factor is needed too.
     pub(crate) is_directory: bool,
+    pub(crate) agent: UserAgent,
 }
 
 /// How a sign-on ended.
@@ -64,7 +66,7 @@ pub(crate) async fn sign_on(
     code: Option<&str>,
     once: Option<IdempotencyKey>,
 ) -> Result<SignOn, ApiError> {
-    let SignOnRequest { identity, is_directory } = request;
+    let SignOnRequest { identity, is_directory, agent } = request;
     let role = identity.role.role;
 
     let mut before: Vec<Command> = Vec::new();
@@ -109,7 +111,7 @@ pub(crate) async fn sign_on(
     };
 
     let proof = if is_directory { Proof::Directory(code) } else { Proof::Provider };
-    let command = session::start(app, person, proof).await?.batch(before);
+    let command = session::start(app, person, proof, agent).await?.batch(before);
     let envelope = Envelope { once, ..Envelope::own(app.replica.now(), command) };
     match app.replica.propose_command(envelope).await? {
         CommandOutcome::SignedIn { person, session } => {

@@ -229,7 +229,7 @@ async fn join(
     admission: &Admission,
     person: PersonId,
 ) -> Result<WriteOutcome, ApiError> {
-    let session = session::start(app, person, Proof::Password(None)).await?;
+    let session = session::start(app, person, Proof::Password(None), write.agent()).await?;
     write.staged.before(admission.command(person));
     let sign_in = session.stage(&write.staged);
     write.run(app, async || Ok(sign_in)).await

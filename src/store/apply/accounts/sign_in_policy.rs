@@ -5,6 +5,7 @@ use greenroom_domain::accounts::sign_in_policy::{
     Compliance, SessionMethod, SessionTerms, SignInPolicy, StaffRequirement,
     single_sign_on_required,
 };
+use greenroom_domain::accounts::user_agent::UserAgent;
 use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::id::{PersonId, SessionId};
@@ -37,6 +38,16 @@ pub(in crate::apply) fn record_proof(
     if method == SessionMethod::Recovery && !used_factor {
         audit::record(db, envelope, "session.recover", person.id)?;
     }
+    Ok(CommandOutcome::Done)
+}
+
+pub(in crate::apply) fn record_agent(
+    db: &Connection,
+    session: SessionId,
+    agent: &UserAgent,
+) -> ApplyResult<CommandOutcome> {
+    db.prepare_cached("UPDATE session SET browser = ?2, device = ?3 WHERE id = ?1")?
+        .execute(params![session, agent.browser, agent.device])?;
     Ok(CommandOutcome::Done)
 }
 
