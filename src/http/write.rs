@@ -165,8 +165,17 @@ impl Head {
 
 impl<T> WriteRequest<T> {
     fn with_body<U>(self, body: U) -> WriteRequest<U> {
-        let WriteRequest { caller, staged, request_id, from, agent, unscoped_key, key, in_flight, .. } =
-            self;
+        let WriteRequest {
+            caller,
+            staged,
+            request_id,
+            from,
+            agent,
+            unscoped_key,
+            key,
+            in_flight,
+            ..
+        } = self;
         WriteRequest { body, caller, staged, request_id, from, agent, unscoped_key, key, in_flight }
     }
 

@@ -16,6 +16,9 @@ use crate::operations::mail::time_zone;
 use crate::page_language;
 use crate::practice::parsed_cv;
 
+const ACCOUNT_CHANGES: &[&str] =
+    &["person.address", "person.change", "person.disable", "person.enable"];
+
 const CLASS_ROWS: Parameter =
     flag("class_rows", "`true` also erases the rows in the preview's `class_lists`");
 
@@ -211,7 +214,7 @@ fn people() -> Vec<Route> {
             .summary("Update a person")
             .access(
                 Tokens::Limited("gets no link, changes no address, and promotes within limits"),
-                Audit::Handler(&["person.address", "person.change", "person.disable", "person.enable"]),
+                Audit::Handler(ACCOUNT_CHANGES),
             ),
         delete("/api/v1/people/{id}", ManagePeople, privacy::erase_person)
             .summary("Erase a person")

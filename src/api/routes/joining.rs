@@ -9,7 +9,9 @@ use greenroom_http::router::query::PAGED;
 use greenroom_http::router::{Route, delete, get, patch, post, put};
 
 use crate::accounts::forgot_password;
-use crate::groups::joining::{account, class_list, confirmation, ended_links, invitations, list_check};
+use crate::groups::joining::{
+    account, class_list, confirmation, ended_links, invitations, list_check,
+};
 use crate::hiring::tasks::password_requests;
 
 const ROW: &str = "/api/v1/groups/{id}/rows/{row}";
@@ -70,7 +72,10 @@ fn joining() -> Vec<Route> {
         post("/api/v1/me/email/confirm", Person, confirmation::confirm)
             .summary("Confirm your address")
             .unkeyed("repeating it changes nothing")
-            .access(Tokens::Refused, Audit::Handler(&["person.address", "person.change", "person.combine"])),
+            .access(
+                Tokens::Refused,
+                Audit::Handler(&["person.address", "person.change", "person.combine"]),
+            ),
         get("/api/v1/groups/{id}/invitations", Person, invitations::list)
             .summary("List the invited people who have not joined")
             .query(PAGED),

@@ -60,7 +60,12 @@ mod tests {
             ("Windows NT 10.0", "Chrome/140.0 Safari/537.36 Edg/140.0", "Edge", "Windows"),
             ("X11; CrOS x86_64", "Chrome/140.0 Safari/537.36", "Chrome", "Chromebook"),
             ("Linux; Android 10; K", "Chrome/140.0 Mobile Safari/537.36", "Chrome", "Android"),
-            ("iPhone; CPU iPhone OS 18_6 like Mac OS X", "FxiOS/143 Safari/605", "Firefox", "iPhone"),
+            (
+                "iPhone; CPU iPhone OS 18_6 like Mac OS X",
+                "FxiOS/143 Safari/605",
+                "Firefox",
+                "iPhone",
+            ),
             ("Macintosh; Intel Mac OS X 10_15_7", "Version/26.0 Safari/605.1.15", "Safari", "Mac"),
             ("X11; Linux x86_64; rv:143.0", "Gecko/20100101 Firefox/143.0", "Firefox", "Linux"),
         ] {

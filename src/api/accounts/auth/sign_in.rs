@@ -315,7 +315,8 @@ async fn open_session(
 
     let LoginBody { email, password, code, link_token, .. } = &write.body;
     let link = link_token.as_deref();
-    let sign_in = ldap::sign_in(app, email, password, code.as_deref(), link, browser, write.agent());
+    let sign_in =
+        ldap::sign_in(app, email, password, code.as_deref(), link, browser, write.agent());
     let outcome = Box::pin(sign_in).await?;
     Ok((outcome.ok_or(refusal)?, false))
 }
@@ -336,7 +337,8 @@ async fn open_local_session(
 
     // Only a browser sends `keep_signed_in`, and a script could not follow the offer.
     if body.keep_signed_in.is_some()
-        && let Some(offer) = Box::pin(ldap::offer_link(app, person, &body.password, write.agent())).await?
+        && let Some(offer) =
+            Box::pin(ldap::offer_link(app, person, &body.password, write.agent())).await?
     {
         return Ok(Some((offer, false)));
     }

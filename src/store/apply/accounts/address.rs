@@ -18,9 +18,9 @@ use super::identities::details;
 use super::people;
 use crate::apply::groups::joining;
 use crate::apply::{ApplyResult, accounts};
+use crate::query;
 use crate::query::accounts::address::account_with;
 use crate::query::accounts::applicant_record;
-use crate::query;
 
 /// Gives an account the address, unless it already has a proven one, and takes in the records with
 /// it. If another enabled account has the address, both stay.

@@ -31,7 +31,12 @@ impl Redaction<'_> {
         Ok(similar)
     }
 
-    pub(super) fn context(&self, about: About, found: &Found, similar: &[String]) -> Result<Context, Fault> {
+    pub(super) fn context(
+        &self,
+        about: About,
+        found: &Found,
+        similar: &[String],
+    ) -> Result<Context, Fault> {
         let in_group = format!("SELECT person FROM {} WHERE group_id = ?1", self.group_members());
         let coached = format!(
             "SELECT person FROM {} WHERE group_id IN (
