@@ -43,6 +43,9 @@ pub(crate) struct WaitingReviews {
     groups: u32,
     /// Their hand-ins with an answer that no coach has reviewed.
     to_review: u32,
+    /// True while one of your class lists may still have an erased member. Else absent.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    check_list: bool,
 }
 
 pub(crate) async fn waiting(
@@ -53,6 +56,7 @@ pub(crate) async fn waiting(
     let read = move |db: &Connection| {
         let mut waiting = WaitingReviews::default();
         if groups::may_coach(db, &coach)? {
+            waiting.check_list = groups::list_check::waits_for(db, coach.id)?;
             for group in groups::active(db, coach.id, GroupRole::Coach)? {
                 waiting.groups += 1;
                 waiting.to_review += groups::roster::to_review_in_group(db, group.id)?;

@@ -240,7 +240,11 @@ async fn a_name_alone_takes_no_row_until_a_coach_confirms_it() {
     let preview = impostor.api.get("/api/v1/me/erasure").await.ok(200);
     impostor.api.delete("/api/v1/me?class_rows=true").await.ok(200);
     assert_eq!(list.numbers().await, json!(["2", "1"]));
-    assert!(!preview.to_string().contains("Autumn"), "{preview}");
+    assert_eq!(org.admin.api.get("/api/v1/me/reviews").await.ok(200)["check_list"], true);
+
+    let group = org.admin.api.post("/api/v1/groups", json!({"name": "No list"})).await.ok(201);
+    let other = list.join_by(&token_of(&group["join_url"]), "Eli Fox", "ef@example.net").await;
+    assert_eq!(other.api.get("/api/v1/me/erasure").await.ok(200), preview, "it shows no list");
 
     // An answer from before the next erasure leaves that one open.
     let earlier = list.answer(&[]).await;

@@ -25,7 +25,7 @@ use greenroom_http::router::reply::{NoContent, Reply};
 use greenroom_http::write::{EmptyBody, WriteOutcome, WriteRequest};
 use greenroom_services::app::SharedApp;
 use greenroom_services::notify::{mail_server, sealed_queue};
-use greenroom_store::query::groups::typed_row;
+use greenroom_store::query::groups::{list_check, typed_row};
 use greenroom_store::query::operations::left_behind;
 use greenroom_store::{Fault, query};
 use serde::{Deserialize, Serialize};
@@ -79,6 +79,10 @@ pub(crate) struct ErasurePreviewResponse {
     /// coaches decide about it, unless an admin erases the member with `class_rows=true`.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     class_lists: Vec<String>,
+    /// Whether they have no row in one of their groups, with or without a class list. Its coaches
+    /// decide about a row that may be theirs.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    lacks_class_row: bool,
     /// Whether the address is unconfirmed, so that class lists keep it under another person's name.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     has_typed_address: bool,
@@ -148,11 +152,13 @@ pub(crate) async fn preview(
     let read = move |db: &query::Connection| {
         let mut open_applications = Vec::new();
         let mut uncertain_lines = 0;
+        let mut lacks_class_row = false;
         let mut only_coach_of = Vec::new();
         for record in &records {
             if let Some(account) = query::accounts::person::by_id(db, *record)? {
                 only_coach_of.extend(last_coach::depending_on(db, &account)?);
             }
+            lacks_class_row |= list_check::lacks_row(db, *record)?;
             uncertain_lines += query::interviews::uncertain_lines::erased_with(db, *record)?;
             open_applications
                 .extend(query::hiring::pipeline::open_applications(db, *record, staff)?);
@@ -166,6 +172,7 @@ pub(crate) async fn preview(
             open_applications,
             only_coach_of,
             uncertain_lines,
+            lacks_class_row,
             has_typed_address,
             has_other_record: query::groups::second_account::count_listed(db, &shown)? > 1,
             has_duplicate: left.has_same_name,

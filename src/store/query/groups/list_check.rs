@@ -2,7 +2,7 @@
 
 use greenroom_domain::id::{GroupId, PersonId};
 use greenroom_domain::time::Time;
-use rusqlite::Connection;
+use rusqlite::{Connection, params};
 
 use super::class_list::{self, ListRow};
 use super::rows;
@@ -44,4 +44,30 @@ pub(crate) fn groups_of(db: &Connection, person: PersonId) -> Result<Vec<GroupId
     let sql = "SELECT group_id FROM group_member WHERE person = ?1 AND NOT is_coach
         UNION SELECT group_id FROM former_member WHERE person = ?1 ORDER BY 1";
     rows(db, sql, [person], |row| row.get(0))
+}
+
+/// Whether one of a coach's groups has the task, archived or not.
+pub fn waits_for(db: &Connection, coach: PersonId) -> Result<bool, Fault> {
+    let sql = "SELECT group_id FROM group_member WHERE person = ?1 AND is_coach
+        AND group_id IN (SELECT group_id FROM list_check)";
+    let groups: Vec<GroupId> = rows(db, sql, [coach], |row| row.get(0))?;
+    for group in groups {
+        if of(db, group)?.is_some() {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+/// Whether a person has no listed row in one of their groups. It does not show whether that group
+/// has a class list, which a member must not learn.
+pub fn lacks_row(db: &Connection, person: PersonId) -> Result<bool, Fault> {
+    let sql = "SELECT 1 FROM class_list_row
+        WHERE person = ?1 AND group_id = ?2 AND +version = 0 AND is_listed";
+    for group in groups_of(db, person)? {
+        if !db.prepare_cached(sql)?.exists(params![person, group])? {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }

@@ -371,7 +371,7 @@ impl Address<'_> {
             assert_eq!(stranger.api.get(ME).await.ok(200)["should_confirm_email"], true);
             let mut preview = stranger.api.get("/api/v1/me/erasure").await.ok(200);
             // It says which of their own groups list the address.
-            preview.as_object_mut().unwrap().remove("class_lists");
+            preview.as_object_mut().unwrap().retain(|key, _| !key.contains("class_"));
             let nothing = json!({"open_applications": [], "has_other_record": false,
                 "has_duplicate": false, "has_typed_address": true, "uncertain_lines": 0});
             assert_eq!(preview, nothing);
