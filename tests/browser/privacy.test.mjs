@@ -262,21 +262,30 @@ step('the erasure dialog warns of a second account with the same address', async
   await browser.look(page, 'data-second-account');
 });
 
-step('a member with a nickname erases their row of the class list with one tick', async () => {
+step('a coach erases the row of an erased member who had a nickname', async () => {
   const bobby = { email: 'rz@example.org', display_name: 'Bobby', password: SAM.password };
   const group = await call('POST', '/api/v1/groups', { name: 'Careers 101' }, key);
   const path = `/api/v1/groups/${group.id}`;
-  await call('POST', `${path}/invitations`, { text: `Robert Zwickel <${bobby.email}>` }, key);
+  await call('POST', `${path}/invitations`, { text: `Robert Zwickel <${bobby.email}>\nLi Wei <lw@example.org>` }, key);
   await call('POST', '/api/v1/groups/join/account', { ...bobby, token: group.join_url.split('#').at(-1) });
 
   const page = await signedIn(bobby, '/data');
   await page.getByRole('button', { name: 'Erase my account' }).click();
-  await page.getByRole('checkbox', { name: 'That row is mine: erase it too' }).check();
+  await page.getByText('it stays until a coach has checked it').waitFor();
   await page.getByLabel(`Type ${bobby.email} to confirm`).fill(bobby.email);
   await browser.look(page, 'data-class-row');
   await page.getByRole('button', { name: 'Erase everything' }).click();
   await page.getByText('Your data has been erased').waitFor();
-  assert.deepEqual((await call('GET', `${path}/table`, undefined, key)).items, []);
+
+  const coach = await signedIn(ADMIN, `/groups/${group.id}`);
+  const check = coach.getByRole('button', { name: 'Check the class list' });
+  await check.click();
+  await coach.getByRole('checkbox', { name: /Robert Zwickel/ }).check();
+  await browser.look(coach, 'group-list-check');
+  await coach.getByRole('button', { name: 'Erase 1 row' }).click();
+  await check.waitFor({ state: 'detached' });
+  const { items } = await call('GET', `${path}/table`, undefined, key);
+  assert.deepEqual(items.map((row) => row.display_name), ['Li Wei']);
 });
 
 step('a member who applied before joining opens the interview from their home page', async () => {

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { forgetPerson } from '../../lib/storage.ts';
   import Download from '@lucide/svelte/icons/download';
-  import EraseDialog, { type ErasureChoice } from '../../shared/people/EraseDialog.svelte';
+  import EraseDialog from '../../shared/people/EraseDialog.svelte';
   import { isHeld } from '../../api/client.ts';
   import { http } from '../../lib/api/http.ts';
   import type { Schemas } from '../../lib/api/schemas.ts';
@@ -18,9 +18,9 @@
   let dialog = $state<'confirm' | 'held' | null>(null);
   let receipt = $state.raw<Schemas['AccountErasureResponse'] | null>(null);
 
-  async function erase(query: ErasureChoice): Promise<void> {
+  async function erase(): Promise<void> {
     try {
-      receipt = await http.delete('/me', { query });
+      receipt = await http.delete('/me');
       forgetPerson();
     } catch (error) {
       if (!isHeld(error)) throw error;

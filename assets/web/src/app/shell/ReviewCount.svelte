@@ -9,7 +9,7 @@
 
   const REFRESH_MS = 60_000;
   const reviews = new Resource(() => http.get('/me/reviews'));
-  let count = $derived(reviews.value?.to_review ?? 0);
+  let count = $derived((reviews.value?.to_review ?? 0) + (reviews.value?.check_list ? 1 : 0));
 
   keepFresh(() => reviews.load(), REFRESH_MS);
   onChange(

@@ -62,13 +62,13 @@
   {/if}
   {#if preview.value?.class_lists}
     <Notice kind="warn" text={s.classRowStays({ groups: list(preview.value.class_lists) })}>
-      <Checkbox label={person ? s.classRowTheirs : s.classRowOwn} bind:checked={erasesRows} />
+      {#if person}<Checkbox label={s.classRowTheirs} bind:checked={erasesRows} />{/if}
     </Notice>
-  {:else if preview.value?.has_typed_address && !preview.value.unmatched_class_lists}
-    <Notice text={s.typedAddress} />
   {/if}
-  {#if preview.value?.unmatched_class_lists}
-    <Notice text={s.classRowUnmatched({ groups: list(preview.value.unmatched_class_lists) })} />
+  {#if preview.value?.lacks_class_row}
+    <Notice text={s.classRowUnmatched} />
+  {:else if preview.value?.has_typed_address && !preview.value.class_lists}
+    <Notice text={s.typedAddress} />
   {/if}
   {#if preview.value?.uncertain_lines}
     <Notice kind="warn" text={s.uncertainLines({ count: preview.value.uncertain_lines })} />

@@ -37,6 +37,9 @@ export const joiningApi = {
   correct: (id: string, row: string, body: Schemas['ClassListRowPatch']) =>
     http.patch(ROW, { path: { id, row }, body }),
   removeRow: (id: string, row: string) => http.delete(ROW, { path: { id, row } }),
+  listCheck: (id: string) => http.get('/groups/{id}/list-check', { path: { id } }),
+  finishCheck: (id: string, body: Schemas['ListCheckBody']) =>
+    http.post('/groups/{id}/list-check', { path: { id }, body }),
   attach: (id: string, row: string, person_id: string | null) =>
     person_id
       ? http.put(ROW_MEMBER, { path: { id, row }, body: { person_id } })

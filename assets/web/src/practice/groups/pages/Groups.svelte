@@ -79,6 +79,7 @@
             {:else if group.to_review}
               <Badge tone="info">{assignmentText.toReview({ count: group.to_review })}</Badge>
             {/if}
+            {#if group.check_list}<Badge tone="warn">{s.listCheck.check}</Badge>{/if}
           </td>
           <td>{s.memberCount({ count: group.members ?? 0 })} </td>
         {/snippet}

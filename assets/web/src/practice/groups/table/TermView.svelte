@@ -22,6 +22,7 @@
   import JoinLinkDialog from '../group/JoinLinkDialog.svelte';
   import { joiningApi } from '../joining/api.ts';
   import AttachDialog from '../joining/AttachDialog.svelte';
+  import ListCheckNotice from '../joining/ListCheckNotice.svelte';
   import { additions } from '../joining/changes.svelte.ts';
   import CorrectDialog from '../joining/CorrectDialog.svelte';
   import { keepFresh } from '../refresh.ts';
@@ -139,6 +140,7 @@
       {onshare}
     />
   {/if}
+  {#if !term.opened}<ListCheckNotice {group} {onchanged} />{/if}
   <Loaded resource={term.list}>
     {#if invitations.problem && !term.list.problem}<Notice
         kind="bad"
