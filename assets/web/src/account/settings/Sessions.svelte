@@ -19,6 +19,13 @@
   const s = accountText.account;
   let problem = $state('');
 
+  function factsOf({ browser, device, current, created_at, expires_at }: Login): string[] {
+    return [
+      browser && device ? s.browserOn({ browser, device }) : (browser ?? device),
+      s.since({ when: dateTime(created_at) }),
+      current ? null : s.until({ when: date(expires_at) }),
+    ].filter((fact) => fact !== null);
+  }
   async function end(id?: string): Promise<void> {
     problem = await (id ? api.endSession(id) : api.endOtherSessions()).then(() => '', saying);
     if (problem) return;
@@ -31,12 +38,11 @@
   <Loaded resource={sessions}>
     {#snippet children({ items })}
       <ul>
-        {#each items as { id, current, created_at, expires_at } (id)}
+        {#each items as login (login.id)}
+          {const { id, current, created_at } = $derived(login)}
           {const started = $derived(dateTime(created_at))}
-          <ListItem
-            title={s.since({ when: started })}
-            detail={current ? '' : s.until({ when: date(expires_at) })}
-          >
+          {const facts = $derived(factsOf(login))}
+          <ListItem title={facts[0] ?? ''} detail={facts.slice(1).join(' · ')}>
             {#if current}
               <Badge tone="good">{s.here}</Badge>
             {:else}

@@ -1,8 +1,10 @@
 <!-- Turns two-factor authentication off, or sets it up: password, QR code, recovery codes. -->
 <script lang="ts">
+  import Download from '@lucide/svelte/icons/download';
   import { api } from '../../api/routes.ts';
   import type { NewFactor } from '../../api/types.ts';
   import CopyField from '../../parts/CopyField.svelte';
+  import CopyText from '../../parts/CopyText.svelte';
   import { Form, needed } from '../../parts/form.svelte.ts';
   import Modal from '../../parts/Modal.svelte';
   import Password from '../../parts/Password.svelte';
@@ -23,6 +25,11 @@
   let factor = $state.raw<NewFactor | null>(null);
   let recoveryCodes = $state.raw<string[]>([]);
 
+  function fileOf(codes: string[]): string {
+    const heading = s.recoveryFile({ email: session.me?.email ?? '', server: location.host });
+    const text = [heading, '', ...codes, ''].join('\n');
+    return `data:text/plain;charset=utf-8,${encodeURIComponent(text)}`;
+  }
   async function begin(): Promise<void> {
     factor = await api.beginTotp(password);
   }
@@ -41,9 +48,11 @@
 {#if recoveryCodes.length > 0}
   <Modal open firm title={s.recoveryTitle} {onclose}>
     <p class="soft">{s.recoveryAbout}</p>
-    <ol>
-      {#each recoveryCodes as one (one)}<li><code>{one}</code></li>{/each}
-    </ol>
+    <CopyText label={s.recoveryTitle} value={recoveryCodes.join('\n')} rows={recoveryCodes.length}>
+      <Button href={fileOf(recoveryCodes)} download="greenroom-recovery-codes.txt">
+        <Download />{s.recoveryDownload}
+      </Button>
+    </CopyText>
     {#snippet acts()}<Button variant="primary" onclick={onclose}>{s.kept}</Button>{/snippet}
   </Modal>
 {:else if factor}
@@ -76,14 +85,3 @@
     <Password error={form.errors['password']} bind:value={password} />
   </FormDialog>
 {/if}
-
-<style>
-  ol {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(12rem, 1fr));
-    gap: var(--s2) var(--s5);
-    padding: var(--s4);
-    border-radius: var(--round);
-    background: var(--sunken);
-  }
-</style>
