@@ -1,5 +1,6 @@
 // How somebody signs in: another password, a second factor, and where they are signed in.
 import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
 import { after, before, test } from 'node:test';
 import jsQR from 'jsqr';
 import { Browser } from './browser.mjs';
@@ -96,7 +97,12 @@ test('another password, a second factor, and the other browser is signed out', a
   await dialog.getByLabel('Code', { exact: true }).fill(codeOf(secret));
   await dialog.getByRole('button', { name: 'Turn on' }).click();
   await dialog.getByText('They will not be shown again').waitFor();
-  assert.equal(await dialog.locator('code').count(), 10);
+  const codes = await dialog.getByRole('textbox', { name: 'Recovery codes' }).inputValue();
+  assert.equal(codes.split('\n').length, 10);
+  const saved = page.waitForEvent('download');
+  await dialog.getByRole('link', { name: 'Download' }).click();
+  const file = await readFile(await (await saved).path(), 'utf8');
+  assert.ok(file.includes(PERSON.email) && file.includes(codes), file);
   await browser.look(page, 'account-codes');
   await dialog.getByRole('button', { name: 'I have saved these codes' }).click();
   await page.getByText('You sign in with your password and a code.').waitFor();
@@ -112,9 +118,10 @@ test('another password, a second factor, and the other browser is signed out', a
   await other.getByRole('button', { name: 'Sign in', exact: true }).click();
   await other.getByText('This code is incorrect').waitFor();
   // No code is taken twice, and the next one is taken early: clocks differ.
-  await field.fill(codeOf(secret, 1));
+  await field.fill(codeOf(secret, 1).replace(/^.../, '$& '));
   await other.getByRole('button', { name: 'Sign in', exact: true }).click();
   await other.getByText('this browser').waitFor();
+  await other.getByText('Chrome on Linux').first().waitFor();
 
   // One login ends the other.
   await page.reload();

@@ -92,6 +92,15 @@
   fieldset {
     display: grid;
     gap: var(--s2);
+    min-width: 0;
+    margin: 0;
+    padding: 0;
+    border: 0;
     overflow-wrap: anywhere;
+  }
+  legend {
+    margin-block-end: var(--s2);
+    padding: 0;
+    font-weight: 560;
   }
 </style>
