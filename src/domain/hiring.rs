@@ -3,6 +3,7 @@
 pub mod application;
 pub mod application_lifecycle;
 pub mod application_retention;
+pub mod application_table;
 pub mod appointment;
 pub mod attendance;
 pub mod availability;

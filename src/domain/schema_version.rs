@@ -243,6 +243,9 @@ pub const EXPIRED_FUNNEL: u32 = 34;
 pub const FAITHFUL_UNDO: u32 = 36;
 /// The schema version from which incomplete work is reminded, and accepted work is not.
 pub const CLASS_CREDIT: u32 = 36;
+/// The schema version from which a later step of an application settles what an earlier one left
+/// open, as [`application_table`](crate::hiring::application_table) says.
+pub const LATER_STEPS: u32 = 36;
 
 /// The schema version that adds stories and their tellings.
 pub const STORIES: u32 = 35;

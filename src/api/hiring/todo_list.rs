@@ -207,7 +207,7 @@ pub(crate) fn of(
     if !open && missing.is_empty() && position.is_none() {
         return Ok(None);
     }
-    let is_due = decided.is_none() && !query::hiring::pipeline::is_left_behind(db, room.plan.id)?;
+    let is_due = query::hiring::hiring_todos::needs_decision(db, room.plan.id)?;
     let decides = is_due && position_access::may_decide(db, viewer.id, position)?;
     Ok(decides.then(|| task(TaskKind::Decision, &[])).flatten())
 }

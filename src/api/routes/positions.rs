@@ -127,6 +127,10 @@ fn stages() -> Vec<Route> {
         post("/api/v1/positions/{id}/pipeline/skip", ManageHiring, moves::skip)
             .summary("Let candidates skip a round")
             .access(Tokens::Refused, Audit::Handler(&["candidate.status"])),
+        post("/api/v1/positions/{id}/pipeline/offer", ManageHiring, moves::offer)
+            .summary("Make an offer to a candidate who has passed without an interview")
+            .since(greenroom_domain::schema_version::LATER_STEPS)
+            .access(Tokens::Refused, Audit::Handler(&["candidate.status"])),
         get("/api/v1/positions/{id}/retention", ManageHiring, positions::retention::show)
             .summary("Get the deletion dates of a position's applications")
             .query(&[count("application_days", "Preview this period in place of the position's")]),

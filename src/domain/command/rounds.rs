@@ -6,7 +6,7 @@ use super::Policy;
 use super::schedule::DecisionEmail;
 use crate::hiring::rounds::RoundChange;
 use crate::id::{PersonId, PositionId};
-use crate::schema_version::{IDENTITY, PLAN_CHANGES};
+use crate::schema_version::{IDENTITY, LATER_STEPS, PLAN_CHANGES};
 use crate::time::Time;
 
 /// A command on candidates' way through the rounds.
@@ -23,6 +23,13 @@ pub enum RoundCommand {
         round: String,
         /// What happens with the round.
         change: RoundChange,
+    },
+    /// Makes an offer to a candidate who has passed all rounds without an interview.
+    Offer {
+        /// The position.
+        position: PositionId,
+        /// The candidate.
+        person: PersonId,
     },
     /// Rejects and emails candidates of a closed position. It ignores those who are no longer
     /// active, so that a repeated or concurrent request sends no second email.
@@ -42,6 +49,7 @@ pub enum RoundCommand {
 impl RoundCommand {
     pub(crate) fn policy(&self) -> Policy {
         match self {
+            Self::Offer { .. } => Policy::since(LATER_STEPS).interactive(),
             Self::Conclude { send_at: Some(_), .. } => Policy::since(IDENTITY).interactive(),
             Self::Change { .. } | Self::Conclude { .. } => {
                 Policy::since(PLAN_CHANGES).interactive()

@@ -82,6 +82,8 @@ pub enum ApplicationEventKind {
     Hired,
     /// They declined an offer.
     OfferDeclined,
+    /// They got an offer without an interview.
+    Offered,
 }
 
 impl ProfileScope {
@@ -150,6 +152,7 @@ impl ApplicationEventKind {
             Self::Shortlisted => "shortlisted",
             Self::Hired => "hired",
             Self::OfferDeclined => "offer_declined",
+            Self::Offered => "offered",
         }
     }
 }

@@ -1,9 +1,11 @@
 //! The state machine of an application: every change of its status, with its guards and effects.
+//! `application_table` says what each state means for links, emails, scorecards and the offer.
 //!
 //! **Invariant:** only a decision maker or the candidate replaces a decision.
 
 use crate::error_key::ErrorKey;
 use crate::hiring::application::{ApplicationEventKind, HISTORY_MAX, history_full, not_a_decider};
+use crate::hiring::application_table::{Links, Row};
 use crate::hiring::booking::lifecycle::BookingEvent;
 use crate::hiring::pipeline::CandidateStatus;
 use crate::id::PersonId;
@@ -62,6 +64,8 @@ pub enum ApplicationChange<'a> {
         /// The rounds whose unused links end.
         outdated: &'a [&'a str],
     },
+    /// Staff make an offer without an interview.
+    Offer,
     /// Staff remove the candidate from the position.
     Remove,
 }
@@ -81,6 +85,8 @@ pub enum ApplicationEffect<'a> {
     Links(BookingEvent<'a>),
     /// Delete the task about a withdrawal.
     ClearWithdrawalTask,
+    /// Delete the task about applying again, because the status that it reports is replaced.
+    ClearReappliedTask,
     /// Audit a change of status.
     AuditStatus,
     /// Audit a removal.
@@ -123,6 +129,11 @@ impl ApplicationState {
             Change::Withdraw(reason) => {
                 self.check_space()?;
                 self.audited(Some(CandidateStatus::Withdrawn), Some(Kind::Withdrawn), reason)
+            }
+            Change::Offer => {
+                self.check_space()?;
+                let record = ApplicationEffect::Record(Kind::Offered, "");
+                Ok((self, vec![record, ApplicationEffect::AuditStatus]))
             }
             Change::MoveToRound { outdated } => self.move_to(outdated, author),
         }
@@ -250,11 +261,14 @@ impl ApplicationState {
         reason: &str,
     ) -> (Self, Vec<ApplicationEffect<'_>>) {
         let mut effects = Vec::from_iter(entry.map(|kind| ApplicationEffect::Record(kind, reason)));
-        effects.push(ApplicationEffect::StoreStatus(reason));
+        effects.extend([
+            ApplicationEffect::StoreStatus(reason),
+            ApplicationEffect::ClearReappliedTask,
+        ]);
         if !status.is_some_and(CandidateStatus::has_left) {
             effects.push(ApplicationEffect::ClearWithdrawalTask);
         }
-        if status == Some(CandidateStatus::New) {
+        if Row::with_status(status).links == Links::End {
             effects.push(ApplicationEffect::Links(BookingEvent::ApplicationRestarted));
         }
         (Self { status, ..self }, effects)

@@ -6,7 +6,6 @@ use utoipa::ToSchema;
 use crate::command_policy::Policy;
 use crate::error_key::ErrorKey;
 use crate::file::NewFile;
-use crate::hiring::pipeline::PipelineStage;
 use crate::id::{FileId, OfferLetterId, PersonId, PositionId};
 use crate::refusal::Refusal;
 use crate::schema_version::OFFERS;
@@ -42,16 +41,6 @@ pub enum OfferState {
 }
 
 impl OfferState {
-    /// The state in this stage; `None` for a candidate who is back in the rounds or on hold.
-    pub fn of(stage: PipelineStage) -> Option<OfferState> {
-        match stage {
-            PipelineStage::Offer => Some(Self::Open),
-            PipelineStage::Hired => Some(Self::Accepted),
-            PipelineStage::OfferDeclined => Some(Self::Declined),
-            _ => stage.is_archived().then_some(Self::Ended),
-        }
-    }
-
     /// Its name in the state.
     pub const fn as_str(self) -> &'static str {
         match self {

@@ -3,7 +3,6 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::position::Round;
 use super::scorecard::HiringDecision;
 use crate::interviews::interview::InterviewState;
 use crate::time::Time;
@@ -176,86 +175,4 @@ pub struct Placement {
     pub round: Option<String>,
     /// The index of the interview that the stage refers to.
     pub interview: Option<usize>,
-}
-
-/// Places a candidate with these interviews, which are in order of creation.
-pub fn place(
-    rounds: &[Round],
-    interviews: &[InterviewFacts<'_>],
-    status: Option<CandidateStatus>,
-) -> Placement {
-    let mut held: Vec<usize> = (0..interviews.len()).collect();
-    held.retain(|n| interviews[*n].state != InterviewState::Cancelled);
-    held.sort_by_key(|n| interviews[*n].starts_at);
-    let at = |stage, interview: Option<usize>| {
-        let round = interview.and_then(|n| interviews[n].round).map(str::to_owned);
-        Placement { stage, round, interview }
-    };
-    match status {
-        Some(CandidateStatus::Rejected) => return at(PipelineStage::Rejected, held.pop()),
-        Some(CandidateStatus::Withdrawn) => return at(PipelineStage::Withdrawn, held.pop()),
-        // The missed interview is cancelled.
-        Some(CandidateStatus::NoShow) => {
-            return at(PipelineStage::NoShow, interviews.len().checked_sub(1));
-        }
-        Some(CandidateStatus::Hired) => return at(PipelineStage::Hired, held.pop()),
-        Some(CandidateStatus::OfferDeclined) => {
-            return at(PipelineStage::OfferDeclined, held.pop());
-        }
-        Some(CandidateStatus::New) if held.is_empty() => {
-            let round = rounds.first().map(|round| round.id.clone());
-            return Placement { round, ..at(PipelineStage::New, None) };
-        }
-        Some(CandidateStatus::New) | None => {}
-    }
-    if let Some((stage, interview)) = by_interviews(interviews, &held) {
-        return at(stage, Some(interview));
-    }
-    let is_free = |round: &&Round| !held.iter().any(|n| interviews[*n].round == Some(&round.id));
-    match rounds.iter().find(is_free) {
-        Some(next) => {
-            Placement { round: Some(next.id.clone()), ..at(PipelineStage::ToSchedule, None) }
-        }
-        None => at(PipelineStage::Passed, held.pop()),
-    }
-}
-
-/// The stage that one of the `held` interviews determines. `None` if the candidate may go on.
-fn by_interviews(all: &[InterviewFacts<'_>], held: &[usize]) -> Option<(PipelineStage, usize)> {
-    use HiringDecision::{Advance, Decline, Hold, Offer};
-    let in_order = || held.iter().map(|n| (*n, all[*n]));
-    if let Some((n, _)) = in_order().find(|(_, interview)| interview.state == InterviewState::Live)
-    {
-        return Some((PipelineStage::InProgress, n));
-    }
-    let decided = || in_order().filter_map(|(n, interview)| Some((n, interview.decision?)));
-    // The latest decision applies, but advancing from an early round does not undo a later round.
-    let furthest = decided().next_back();
-    let latest = decided().max_by_key(|(_, (_, at))| *at);
-    let decisive = latest.filter(|(_, (outcome, _))| *outcome != Advance).or(furthest);
-    // An undecided interview no longer matters after a later one's decision, or a final one.
-    let settled_until = match decisive {
-        Some((n, (Offer | Decline, at))) => all[n].starts_at.max(Some(at)),
-        _ => furthest.and_then(|(n, _)| all[n].starts_at),
-    };
-    let is_open = |interview: &InterviewFacts<'_>| {
-        let is_finished = interview.state == InterviewState::Finished;
-        is_finished && interview.decision.is_none() && interview.starts_at > settled_until
-    };
-    let open = || in_order().filter(|(_, interview)| is_open(interview));
-    if let Some((n, _)) = open().find(|(_, interview)| interview.lacks_cards) {
-        return Some((PipelineStage::AwaitingScorecards, n));
-    }
-    if let Some((n, _)) = open().next_back() {
-        return Some((PipelineStage::AwaitingDecision, n));
-    }
-    if let Some((n, _)) = in_order().find(|(_, interview)| !interview.state.is_over()) {
-        return Some((PipelineStage::Scheduled, n));
-    }
-    match decisive? {
-        (n, (Offer, _)) => Some((PipelineStage::Offer, n)),
-        (n, (Decline, _)) => Some((PipelineStage::Rejected, n)),
-        (n, (Hold, _)) => Some((PipelineStage::OnHold, n)),
-        (_, (Advance, _)) => None,
-    }
 }

@@ -1,5 +1,6 @@
 //! Changes to a candidate's way through a position's rounds, and its end when the position closes.
 
+mod placement;
 mod progress;
 
 pub use progress::RoundProgress;

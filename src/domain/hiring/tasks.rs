@@ -39,6 +39,8 @@ pub enum AlertKind {
     Changed,
     /// The same for an interview that was cancelled.
     Cancelled,
+    /// A candidate whose application had ended applied again, and is new.
+    Reapplied,
 }
 
 impl AlertKind {

@@ -126,6 +126,10 @@ fn wording(language: Language, kind: AlertKind, name: &str) -> (String, String) 
             message!(language, "task-withdrawal-subject", name),
             message!(language, "task-withdrawal-text"),
         ),
+        AlertKind::Reapplied => (
+            message!(language, "task-reapplied-subject", name),
+            message!(language, "task-reapplied-text"),
+        ),
         AlertKind::Message => (
             message!(language, "task-message-subject", name),
             message!(language, "task-message-text"),

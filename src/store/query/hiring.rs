@@ -19,6 +19,7 @@ pub mod email_access;
 pub mod email_notes;
 pub mod fairness;
 pub mod file_audience;
+pub(crate) mod final_decisions;
 pub mod funnel;
 pub mod guest_request;
 pub mod hired_records;

@@ -275,7 +275,7 @@ async fn no_route_leaks_hidden_scorecard_data() {
     for (api, before) in waiting.into_iter().zip(before) {
         assert_eq!(aggregates(api).await, before, "no sum tells of a scorecard that is closed");
     }
-    let decision = json!({"outcome": "hold", "reason": "vimdecision", "anyway": "vimanyway"});
+    let decision = json!({"outcome": "advance", "reason": "vimdecision", "anyway": "vimanyway"});
     cast.manager.api.post(&fixtures::path(&cast.live, "/decision"), decision).await.ok(200);
     check_sockets(room).await;
     cast.compare([

@@ -2,6 +2,7 @@
 
 mod agenda;
 mod closing;
+mod later_steps;
 mod missing_scorecards;
 mod rounds;
 mod simultaneous;

@@ -77,6 +77,14 @@ async fn position_case(org: &Org, rest: &str) -> Option<Case> {
             };
             case(body).watch(&format!("/api/v1/candidates/{}", noor.id))
         }
+        "/{id}/pipeline/offer" => {
+            let noor = org.person("candidate").await;
+            let list = json!({"candidates": [{"email": noor.email}]});
+            manager.post(&format!("{position}/candidates"), list).await.ok(200);
+            let skip = json!({"people": [noor.id], "round": "interview"});
+            manager.post(&format!("{position}/pipeline/skip"), skip).await.ok(200);
+            case(json!({"person_id": noor.id})).watch(&format!("/api/v1/candidates/{}", noor.id))
+        }
         "/{id}/reopen" => {
             manager.post(&format!("{position}/close"), json!({})).await.ok(200);
             case(json!({}))

@@ -1,4 +1,4 @@
-//! Handlers that move candidates to a round, or let them skip one.
+//! Handlers that move candidates to a round, past one, or on to an offer.
 
 use axum::Json;
 use axum::extract::State;
@@ -23,7 +23,7 @@ use utoipa::ToSchema;
 use super::existing;
 use super::pipeline::selection;
 use super::row::{PipelineCandidate, candidates};
-use crate::hiring::expectation;
+use crate::hiring::{candidate_ids, expectation};
 use crate::interviews::room_commands::command;
 
 /// Candidates and a round.
@@ -36,6 +36,13 @@ pub(crate) struct RoundChangeBody {
     /// One entry for each of `people`. If any is out of date, the response is 409 and nothing
     /// changes.
     expected: Option<Vec<ExpectedCandidate>>,
+}
+
+/// A candidate who has passed all rounds without an interview.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct DirectOfferBody {
+    person_id: PersonId,
 }
 
 /// The candidates in their new places.
@@ -58,6 +65,21 @@ pub(crate) async fn skip(
     write: WriteRequest<RoundChangeBody>,
 ) -> Result<Reply<RoundChangeResponse>, ApiError> {
     run(&app, id, &write, RoundChange::Skip).await
+}
+
+pub(crate) async fn offer(
+    State(app): State<SharedApp>,
+    Id(id): Id<PositionId>,
+    write: WriteRequest<DirectOfferBody>,
+) -> Result<Reply<RoundChangeResponse>, ApiError> {
+    let viewer = write.caller.person()?;
+    let position = existing(&app, viewer, id).await?.position;
+    let person = candidate_ids::one(&app, id, write.body.person_id).await?;
+
+    let (viewer, step) = (viewer.id, RoundCommand::Offer { position: id, person });
+    let done = write.run(&app, async || Ok(step.into())).await?;
+    let items = app.replica.read(move |db| candidates(db, &position, viewer, vec![person])).await?;
+    Ok(done.reply(Json(RoundChangeResponse { items })))
 }
 
 /// Each cancellation is a write of its own, so that its room is told. A repeated request completes

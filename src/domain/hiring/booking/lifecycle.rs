@@ -209,6 +209,7 @@ impl Booking {
             (_, None) if self.interview.is_some() => LinkEndReason::Cancelled,
             (_, None) if !around.has_round => LinkEndReason::RoundRemoved,
             (_, Some(_)) if !around.has_round => LinkEndReason::Scheduled,
+            _ if around.is_overtaken => LinkEndReason::RoundChanged,
             _ if around.is_suspended => LinkEndReason::Stopped,
             _ => return Ok(()),
         })

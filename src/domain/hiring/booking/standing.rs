@@ -83,6 +83,8 @@ pub struct Circumstances {
     pub has_round: bool,
     /// Whether a status, a decision or a disabled account keeps the candidate from booking.
     pub is_suspended: bool,
+    /// Whether it is unused, and a later round has begun since it was sent.
+    pub is_overtaken: bool,
     /// Whether the application's status is Withdrawn.
     pub is_withdrawn: bool,
     /// The link's interview, while the candidate is its member.

@@ -8,7 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 
 use super::RoundChange;
-use crate::hiring::pipeline::{CandidateStatus, InterviewFacts, PipelineStage, Placement, place};
+use super::placement::place;
+use crate::hiring::pipeline::{CandidateStatus, InterviewFacts, PipelineStage, Placement};
 use crate::hiring::position::Round;
 use crate::hiring::scorecard::HiringDecision::Advance;
 use crate::id::InterviewId;
@@ -31,6 +32,9 @@ pub struct RoundProgress {
     skipped: BTreeMap<String, Basis>,
     /// The interviews that a move left behind. They no longer determine the stage.
     outdated: BTreeSet<InterviewId>,
+    /// When they got an offer without an interview, on which a decision could have been recorded.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    offered_at: Option<Time>,
 }
 
 /// For which viewers an exception applies.
@@ -62,6 +66,17 @@ impl RoundProgress {
         self.moved_at
     }
 
+    /// When the candidate got an offer without an interview.
+    pub const fn offered_at(&self) -> Option<Time> {
+        self.offered_at
+    }
+
+    /// Makes an offer to a candidate who has passed without an interview. A move retracts it.
+    pub fn offer(&mut self, at: Time) {
+        self.moved_at = Some(at);
+        self.offered_at = Some(at);
+    }
+
     /// Whether a move left this interview behind.
     pub fn outdates(&self, interview: InterviewId) -> bool {
         self.outdated.contains(&interview)
@@ -77,7 +92,7 @@ impl RoundProgress {
         needed
     }
 
-    /// Like [`place`], with the exceptions.
+    /// Places the candidate by their interviews and their status, with the exceptions.
     pub fn place(
         &self,
         rounds: &[Round],
@@ -101,6 +116,9 @@ impl RoundProgress {
         if placement.stage == PipelineStage::Passed && placement.interview.is_none() {
             placement.interview = interviews.iter().rposition(|(_, one)| one.state == Finished);
             placement.round = rounds.last().map(|round| round.id.clone());
+            if self.offered_at.is_some() && placement.interview.is_none() {
+                placement.stage = PipelineStage::Offer;
+            }
         }
         placement
     }
@@ -128,6 +146,7 @@ impl RoundProgress {
         let of = |round: &'a str| interviews.iter().filter(move |one| one.1.round == Some(round));
         let Some(target) = ids().find(|id| *id == target) else { return Vec::new() };
         self.moved_at = Some(at);
+        self.offered_at = None;
         if change == RoundChange::Skip {
             self.skipped.insert(target.to_owned(), Basis::Everyone);
             self.outdated.extend(of(target).map(|(id, _)| *id));

@@ -105,6 +105,9 @@ fn carry_out(
         ApplicationEffect::ClearWithdrawalTask => {
             alerts::clear(db, AlertKind::Withdrawal, alerts::subject_of(application))?;
         }
+        ApplicationEffect::ClearReappliedTask => {
+            alerts::clear(db, AlertKind::Reapplied, alerts::subject_of(application))?;
+        }
         ApplicationEffect::AuditStatus => {
             audit::record(db, envelope, "candidate.status", format!("{person} in {position}"))?;
         }

@@ -1,16 +1,18 @@
-//! Keeps a CV that is replaced after an interview or a rating, so that staff can still read what
-//! was rated. It stays as a row of `candidate_document` with `replaced_at`.
+//! Keeps a CV that is replaced after its screening, an interview or a rating, so that staff can
+//! still read what was judged. It stays as a row of `candidate_document` with `replaced_at`.
 
 use greenroom_domain::file::NewFile;
 use greenroom_domain::hiring::application::ProfileScope;
 use greenroom_domain::id::PersonId;
 use greenroom_domain::limit::EARLIER_CVS_MAX;
+use greenroom_domain::schema_version::LATER_STEPS;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use crate::Fault;
 use crate::query::hiring::candidate_access;
 use crate::query::hiring::documents::{all_in, keeps_earlier};
+use crate::query::schema_version;
 
 /// Call this before `new` takes the place of a scope's CV, and delete unused files afterwards.
 pub(super) fn keep_if_rated(
@@ -23,7 +25,9 @@ pub(super) fn keep_if_rated(
         return Ok(());
     }
     let Some(cv) = all_in(db, person, scope)?.into_iter().next() else { return Ok(()) };
-    if cv.file.sha256 == new.sha256 || !is_rated_between(db, (person, scope), cv.file.at, now)? {
+    let is_reviewed = is_screened_since(db, (person, scope), cv.file.at)?
+        || is_rated_between(db, (person, scope), cv.file.at, now)?;
+    if cv.file.sha256 == new.sha256 || !is_reviewed {
         return Ok(());
     }
 
@@ -54,6 +58,18 @@ pub(super) fn delete_all_but(
         .execute(params![person, scope.to_string(), kept as i64])?;
     }
     Ok(())
+}
+
+/// Whether staff have rejected the candidate or taken them further.
+fn is_screened_since(
+    db: &Connection,
+    (person, scope): (PersonId, ProfileScope),
+    from: Time,
+) -> Result<bool, Fault> {
+    let sql = "SELECT 1 FROM application_event WHERE person = ?1 AND position = ?2 AND at >= ?3
+               AND kind IN ('rejected', 'shortlisted', 'moved_to_round', 'skipped_round')";
+    Ok(schema_version::current(db)? >= LATER_STEPS
+        && db.prepare_cached(sql)?.exists(params![person, scope.to_string(), from.0])?)
 }
 
 /// Whether an interview of the scope was under way or due, or a scorecard was saved. A passed

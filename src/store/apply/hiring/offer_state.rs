@@ -1,6 +1,7 @@
 //! Keeps each offer in step with its candidate's stage, and tells the staff who wait for it.
 
 use greenroom_domain::command::Envelope;
+use greenroom_domain::hiring::application_table::Row;
 use greenroom_domain::hiring::offer::{OFFER_EVENT, OfferNews, OfferState};
 use greenroom_domain::hiring::pipeline::PipelineStage;
 use greenroom_domain::id::{PersonId, PositionId};
@@ -55,7 +56,7 @@ fn update(
 
     let owner = owner::responsible(db, position)?.map(|owner| owner.id);
     let was_open = stored.as_ref().is_some_and(|offer| offer.state == OfferState::Open);
-    let Some(state) = OfferState::of(stage) else {
+    let Some(state) = Row::of(stage).offer else {
         db.prepare_cached("DELETE FROM offer WHERE position = ?1 AND person = ?2")?
             .execute(application)?;
         return tell(db, envelope, application, OfferNews::Retracted, owner.filter(|_| was_open));

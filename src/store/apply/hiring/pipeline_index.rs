@@ -99,9 +99,13 @@ fn refresh(db: &Connection, envelope: &Envelope, person: PersonId) -> Result<(),
         if !pipeline::legacy::applies(db)? {
             let status = query::hiring::applicant_status::of(db, position, person)?;
             let has_left = status.is_some_and(|stored| stored.status.has_left());
-            // A decision also ends the wait in the interviews before it.
-            let decided = interviews.iter().filter(|one| one.decision.is_some());
-            let decided_until = decided.map(|one| one.starts_at).max();
+            // A final decision also ends the wait in the interviews before it.
+            let mut decided_until = None;
+            for one in interviews.iter().filter(|one| one.decision.is_some()) {
+                if query::hiring::final_decisions::exists(db, one.interview)? {
+                    decided_until = decided_until.max(Some(one.starts_at));
+                }
+            }
             interviews.retain(|one| !has_left && Some(one.starts_at) > decided_until);
         }
         let missing: usize = interviews.iter().map(RoundInterview::cards_missing).sum();

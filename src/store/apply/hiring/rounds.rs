@@ -1,4 +1,4 @@
-//! Moves candidates between rounds, and ends the applications of a closed position.
+//! Moves candidates between and past the rounds, and ends the applications of a closed position.
 
 use greenroom_domain::command::{CommandOutcome, DecisionEmail, Envelope, RoundCommand};
 use greenroom_domain::error_key::ErrorKey;
@@ -15,7 +15,7 @@ use greenroom_domain::time::Time;
 use rusqlite::Connection;
 
 use super::schedule::decision_emails;
-use super::{application_history, application_state, round_progress};
+use super::{application_history, application_state, round_progress, stale_rows};
 use crate::apply::ApplyResult;
 use crate::apply::hiring::screening;
 use crate::{audit, query};
@@ -25,7 +25,9 @@ pub(in crate::apply) fn apply(
     envelope: &Envelope,
     step: &RoundCommand,
 ) -> ApplyResult<CommandOutcome> {
-    let (RoundCommand::Change { position, .. } | RoundCommand::Conclude { position, .. }) = step;
+    let (RoundCommand::Change { position, .. }
+    | RoundCommand::Offer { position, .. }
+    | RoundCommand::Conclude { position, .. }) = step;
     let stored = query::hiring::position::by_id(db, *position)?;
     let stored = stored.ok_or_else(|| Refusal::not_found("position"))?;
     let author = envelope.by.ok_or_else(|| Refusal::denied("only a person can do this"))?;
@@ -41,10 +43,13 @@ pub(in crate::apply) fn apply(
                 change_round(db, (envelope, author), (&stored.position, person), *change, round)?;
             }
         }
+        (RoundCommand::Offer { person, .. }, None) => {
+            offer(db, envelope, &stored.position, *person)?;
+        }
         (RoundCommand::Conclude { people, emails, send_at, .. }, Some(_)) => {
             conclude(db, (envelope, author), &stored.position, people, emails, *send_at)?;
         }
-        (RoundCommand::Change { .. }, Some(_)) => {
+        (RoundCommand::Change { .. } | RoundCommand::Offer { .. }, Some(_)) => {
             return Err(Refusal::conflict("this position is closed; reopen it").into());
         }
         (RoundCommand::Conclude { .. }, None) => {
@@ -84,6 +89,28 @@ fn change_round(
     let kind = if change == RoundChange::Skip { SkippedRound } else { MovedToRound };
     application_history::record(db, envelope, application, kind, &round.title)?;
     Ok(audit::record(db, envelope, "candidate.status", format!("{person} in {}", position.id))?)
+}
+
+fn offer(
+    db: &Connection,
+    envelope: &Envelope,
+    position: &Position,
+    person: PersonId,
+) -> ApplyResult<()> {
+    let found = query::hiring::pipeline::application(db, position.id, person)?;
+    let found = found.ok_or_else(|| Refusal::not_found("candidate"))?;
+    let placement = found.placement(&position.rounds);
+    if placement.stage != PipelineStage::Passed || placement.interview.is_some() {
+        let detail = "only a candidate who has passed without an interview gets an offer here; \
+                      record a decision on their interview instead";
+        return Err(Refusal::conflict(detail).with_key(ErrorKey::Stale).into());
+    }
+
+    let (application, mut progress) = ((position.id, person), found.progress().clone());
+    progress.offer(envelope.at);
+    application_state::change(db, envelope, application, ApplicationChange::Offer)?;
+    round_progress::store(db, application, &progress)?;
+    Ok(stale_rows::mark_person(db, person)?)
 }
 
 fn conclude(

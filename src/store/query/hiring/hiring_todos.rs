@@ -10,7 +10,7 @@ use rusqlite::{Connection, OptionalExtension, params};
 
 use super::appointment::format::MINUTES_UNTIL_PAST;
 use super::scorecard::OpenInterviewTask;
-use super::{applicant_status, position_access};
+use super::{applicant_status, final_decisions, position_access};
 use crate::query::schema_version::RAISED;
 use crate::query::{Fault, optional_time, time};
 
@@ -31,8 +31,11 @@ pub struct PendingInterview {
 /// was withdrawn (no later time counts), its position was closed, a later round of the candidate
 /// was decided, or the candidate was declined in another round since it finished.
 ///
-/// Rounds are in the position's order; a repeated or removed round is placed by its start.
-const MOOT_SINCE: &str = "(
+/// Rounds are in the position's order; a repeated or removed round is placed by its start. Only
+/// decisions `d` that meet the condition `counts` are considered.
+fn moot_since(counts: &str) -> String {
+    format!(
+        "(
     SELECT CASE WHEN c.person IS NOT NULL
         AND NOT EXISTS (SELECT 1 FROM applicant WHERE position = p.id AND person = c.person)
         -- A candidate who was added as a member only never applied, and so was not withdrawn.
@@ -43,6 +46,7 @@ const MOOT_SINCE: &str = "(
             SELECT max(d.at) FROM member AS o CROSS JOIN appointment AS b CROSS JOIN decision AS d
             WHERE o.person = c.person AND o.part = 'candidate' AND o.interview <> i.id
             AND b.interview = o.interview AND b.position = p.id AND d.interview = b.interview
+            AND {counts}
             AND (coalesce(nullif(
                      (SELECT key FROM json_each(p.body, '$.rounds') WHERE value ->> 'id' = b.round)
                    - (SELECT key FROM json_each(p.body, '$.rounds') WHERE value ->> 'id' = a.round),
@@ -57,19 +61,25 @@ const MOOT_SINCE: &str = "(
                      (SELECT max(number) FROM decision WHERE interview = b.interview))))) END
     FROM appointment AS a CROSS JOIN position AS p
     LEFT JOIN member AS c ON c.interview = i.id AND c.part = 'candidate'
-    WHERE a.interview = i.id AND p.id = a.position)";
+    WHERE a.interview = i.id AND p.id = a.position)"
+    )
+}
 
 /// The condition that the viewer `?1` is a manager or an admin.
 const OVERSEES: &str =
     "EXISTS (SELECT 1 FROM person WHERE id = ?1 AND role IN ('manager', 'admin'))";
 
-/// Interviews in which the person `?1` owes a scorecard. A decision ends the wait for it.
-const OWN_CARDS: &str = "
+/// Interviews in which the person `?1` owes a scorecard. A final decision ends the wait for it.
+fn own_cards(is_final: &str) -> String {
+    format!(
+        "
     SELECT m.interview, 1 AS rates FROM member AS m WHERE m.person = ?1 AND m.part = 'interviewer'
     AND NOT EXISTS (SELECT 1 FROM scorecard AS s WHERE s.interview = m.interview
                     AND s.person = ?1 AND s.state <> 'draft')
-    AND NOT EXISTS (SELECT 1 FROM decision WHERE interview = m.interview)
-    AND NOT EXISTS (SELECT 1 FROM early_look WHERE interview = m.interview AND person = ?1)";
+    AND NOT EXISTS (SELECT 1 FROM decision AS d WHERE interview = m.interview AND {is_final})
+    AND NOT EXISTS (SELECT 1 FROM early_look WHERE interview = m.interview AND person = ?1)"
+    )
+}
 
 /// Interviews that the manager or admin `?1` leads, or whose position they own or are named in. An
 /// interview's owner is always one of its members. Admins stand in for a position's missing owner.
@@ -81,13 +91,14 @@ const OVERSEEN: &str = "SELECT m.interview FROM member AS m CROSS JOIN interview
             WHERE id = p.owner AND NOT disabled AND role IN ('manager', 'admin'))))
     AND a.position = p.id";
 
-/// Those of `interviews` that are newly contested or undecided.
-fn undecided(interviews: &str) -> String {
+/// Those of `interviews` that are newly contested, on hold or undecided.
+fn undecided(interviews: &str, is_final: &str) -> String {
     format!(
         "SELECT x.interview, 0 FROM ({interviews}) AS x
-    WHERE coalesce((SELECT at FROM decision AS d WHERE interview = x.interview
-                    ORDER BY number DESC LIMIT 1)
-                   < coalesce((SELECT max(at) FROM contest WHERE interview = x.interview), 0), 1)
+    WHERE coalesce((SELECT NOT ({is_final}) OR d.at <
+                        coalesce((SELECT max(at) FROM contest WHERE interview = x.interview), 0)
+                    FROM decision AS d WHERE interview = x.interview
+                    ORDER BY number DESC LIMIT 1), 1)
     AND (EXISTS (SELECT 1 FROM scorecard WHERE interview = x.interview AND state = 'submitted')
          OR EXISTS (SELECT 1 FROM appointment WHERE interview = x.interview AND position NOT NULL)
          OR EXISTS (SELECT 1 FROM member AS m WHERE m.interview = x.interview
@@ -113,9 +124,11 @@ pub(super) fn pending_of(
     oversees: bool,
     only: Option<InterviewId>,
 ) -> Result<Vec<PendingInterview>, Fault> {
+    let is_final = final_decisions::condition(db)?;
+    let (own_cards, moot_since) = (own_cards(&is_final), moot_since(&is_final));
     let (selected, overseen) = match only {
-        Some(_) => ("m.interview = ?4", undecided("SELECT ?4 AS interview WHERE ?2")),
-        None => ("?4 IS NULL", undecided(OVERSEEN)),
+        Some(_) => ("m.interview = ?4", undecided("SELECT ?4 AS interview WHERE ?2", &is_final)),
+        None => ("?4 IS NULL", undecided(OVERSEEN, &is_final)),
     };
     // An interview from before scorecards existed needs none, unless one was begun since.
     let mut statement = db.prepare_cached(&format!(
@@ -123,9 +136,9 @@ pub(super) fn pending_of(
              SELECT i.id, i.finished_at, w.rates, w.oversees,
                  CASE WHEN i.finished_at < ?3
                      AND NOT EXISTS (SELECT 1 FROM scorecard WHERE interview = i.id)
-                 THEN ?3 ELSE {MOOT_SINCE} END AS moot_since
+                 THEN ?3 ELSE {moot_since} END AS moot_since
              FROM (SELECT interview, max(rates) AS rates, NOT min(rates) AS oversees
-                   FROM ({OWN_CARDS} AND {selected} UNION ALL {overseen})
+                   FROM ({own_cards} AND {selected} UNION ALL {overseen})
                    GROUP BY interview) AS w
              CROSS JOIN interview AS i
              WHERE i.id = w.interview AND i.kind = 'live' AND i.state = 'finished')
@@ -170,7 +183,7 @@ pub(super) fn first_unstarted(
     now: Time,
     items_max: usize,
 ) -> Result<Vec<PendingInterview>, Fault> {
-    let own_cards = OWN_CARDS.replacen("member", "open_member", 1);
+    let own_cards = own_cards(&final_decisions::condition(db)?).replacen("member", "open_member", 1);
     let mut statement = db.prepare_cached(&format!(
         "SELECT i.id, a.starts_at + a.minutes * 60000 AS ended_at
          FROM ({own_cards} AND m.ahead_at <= ?2) AS w
@@ -203,15 +216,41 @@ pub fn waiting(
 
 /// Whether nothing is gained any more by holding or rating an interview.
 pub fn is_moot(db: &Connection, interview: InterviewId) -> Result<bool, Fault> {
-    let sql = format!("SELECT {MOOT_SINCE} IS NOT NULL FROM interview AS i WHERE i.id = ?1");
+    Ok(is_moot_by(db, interview, &final_decisions::condition(db)?)?
+        || applicant_status::is_abandoned(db, interview)?)
+}
+
+/// Whether an interview needs a decision once its scorecards are in: it has none and no later round
+/// has one, or a scorecard has arrived since it was put on hold.
+pub fn needs_decision(db: &Connection, interview: InterviewId) -> Result<bool, Fault> {
+    if super::pipeline::is_left_behind(db, interview)? {
+        return Ok(false);
+    }
+
+    let sql = format!(
+        "SELECT NOT ({}) AND d.at < coalesce((SELECT max(submitted_at) FROM scorecard
+             WHERE interview = ?1 AND state <> 'draft'), 0)
+         FROM decision AS d WHERE d.interview = ?1 ORDER BY d.number DESC LIMIT 1",
+        final_decisions::condition(db)?
+    );
+    let latest = db.prepare_cached(&sql)?.query_row([interview], |row| row.get(0)).optional()?;
+    match latest {
+        Some(has_new_card) => Ok(has_new_card),
+        None => Ok(!is_moot_by(db, interview, "1")?),
+    }
+}
+
+fn is_moot_by(db: &Connection, interview: InterviewId, counts: &str) -> Result<bool, Fault> {
+    let sql = format!("SELECT {} IS NOT NULL FROM interview AS i WHERE i.id = ?1", moot_since(counts));
     let moot = db.prepare_cached(&sql)?.query_row([interview], |row| row.get(0)).optional()?;
-    Ok(moot.unwrap_or(true) || applicant_status::is_abandoned(db, interview)?)
+    Ok(moot.unwrap_or(true))
 }
 
 /// Whether a person's scorecard for an interview is outstanding and still of use.
 pub fn owes_card(db: &Connection, interview: InterviewId, person: PersonId) -> Result<bool, Fault> {
+    let own_cards = own_cards(&final_decisions::condition(db)?);
     let is_open = db
-        .prepare_cached(&format!("{OWN_CARDS} AND m.interview = ?2"))?
+        .prepare_cached(&format!("{own_cards} AND m.interview = ?2"))?
         .exists(params![person, interview])?;
     Ok(is_open
         && !super::scorecard_wait::is_over(db, interview)?

@@ -5,7 +5,6 @@ use greenroom_domain::hiring::offer::OfferState;
 use greenroom_domain::hiring::pipeline::PipelineStage;
 use greenroom_domain::hiring::position::Round;
 use greenroom_domain::id::{FileId, OfferLetterId, PersonId, PositionId};
-use greenroom_domain::interviews::interview::InterviewState;
 use greenroom_domain::schema_version::OFFERS;
 use greenroom_domain::time::{Day, Time};
 use rusqlite::{Connection, OptionalExtension, Params, params};
@@ -67,11 +66,7 @@ pub(crate) fn stage(application: &pipeline::Application, rounds: &[Round]) -> Pi
         return stage;
     }
 
-    let mut facts = application.facts();
-    for (_, undecided) in facts.iter_mut().filter(|(_, one)| one.decision.is_none()) {
-        undecided.state = InterviewState::Cancelled;
-    }
-    let decided = application.progress().place(rounds, &facts, None).stage;
+    let decided = application.decided_stage(rounds);
     if decided == PipelineStage::Offer { decided } else { stage }
 }
 

@@ -1,7 +1,9 @@
 //! Loads one candidate's application, and derives its stage.
 
 pub mod legacy;
+mod links;
 
+use greenroom_domain::hiring::application_table::{NewForm, Row};
 use greenroom_domain::hiring::pipeline::{
     CandidateStatus, InterviewFacts, PipelineStage, Placement,
 };
@@ -11,7 +13,9 @@ use greenroom_domain::hiring::scorecard::HiringDecision;
 use greenroom_domain::hiring::screening::Notices;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::interviews::interview::InterviewState;
-use greenroom_domain::schema_version::{BOOKING, IDENTITY, MOVES, PLAN_CHANGES, SCREENING};
+use greenroom_domain::schema_version::{
+    BOOKING, IDENTITY, LATER_STEPS, MOVES, PLAN_CHANGES, SCREENING,
+};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 
@@ -122,6 +126,15 @@ impl Application {
         placement
     }
 
+    /// The stage that the decisions give, whatever has been scheduled or held since.
+    pub(crate) fn decided_stage(&self, rounds: &[Round]) -> PipelineStage {
+        let mut facts = self.facts();
+        for (_, undecided) in facts.iter_mut().filter(|(_, one)| one.decision.is_none()) {
+            undecided.state = InterviewState::Cancelled;
+        }
+        self.progress.place(rounds, &facts, None).stage
+    }
+
     /// The ids of the rounds that the candidate does not skip.
     pub fn needed_rounds(&self, rounds: &[Round]) -> Vec<String> {
         let needed = self.progress.needed(rounds, &self.facts());
@@ -229,7 +242,7 @@ impl Application {
 
     fn decided_at(&self) -> Option<Time> {
         let decisions = self.interviews.iter().filter_map(ApplicationInterview::decision);
-        decisions.map(|decision| decision.at).max()
+        decisions.map(|decision| decision.at).chain(self.progress.offered_at()).max()
     }
 
     /// The start of the interview that a placement refers to.
@@ -280,7 +293,6 @@ pub fn application(
     let version = schema_version::current(db)?;
     let key = [person.to_string(), position.to_string()];
     if version >= BOOKING {
-        application.booking_link = booking_link(db, &key)?;
         application.applied_at = applied_at(db, &key)?;
         application.added_at = application.applied_at.map_or(added_at, |at| at.max(added_at));
     }
@@ -300,6 +312,9 @@ pub fn application(
             .query_row(key, |row| row.get(0))?;
         let stored = stored.map(|json| serde_json::from_str(&json)).transpose()?;
         application.progress = RoundProgress::of_application(stored, application.applied_at);
+    }
+    if version >= BOOKING {
+        application.booking_link = booking_link(db, position, &application)?;
     }
     let is_decided = application.interviews.iter().any(|item| !item.decisions.is_empty());
     if version >= SCREENING && (is_rejected || is_decided) {
@@ -325,10 +340,17 @@ pub fn may_apply_again(
 ) -> Result<bool, Fault> {
     let Some(found) = application(db, position, person)? else { return Ok(false) };
     let blindness = legacy::Blindness::of(db, &found)?;
-    let stage = blindness.shared_view().placement(&position::rounds(db, position)?).stage;
+    let placement = blindness.shared_view().placement(&position::rounds(db, position)?);
 
-    let is_over = stage.is_archived() || stage == PipelineStage::NoShow;
-    Ok(is_over && stage != PipelineStage::Hired && !blindness.delays_new_application())
+    let restarts = match Row::of(placement.stage).new_form {
+        NewForm::Ignored => false,
+        NewForm::RestartsOnceTold if schema_version::current(db)? >= LATER_STEPS => {
+            !found.awaits_notice(&placement)
+                && super::rejection_emails::waiting(db, person, Some(position))?.is_empty()
+        }
+        NewForm::Restarts | NewForm::RestartsOnceTold => true,
+    };
+    Ok(restarts && !blindness.delays_new_application())
 }
 
 /// The titles of the open positions for which a person awaits an answer, as a member of staff or
@@ -375,13 +397,26 @@ fn changed_at(db: &Connection, item: &ApplicationInterview) -> Result<Time, Faul
     Ok(statement.query_row([item.sitting.interview], |row| time(row, "at"))?)
 }
 
-fn booking_link(db: &Connection, key: &[String; 2]) -> Result<Option<(String, Time)>, Fault> {
-    let mut statement = db.prepare_cached(
-        "SELECT round, sent_at FROM open_booking_link WHERE person = ?1 AND position = ?2
-         ORDER BY sent_at DESC, round",
-    )?;
-    let link = statement.query_row([&key[0], &key[1]], |row| Ok((row.get(0)?, Time(row.get(1)?))));
-    Ok(link.optional()?)
+/// The newest unused link that no later round has overtaken.
+fn booking_link(
+    db: &Connection,
+    position: PositionId,
+    application: &Application,
+) -> Result<Option<(String, Time)>, Fault> {
+    let mut links: Vec<(String, Time)> = db
+        .prepare_cached(
+            "SELECT round, sent_at FROM open_booking_link WHERE person = ?1 AND position = ?2
+             ORDER BY sent_at DESC, round",
+        )?
+        .query_map(params![application.person, position], |row| {
+            Ok((row.get(0)?, Time(row.get(1)?)))
+        })?
+        .collect::<Result<_, _>>()?;
+    if !links.is_empty() && schema_version::current(db)? >= LATER_STEPS {
+        let rounds = position::rounds(db, position)?;
+        links.retain(|(round, sent_at)| !application.overtakes_link(&rounds, round, *sent_at));
+    }
+    Ok(links.into_iter().next())
 }
 
 fn applied_at(db: &Connection, key: &[String; 2]) -> Result<Option<Time>, Fault> {

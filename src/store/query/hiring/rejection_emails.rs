@@ -1,6 +1,6 @@
 //! What written emails are for, and whether a rejection email may still go out.
 
-use greenroom_domain::hiring::pipeline::PipelineStage;
+use greenroom_domain::hiring::application_table::{HeldRejection, Row};
 use greenroom_domain::id::{DeliveryId, PersonId, PositionId};
 use greenroom_domain::operations::mail::WrittenKind;
 use greenroom_domain::schema_version::IDENTITY;
@@ -64,7 +64,8 @@ pub fn is_void(db: &Connection, email: DeliveryId) -> Result<bool, Fault> {
         && intent.send_at.is_some()
         && query::hiring::position::by_id(db, position)?
             .is_none_or(|stored| stored.closed_at.is_none());
-    Ok(intent.is_cancelled || is_reopened || stage != PipelineStage::Rejected)
+    let is_untrue = Row::of(stage).held_rejection == HeldRejection::Cancelled;
+    Ok(intent.is_cancelled || is_reopened || is_untrue)
 }
 
 /// The rejection emails to a person that are in the outbox, about one position or all.

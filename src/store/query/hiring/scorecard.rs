@@ -334,7 +334,7 @@ mod tests {
             }
             if *decided {
                 let add = "INSERT INTO decision (interview, number, by, at, outcome, reason)
-                           VALUES (?1, 1, ?2, 1, 'hold', 'R')";
+                           VALUES (?1, 1, ?2, 1, 'advance', 'R')";
                 db.execute(add, [&id, &manager]).unwrap();
             }
         }

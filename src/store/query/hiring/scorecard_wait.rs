@@ -5,23 +5,24 @@ use greenroom_domain::id::InterviewId;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
-use super::hiring_todos;
 use super::pipeline::legacy;
 use super::scorecard::StoredCard;
+use super::{final_decisions, hiring_todos};
 use crate::query::Fault;
 
-/// Whether the missing scorecards are no longer awaited: there is a decision, the candidate has
-/// left, or the position is closed.
+/// Whether the missing scorecards are no longer awaited: there is a decision other than a hold, the
+/// candidate has left, or the position is closed.
 pub fn is_over(db: &Connection, interview: InterviewId) -> Result<bool, Fault> {
-    let mut ended = db.prepare_cached(
-        "SELECT 1 FROM decision WHERE interview = ?1
-         UNION ALL SELECT 1 FROM contest WHERE interview = ?1 AND EXISTS (
+    let mut has_left = db.prepare_cached(
+        "SELECT 1 FROM contest WHERE interview = ?1 AND EXISTS (
              SELECT 1 FROM appointment AS a CROSS JOIN member AS c CROSS JOIN applicant_status AS s
              WHERE a.interview = ?1 AND c.interview = ?1 AND c.part = 'candidate'
              AND s.person = c.person AND s.position = a.position AND s.status <> 'new')",
     )?;
     // A dispute keeps an interview from being moot, but needs no scorecard.
-    Ok(ended.exists([interview])? || hiring_todos::is_moot(db, interview)?)
+    Ok(final_decisions::exists(db, interview)?
+        || has_left.exists([interview])?
+        || hiring_todos::is_moot(db, interview)?)
 }
 
 /// Whether something that ends the wait was undone after the first scorecard came in. Managers
@@ -62,16 +63,17 @@ pub fn is_late(db: &Connection, card: &StoredCard) -> Result<bool, Fault> {
 /// Whether there was a decision at a time: one on this interview or a later one of the application,
 /// or a rejection or hire that still stood.
 pub fn was_decided(db: &Connection, interview: InterviewId, at: Time) -> Result<bool, Fault> {
-    let mut decided = db.prepare_cached(
-        "SELECT 1 FROM decision WHERE interview = ?1 AND at < ?2
+    let is_final = final_decisions::condition(db)?;
+    let mut decided = db.prepare_cached(&format!(
+        "SELECT 1 FROM decision AS d WHERE interview = ?1 AND at < ?2 AND {is_final}
          UNION ALL SELECT 1 FROM appointment AS a CROSS JOIN member AS c CROSS JOIN member AS o
          CROSS JOIN appointment AS b CROSS JOIN decision AS d
          WHERE a.interview = ?1 AND c.interview = ?1 AND c.part = 'candidate'
          AND o.person = c.person AND o.part = 'candidate' AND b.interview = o.interview
-         AND b.position = a.position AND d.interview = b.interview AND d.at < ?2
+         AND b.position = a.position AND d.interview = b.interview AND d.at < ?2 AND {is_final}
          AND (b.starts_at > a.starts_at OR d.outcome IN ('offer', 'decline') AND d.at >=
-              (SELECT finished_at FROM interview WHERE id = ?1))",
-    )?;
+              (SELECT finished_at FROM interview WHERE id = ?1))"
+    ))?;
     if decided.exists(params![interview, at.0])? {
         return Ok(true);
     }

@@ -123,7 +123,7 @@ async fn a_longer_or_removed_period_does_not_keep_those_who_were_told_a_shorter_
     let mut employer = Employer::new().await;
     employer.set_period(Some(10)).await;
     let ada = employer.apply("ada").await;
-    employer.set_status(&ada, Some("rejected")).await;
+    employer.set_status(&ada, Some("withdrawn")).await;
 
     employer.set_period(Some(30)).await;
     employer.apply("ada").await;

@@ -81,6 +81,13 @@ impl Site {
         self.org.admin.api.put(&at(&self.position, "/pipeline/status"), body).await.ok(200);
     }
 
+    /// Rejects a candidate and marks them as told, so that they can apply again.
+    pub(super) async fn reject_and_tell(&self, person: &str) {
+        self.set_status(person, Some("rejected")).await;
+        let told = json!({"people": [person], "told": true});
+        self.org.admin.api.put(&at(&self.position, "/pipeline/marks"), told).await.ok(200);
+    }
+
     /// The same link as it would have been issued too long ago.
     fn expired(&self, token: &str) -> String {
         let db = Connection::open(self.org.node.data_dir().join("state.db")).unwrap();
@@ -176,6 +183,8 @@ async fn applying_changes_no_account_and_only_a_new_link_follows_a_rejection() {
     assert_eq!(apply("Second").await, false);
     assert_eq!(site.newest().await, ["to_schedule", "First"]);
     site.set_status(&known.id, Some("rejected")).await;
+    assert_eq!(apply("Untold").await, false, "the form gives no rejection away");
+    site.reject_and_tell(&known.id).await;
     twice().await.ok(201);
     assert_eq!(site.newest().await, ["rejected", "First"]);
     let admin = &site.org.admin.api;
@@ -183,8 +192,13 @@ async fn applying_changes_no_account_and_only_a_new_link_follows_a_rejection() {
     assert_eq!(apply("Third").await, true);
     assert_eq!(site.newest().await, ["new", "Third"]);
     assert!(found(admin, "first").await.is_empty());
+    let profile = admin.get(&page(&site.newest_id().await, "")).await.ok(200);
+    assert_eq!(profile["earlier_cvs"][0]["text"], "First");
+    let alerts = async || admin.get("/api/v1/me/today").await.ok(200)["alerts"].take();
+    assert_eq!(alerts().await[0]["kind"], "reapplied");
 
-    site.set_status(&known.id, Some("rejected")).await;
+    site.reject_and_tell(&known.id).await;
+    assert_eq!(alerts().await, json!([]));
     let hold = json!({"person_id": known.id, "reason": "A claim"});
     admin.post("/api/v1/admin/holds", hold).await.ok(201);
     assert_eq!(apply("Fourth").await, false);

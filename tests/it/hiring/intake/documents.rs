@@ -77,7 +77,7 @@ async fn a_second_application_keeps_the_files_that_staff_added() {
     files_form(visitor, CONFIRM, &[("token", &token)], &files).send().await.ok(201);
     let id = site.newest_id().await;
     add(admin, &page(&id, "/documents"), &[], "reference").send().await.ok(200);
-    site.set_status(&id, Some("rejected")).await;
+    site.reject_and_tell(&id).await;
 
     let token = site.link("mira@example.org").await;
     add(visitor, CONFIRM, &[("token", &token)], "new").send().await.ok(201);

@@ -63,6 +63,7 @@ async fn a_call_that_its_screener_never_rated_does_not_count_for_a_new_applicati
     let call = interview(&api.post(&at(&team.job, "/interviews"), call).await.ok(201));
     rate(&team.colleague, &call).await;
     team.set_status(&cleo, "rejected").await;
+    team.mark(&cleo, "told", true).await;
 
     team.apply("cleo@example.net", &[], "Rye").await;
     assert_eq!(team.row(&team.owner, &cleo).await["stage"], "new");

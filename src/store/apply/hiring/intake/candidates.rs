@@ -12,8 +12,10 @@ use greenroom_domain::hiring::document::NewDocument;
 use greenroom_domain::hiring::intake::{
     ApplicationAnswer, CandidateWithCv, RECEIPT_EMAIL, no_page,
 };
+use greenroom_domain::hiring::tasks::AlertKind;
 use greenroom_domain::id::PersonId;
 use greenroom_domain::operations::mail::QueuedEmail;
+use greenroom_domain::schema_version::LATER_STEPS;
 use greenroom_domain::text_coverage::TextCoverage;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
@@ -22,6 +24,7 @@ use super::{notification, uploads};
 use crate::apply::ApplyResult;
 use crate::apply::accounts::address::ties;
 use crate::apply::accounts::{applicant_name, existing, people};
+use crate::apply::hiring::alerts::{self, NewAlert};
 use crate::apply::hiring::{application_state, candidate_profile, documents, positions};
 use crate::apply::operations::outbox;
 use crate::query;
@@ -50,6 +53,9 @@ pub(super) fn apply(
     envelope.by = Some(person);
     applicant_name::sent(db, person, &candidate.name)?;
 
+    let is_restart = state == ApplicantState::MayApply
+        && query::hiring::position::has_applicant(db, position, person)?
+        && query::schema_version::current(db)? >= LATER_STEPS;
     if state == ApplicantState::MayApply {
         if !query::operations::privacy::is_held(db, person)? {
             let application = (person, ProfileScope::Position(position));
@@ -89,7 +95,11 @@ pub(super) fn apply(
     ties::follow_form(db, &existing(db, person)?, &earlier_name)?;
     if query::hiring::screening::known(db)? {
         complete_form(db, person, candidate, other_positions)?;
-        if state == ApplicantState::MayApply {
+        if is_restart {
+            let subject = alerts::subject_of((position, person));
+            let task = NewAlert::new(AlertKind::Reapplied, person, subject);
+            alerts::raise(db, envelope.at, &NewAlert { position: Some(position), ..task })?;
+        } else if state == ApplicantState::MayApply {
             notification::queue(db, envelope.at, position)?;
         }
     }

@@ -6,7 +6,7 @@ use greenroom_domain::hiring::position::Round;
 use greenroom_domain::hiring::scorecard::HiringDecision;
 use greenroom_domain::id::PersonId;
 use greenroom_domain::interviews::interview::MemberRole;
-use greenroom_domain::schema_version::PLAN_CHANGES;
+use greenroom_domain::schema_version::{LATER_STEPS, PLAN_CHANGES};
 use rusqlite::{Connection, params};
 
 use super::{ActiveLink, BookingLink, can_interview, panel_of};
@@ -37,10 +37,13 @@ impl BookingLink {
         }
         let status = query::hiring::applicant_status::of(db, self.position, self.person)?;
         let closed = "SELECT 1 FROM position WHERE id = ?1 AND closed_at IS NOT NULL";
+        let (is_paused, is_overtaken) = self.later_steps(db)?;
+        let account = query::accounts::person::by_id(db, self.person)?;
         let circumstances = Circumstances {
             is_closed: db.prepare_cached(closed)?.exists([self.position])?,
             has_round: round.is_some(),
-            is_suspended: self.is_suspended(db)?,
+            is_suspended: is_paused || account.is_some_and(|account| account.disabled),
+            is_overtaken,
             is_withdrawn: status.is_some_and(|one| one.status == CandidateStatus::Withdrawn),
             interview: booked.as_ref().map(|(room, appointment)| {
                 let candidates = room.members.values().filter(|one| **one == MemberRole::Candidate);
@@ -98,11 +101,24 @@ impl BookingLink {
         Ok(self.offer.interviewers.clone())
     }
 
-    fn is_suspended(&self, db: &Connection) -> Result<bool, Fault> {
-        if query::accounts::person::by_id(db, self.person)?.is_some_and(|account| account.disabled)
-        {
-            return Ok(true);
+    /// Whether the application's state pauses the link, and whether a later round overtakes it.
+    pub(crate) fn later_steps(&self, db: &Connection) -> Result<(bool, bool), Fault> {
+        if query::schema_version::current(db)? < LATER_STEPS {
+            return Ok((self.was_suspended(db)?, false));
         }
+
+        let found = query::hiring::pipeline::application(db, self.position, self.person)?;
+        let Some(application) = found else { return Ok((true, false)) };
+        let rounds = query::hiring::position::rounds(db, self.position)?;
+        let is_unused = self.interview.is_none();
+        Ok((
+            application.pauses_link(&rounds, self.sent_at, is_unused),
+            is_unused && application.overtakes_link(&rounds, &self.round, self.sent_at),
+        ))
+    }
+
+    /// The rule below schema version [`LATER_STEPS`], by which older journals are replayed.
+    fn was_suspended(&self, db: &Connection) -> Result<bool, Fault> {
         let status = query::hiring::applicant_status::of(db, self.position, self.person)?;
         let is_declined = self.is_declined(db)?;
         let is_out = status.is_some() || is_declined;

@@ -7,7 +7,7 @@ use rusqlite::{Connection, params};
 
 use super::links;
 use super::vacancies::Panel;
-use crate::query::hiring::{hiring_todos, position_access};
+use crate::query::hiring::{final_decisions, hiring_todos, position_access};
 use crate::{Fault, query};
 
 /// A person's parts in an open position.
@@ -112,7 +112,6 @@ pub fn scorecards(
          AND NOT EXISTS (SELECT 1 FROM scorecard
                          WHERE interview = i.id AND person = ?1 AND state <> 'draft')
          AND NOT EXISTS (SELECT 1 FROM early_look WHERE interview = i.id AND person = ?1)
-         AND NOT EXISTS (SELECT 1 FROM decision WHERE interview = i.id)
          ORDER BY i.finished_at, i.id",
     )?;
     let (mut rows, mut found) = (statement.query([person])?, Vec::new());
@@ -120,7 +119,8 @@ pub fn scorecards(
         && let Some(row) = rows.next()?
     {
         let (interview, at) = (row.get("id")?, query::time(row, "finished_at")?);
-        found.extend(matters_to(db, interview, viewer)?.then_some((interview, at)));
+        let is_owed = !final_decisions::exists(db, interview)? && matters_to(db, interview, viewer)?;
+        found.extend(is_owed.then_some((interview, at)));
     }
     Ok(found)
 }

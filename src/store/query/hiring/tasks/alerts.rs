@@ -12,7 +12,7 @@ use rusqlite::{Connection, OptionalExtension, Params, Row, params};
 use super::positions::OwnPosition;
 use crate::Fault;
 use crate::query::accounts::person;
-use crate::query::hiring::booking::is_in_pipeline;
+use crate::query::hiring::booking::{self, is_in_pipeline};
 use crate::query::hiring::position_access::{self, owner};
 use crate::query::hiring::staffing::{links, vacancies};
 use crate::query::hiring::{pipeline, position};
@@ -135,6 +135,14 @@ pub fn needs(db: &Connection, alert: &Alert, viewer: &Person) -> Result<bool, Fa
     let (AlertKind::Adjustment | AlertKind::NoTime, Some(id)) = (alert.kind, alert.position) else {
         return Ok(true);
     };
+    if let Some(round) = alert.round.as_deref().filter(|_| alert.kind == AlertKind::NoTime)
+        && let Some(link) = booking::of_round(db, (id, alert.person), round)?
+        && link.interview.is_none()
+        && link.later_steps(db)? != (false, false)
+    {
+        return Ok(false);
+    }
+
     let rounds = position::rounds(db, id)?;
     let application = pipeline::application(db, id, alert.person)?;
     Ok(application.is_some_and(|one| !one.placement(&rounds).stage.is_archived()))

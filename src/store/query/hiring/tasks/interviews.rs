@@ -18,6 +18,10 @@ use crate::query::hiring::hiring_todos::{self, PendingInterview};
 use crate::query::hiring::{position, position_access};
 use crate::query::{optional_time, word};
 
+/// The candidates on hold who are checked for a scorecard that is awaited or has arrived. Most have
+/// neither, so this is more than a page of tasks.
+const ON_HOLD_MAX: usize = 200;
+
 /// An interview that is still to be held, or is taking place.
 #[derive(Clone, Copy, Debug)]
 pub struct UpcomingInterview {
@@ -123,10 +127,14 @@ pub fn each_pending(
         }
     }
     let mut is_cut = false;
-    for stage in [PipelineStage::AwaitingDecision, PipelineStage::AwaitingScorecards] {
-        let mut waiting = in_stage(db, (viewer.id, own), stage, items_max + 1)?;
-        is_cut |= waiting.len() > items_max;
-        waiting.truncate(items_max);
+    for (stage, read_max) in [
+        (PipelineStage::AwaitingDecision, items_max),
+        (PipelineStage::AwaitingScorecards, items_max),
+        (PipelineStage::OnHold, ON_HOLD_MAX),
+    ] {
+        let mut waiting = in_stage(db, (viewer.id, own), stage, read_max + 1)?;
+        is_cut |= stage != PipelineStage::OnHold && waiting.len() > read_max;
+        waiting.truncate(read_max);
         left = items_max;
         for (_, position, person) in waiting {
             for held in position::round_interviews_of(db, position, person)? {

@@ -81,7 +81,7 @@ async fn only_being_considered_again_restarts_the_period() {
     let twice = employer.add("twice", Some("rejected")).await;
     let undone = employer.add("undone", Some("rejected")).await;
     let again = employer.apply("again").await;
-    employer.set_status(&again, Some("rejected")).await;
+    employer.set_status(&again, Some("withdrawn")).await;
     let (_, live) = employer.decline("offered").await;
     employer.pass_ends(6);
     let date = employer.first_date().await;
