@@ -4,6 +4,7 @@
 
 mod actions;
 mod invariants;
+mod life;
 mod notices;
 mod rejections;
 

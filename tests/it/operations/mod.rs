@@ -18,7 +18,7 @@ mod s3_mock;
 mod seaweedfs;
 mod set_aside;
 mod shared_settings;
-mod shifted_clock;
+pub(crate) mod shifted_clock;
 mod sick_nodes;
 mod stored_backups;
 mod way_back;

@@ -12,7 +12,7 @@ use crate::node::Node;
 use crate::org::fresh_email;
 
 pub(super) const PAUSED: &str = "expiry.paused";
-pub(super) const CONFIRM: &str = "/api/v1/admin/clock/confirm";
+pub(crate) const CONFIRM: &str = "/api/v1/admin/clock/confirm";
 
 const SOURCE: &str = r#"
 #define _GNU_SOURCE
@@ -30,10 +30,10 @@ int clock_gettime(clockid_t clock, struct timespec *time) {
 "#;
 
 /// A preloaded library that moves a node's system clock.
-pub(super) struct ShiftedClock(TempDir);
+pub(crate) struct ShiftedClock(TempDir);
 
 impl ShiftedClock {
-    pub(super) fn build() -> ShiftedClock {
+    pub(crate) fn build() -> ShiftedClock {
         let folder = tempfile::tempdir().unwrap();
         std::fs::write(folder.path().join("shift.c"), SOURCE).unwrap();
 
@@ -56,7 +56,8 @@ impl ShiftedClock {
         std::fs::File::create(path).unwrap().set_modified(now).unwrap();
     }
 
-    fn set_with(&self, node: &mut Node, days: i64, settings: &[&str]) {
+    /// The same with further environment variables.
+    pub(crate) fn set_with(&self, node: &mut Node, days: i64, settings: &[&str]) {
         if node.is_running() {
             node.kill();
         }
@@ -67,7 +68,7 @@ impl ShiftedClock {
 }
 
 /// The date this many days from today.
-pub(super) fn date(days: i64) -> String {
+pub(crate) fn date(days: i64) -> String {
     Day(Time(jiff::Timestamp::now().as_millisecond()).day().0 + days).to_string()
 }
 
