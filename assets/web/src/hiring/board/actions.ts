@@ -43,7 +43,7 @@ const BUTTONS: Record<Stage, string[]> = {
   in_progress: [s.room],
   awaiting_scorecards: [s.debrief],
   awaiting_decision: [s.debrief],
-  passed: [s.debrief, names.hired],
+  passed: [names.offer, s.debrief],
   on_hold: [s.debrief],
   offer: [names.write],
   hired: [boardText.position.close, names.write],
@@ -98,6 +98,13 @@ function recordActions({ position, row, workflow }: Application): Action[] {
   return [{ label: positions.people.record.html, href, newTab: true }];
 }
 
+// The offer is a decision on the last interview, if there was one.
+function offerAction({ position, row, workflow }: Application): Action[] {
+  if (!allows(position, row, 'offer')) return [];
+  if (row.interview_id) return [{ label: names.offer, href: `/debriefs/${row.interview_id}?decide=offer` }];
+  return [{ label: names.offer, run: () => workflow.start('offer', [row]) }];
+}
+
 // A hire is usually the end of its position.
 function closingAction({ position, row }: Application): Action[] {
   if (row.stage !== 'hired' || position.state !== 'open') return [];
@@ -135,7 +142,10 @@ export function actionsOf(application: Application): Actions {
   const groups = [
     [...interviewActions(application), ...steps('book', 'shortlist', 'schedule', 'log')],
     steps('move', 'skip', 'email', 'write', 'told', 'keep', 'unkeep', 'copy'),
-    steps('hired', 'offer_declined', 'reinstate', 'withdrawn', 'rejected'),
+    [
+      ...offerAction(application),
+      ...steps('hired', 'offer_declined', 'reinstate', 'withdrawn', 'rejected'),
+    ],
     [...closingAction(application), ...recordActions(application)],
   ];
   const wanted = buttonsOf(row);

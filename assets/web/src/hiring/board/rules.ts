@@ -31,7 +31,8 @@ export function hasRecord(row: PipelineRow): boolean {
 
 // The letters stay after an offer has ended.
 export function mayHaveOffer(row: PipelineRow): boolean {
-  return row.interviews.some((one) => one.decision !== null);
+  const stages: Stage[] = ['offer', 'hired', 'offer_declined'];
+  return stages.includes(row.stage) || row.interviews.some((one) => one.decision !== null);
 }
 
 export function isUpcoming({ state }: Meeting): boolean {
@@ -82,8 +83,10 @@ export function allows(position: Position, row: PipelineRow, step: Step): boolea
     shortlist: position.state === 'open' && isIn('new'),
     schedule: schedules && mayChange && !isIn('hired'),
     log: schedules && !isArchived(row.stage),
-    move: moves && position.rounds.length > 1,
+    // A move also takes back a skip, or an offer that no decision made.
+    move: moves && (position.rounds.length > 1 || (isIn('passed', 'offer') && !hasRecord(row))),
     skip: moves && !isIn('passed', 'offer'),
+    offer: position.state === 'open' && position.may_decide && isIn('passed'),
     email: isIn('passed', 'on_hold', 'offer', 'rejected'),
     write: true,
     copy: true,

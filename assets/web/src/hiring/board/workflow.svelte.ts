@@ -78,6 +78,8 @@ export class Workflow {
       !rows.some(hasStatus)
     ) {
       void this.setAtOnce(rows, step);
+    } else if (step === 'offer') {
+      for (const row of rows) void this.offer(row);
     } else if (isStatus(step)) {
       this.open({ kind: 'status', rows, status: step });
     } else {
@@ -100,6 +102,19 @@ export class Workflow {
     if (this.busy) return;
     this.busy = true;
     await applyMark(mark, inPosition(this.position, rows), this.ondone);
+    this.busy = false;
+  }
+
+  private async offer(row: PipelineRow): Promise<void> {
+    if (this.busy) return;
+    this.busy = true;
+    try {
+      await pipeline.offer(this.position, row.person_id);
+      toast.show(s.offered({ name: row.display_name }));
+    } catch (error) {
+      this.open({ kind: 'failed', problem: saying(error) });
+    }
+    await this.ondone([row]);
     this.busy = false;
   }
 

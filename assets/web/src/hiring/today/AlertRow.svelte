@@ -7,6 +7,7 @@
   import MailWarning from '@lucide/svelte/icons/mail-warning';
   import MessageSquare from '@lucide/svelte/icons/message-square';
   import UserMinus from '@lucide/svelte/icons/user-minus';
+  import UserPlus from '@lucide/svelte/icons/user-plus';
   import UserX from '@lucide/svelte/icons/user-x';
   import type { Alert } from '../../shared/api/today.ts';
   import UndeliveredDetails from '../mail/UndeliveredDetails.svelte';
@@ -37,6 +38,7 @@
     cancelled: MailWarning,
     no_time: CalendarX,
     withdrawal: UserMinus,
+    reapplied: UserPlus,
     calendar: CalendarOff,
     hours: Clock,
     message: MessageSquare,
@@ -78,6 +80,7 @@
       cancelled: { label: undeliveredText.told, run: finish },
       no_time: { label: s.offerTimes, run: (): void => onopen({ kind: 'link', alert }) },
       withdrawal: { label: s.openCandidate, href: `${candidateUrl}&view=archived` },
+      reapplied: { label: s.openCandidate, href: candidateUrl },
       calendar: { label: s.checkCalendar, href: '/availability' },
       hours: { label: s.setHours, href: '/availability' },
       message: { label: s.reply, href: `/rooms/${alert.interview_id}` },

@@ -9,6 +9,7 @@
   import FormTrouble from '../../parts/FormTrouble.svelte';
   import Lazy from '../../ui/Lazy.svelte';
   import Notice from '../../parts/Notice.svelte';
+  import { queryParam } from '../../router.svelte.ts';
   import { session } from '../../session.svelte.ts';
   import { debrief as text, roundsText, t, accessText } from '#messages';
   import { refreshToday } from '../../shared/today/today.svelte.ts';
@@ -71,6 +72,15 @@
     draft.outcome = chosen;
     isOvertaken = latest !== undefined;
     root?.querySelector<HTMLElement>(`[name="${needsReason ? 'reason' : 'anyway'}"]`)?.focus();
+  });
+
+  // "Make an offer" in the pipeline leads here, to the decision that has advanced the candidate.
+  onMount(async () => {
+    const isAsked = queryParam('decide') === 'offer' && latest?.outcome !== 'offer';
+    if (!isAsked || isBegun(draft) || !decisions.is_decider) return;
+    await setChanging(true);
+    draft.outcome = 'offer';
+    root?.querySelector<HTMLElement>('[name="reason"]')?.focus();
   });
 
   async function setChanging(next: boolean): Promise<void> {

@@ -117,6 +117,8 @@ export const pipeline = {
         body: { ...selection, round },
       }),
     ),
+  offer: (id: Id, person_id: Id) =>
+    http.post('/positions/{id}/pipeline/offer', { path: { id }, body: { person_id } }),
   mark: (id: Id, all: readonly Id[], marks: Marks) =>
     inBatches(all, (people) =>
       http.put('/positions/{id}/pipeline/marks', { path: { id }, body: { people, ...marks } }),
