@@ -183,7 +183,8 @@ pub(super) fn first_unstarted(
     now: Time,
     items_max: usize,
 ) -> Result<Vec<PendingInterview>, Fault> {
-    let own_cards = own_cards(&final_decisions::condition(db)?).replacen("member", "open_member", 1);
+    let own_cards =
+        own_cards(&final_decisions::condition(db)?).replacen("member", "open_member", 1);
     let mut statement = db.prepare_cached(&format!(
         "SELECT i.id, a.starts_at + a.minutes * 60000 AS ended_at
          FROM ({own_cards} AND m.ahead_at <= ?2) AS w
@@ -241,7 +242,8 @@ pub fn needs_decision(db: &Connection, interview: InterviewId) -> Result<bool, F
 }
 
 fn is_moot_by(db: &Connection, interview: InterviewId, counts: &str) -> Result<bool, Fault> {
-    let sql = format!("SELECT {} IS NOT NULL FROM interview AS i WHERE i.id = ?1", moot_since(counts));
+    let sql =
+        format!("SELECT {} IS NOT NULL FROM interview AS i WHERE i.id = ?1", moot_since(counts));
     let moot = db.prepare_cached(&sql)?.query_row([interview], |row| row.get(0)).optional()?;
     Ok(moot.unwrap_or(true))
 }

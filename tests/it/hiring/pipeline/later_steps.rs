@@ -93,7 +93,8 @@ async fn a_candidate_who_skipped_every_round_gets_an_offer_that_a_move_retracts(
     let max = org.person("manager").await;
     let job = position(&max, None, &[&max]).await;
     let [ada] = add(&max, &job, ["Ada"]).await;
-    let offer = async || max.api.post(&at(&job, "/pipeline/offer"), json!({"person_id": ada})).await;
+    let offer =
+        async || max.api.post(&at(&job, "/pipeline/offer"), json!({"person_id": ada})).await;
     let state = async || {
         max.api.get(&at(&job, &format!("/candidates/{ada}/offer"))).await.ok(200)["state"].take()
     };

@@ -101,7 +101,8 @@ function recordActions({ position, row, workflow }: Application): Action[] {
 // The offer is a decision on the last interview, if there was one.
 function offerAction({ position, row, workflow }: Application): Action[] {
   if (!allows(position, row, 'offer')) return [];
-  if (row.interview_id) return [{ label: names.offer, href: `/debriefs/${row.interview_id}?decide=offer` }];
+  if (row.interview_id)
+    return [{ label: names.offer, href: `/debriefs/${row.interview_id}?decide=offer` }];
   return [{ label: names.offer, run: () => workflow.start('offer', [row]) }];
 }
 

@@ -119,7 +119,8 @@ pub fn scorecards(
         && let Some(row) = rows.next()?
     {
         let (interview, at) = (row.get("id")?, query::time(row, "finished_at")?);
-        let is_owed = !final_decisions::exists(db, interview)? && matters_to(db, interview, viewer)?;
+        let is_owed =
+            !final_decisions::exists(db, interview)? && matters_to(db, interview, viewer)?;
         found.extend(is_owed.then_some((interview, at)));
     }
     Ok(found)
