@@ -43,6 +43,23 @@ pub(crate) fn spooled(Upload { name, media_type, bytes }: &Upload) -> SpooledFil
     }
 }
 
+/// Among several files, the refusal names each unreadable one as the field `file[INDEX]`.
+pub(crate) async fn parse_all(sender: Sender, files: &[SpooledFile]) -> Result<Vec<NewDocument>, ApiError> {
+    let mut documents = Vec::new();
+    let mut refused: Option<Refusal> = None;
+    for (index, file) in files.iter().enumerate() {
+        match parse(sender, file).await {
+            Err(ApiError::Refused(refusal)) if files.len() > 1 => {
+                let detail = format!("{:.200}: {}", file.name, refusal.detail);
+                let all = refused.get_or_insert_with(|| Refusal::new(refusal.code, detail));
+                all.fields.extend(refusal.about(&format!("file[{index}]")).fields);
+            }
+            parsed => documents.push(parsed?),
+        }
+    }
+    refused.map_or(Ok(documents), |refusal| Err(refusal.into()))
+}
+
 /// Parses the file. Its text may be empty.
 pub(crate) async fn parse(sender: Sender, upload: &SpooledFile) -> Result<NewDocument, ApiError> {
     let OpenableCv { format, text, coverage } = open(sender, upload).await?;

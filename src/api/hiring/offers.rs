@@ -101,10 +101,8 @@ pub(crate) async fn send(
             email = Some(LetterEmail { subject, text });
         }
 
-        let mut files = Vec::new();
-        for upload in uploads {
-            files.push(application_files::parse(Sender::Staff, upload).await?.file);
-        }
+        let parsed = application_files::parse_all(Sender::Staff, uploads).await?;
+        let files = Vec::from_iter(parsed.into_iter().map(|document| document.file));
         for (file, upload) in files.iter().zip(uploads) {
             storage::store(&app, &write, (file, upload.content.clone()), Some(person), None)
                 .await?;

@@ -16,7 +16,6 @@ use greenroom_auth::rate_limiter::applications::{ApplicationLimit, mailbox, with
 use greenroom_cluster::fresh;
 use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::hiring::appointment::format::phone_number;
-use greenroom_domain::hiring::document::NewDocument;
 use greenroom_domain::hiring::intake::{
     ANSWER_CHARS_MAX, ApplicationAnswer, ApplicationQuestion, CandidateWithCv, IntakeCommand,
     LINK_MS, SOURCE_CHARS_MAX, applications_closed, used_link,
@@ -28,7 +27,7 @@ use greenroom_domain::text_validation::{self, Email, in_one_line};
 use greenroom_http::connection::client_ip;
 use greenroom_http::error::{ApiError, Problem};
 use greenroom_http::router::reply::{Created, Reply};
-use greenroom_http::write::{ApplicationForm, SpooledFile, WriteRequest};
+use greenroom_http::write::{ApplicationForm, WriteRequest};
 use greenroom_services::app::SharedApp;
 use greenroom_services::notify::sealed_queue::Sending;
 use greenroom_store::query::accounts::applicant_record::for_form;
@@ -194,7 +193,7 @@ async fn prepare(
     count(app, ApplicationLimit::Uploads(mailbox(&link.email)))?;
 
     let files = &write.body.files;
-    let mut documents = parse_all(files).await?;
+    let mut documents = application_files::parse_all(application_files::Sender::Candidate, files).await?;
     if has_applied(app, link.clone()).await? {
         // The command will change nothing, so the files need not be stored.
         documents.truncate(1);
@@ -227,23 +226,6 @@ async fn prepare(
         retention_days: opening.retention_days,
         documents,
     })
-}
-
-/// Among several files, the refusal names each unreadable one as the field `file[INDEX]`.
-async fn parse_all(files: &[SpooledFile]) -> Result<Vec<NewDocument>, ApiError> {
-    let mut documents = Vec::new();
-    let mut refused: Option<Refusal> = None;
-    for (index, file) in files.iter().enumerate() {
-        match application_files::parse(application_files::Sender::Candidate, file).await {
-            Err(ApiError::Refused(refusal)) if files.len() > 1 => {
-                let detail = format!("{:.200}: {}", file.name, refusal.detail);
-                let all = refused.get_or_insert_with(|| Refusal::new(refusal.code, detail));
-                all.fields.extend(refusal.about(&format!("file[{index}]")).fields);
-            }
-            parsed => documents.push(parsed?),
-        }
-    }
-    refused.map_or(Ok(documents), |refusal| Err(refusal.into()))
 }
 
 /// The answers in the order of the questions. Each names its question, so that a page which was

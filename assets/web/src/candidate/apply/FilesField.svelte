@@ -1,10 +1,9 @@
 <!-- The files of an application that is not sent yet. -->
 <script lang="ts">
-  import { applyText as s, cvFileText } from '#messages';
-  import { ApiError } from '../../api/client.ts';
+  import { applyText as s } from '#messages';
   import { freshId } from '../../api/id.ts';
   import type { UploadOptions } from '../../shared/api/documents.ts';
-  import { fileRefusal } from '../../shared/cv/cvFile.ts';
+  import { fileRefusals } from '../../shared/cv/cvFile.ts';
   import DocumentList from '../../shared/documents/DocumentList.svelte';
   import type { ListedDocument } from '../../shared/documents/uploadQueue.svelte.ts';
 
@@ -27,14 +26,10 @@
 
   // Marks the files that the server could not read, and returns whether that was the error.
   export function markRefused(error: unknown): boolean {
-    const reason = fileRefusal(error);
-    if (!reason || !(error instanceof ApiError) || error.status === 413) return false;
+    const reasons = fileRefusals(error, documents.length);
+    if (!reasons) return false;
 
-    documents = documents.map((one, n) => {
-      const found = error.fields.find(({ field }) => field === `file[${n}]`);
-      const own = found?.key === 'invalid' ? cvFileText.unsupported : found?.detail;
-      return { ...one, problem: documents.length === 1 ? reason : own };
-    });
+    documents = documents.map((one, n) => ({ ...one, problem: reasons[n] }));
     return true;
   }
 

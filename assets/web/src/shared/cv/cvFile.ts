@@ -41,3 +41,15 @@ export function fileRefusal(error: unknown): string | undefined {
   if (error.code === 'input.unsupported_type') return s.unsupported;
   return error.code === 'input.unreadable' || error.status === 413 ? error.message : undefined;
 }
+
+// The reason for each of the files that were sent together. Null if the error is not about a file.
+export function fileRefusals(error: unknown, count: number): (string | undefined)[] | null {
+  const reason = fileRefusal(error);
+  if (!reason || !(error instanceof ApiError) || error.status === 413) return null;
+  if (count === 1) return [reason];
+
+  return Array.from({ length: count }, (_, n) => {
+    const found = error.fields.find(({ field }) => field === `file[${n}]`);
+    return found?.key === 'invalid' ? s.unsupported : found?.detail;
+  });
+}

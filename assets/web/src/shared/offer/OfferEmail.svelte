@@ -1,13 +1,14 @@
 <!-- Sends an offer's letter with its files and its date, or records that it was sent elsewhere. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { offerText as s } from '#messages';
+  import { documentListText, offerText as s } from '#messages';
   import { dateTime } from '../../formats.ts';
   import Notice from '../../parts/Notice.svelte';
   import ProgressBar from '../../ui/ProgressBar.svelte';
   import TextField from '../../ui/TextField.svelte';
   import type { EmailText } from '../api/mail.ts';
   import { currentLetter, type Offer, offers } from '../api/offers.ts';
+  import { fileRefusals } from '../cv/cvFile.ts';
   import Composer from '../mail/Composer.svelte';
   import { MessageDraft } from '../mail/draft.svelte.ts';
   import type { Recipient } from '../mail/mailing.ts';
@@ -60,6 +61,13 @@
     };
     try {
       await offers.send(path, body, files, (sent) => (share = sent));
+    } catch (error) {
+      const reasons = fileRefusals(error, files.length) ?? [];
+      const named = files.flatMap((file, n) => {
+        const reason = reasons[n];
+        return reason ? [documentListText.notAdded({ name: file.name, reason })] : [];
+      });
+      throw named.length > 0 ? new Error(named.join(' '), { cause: error }) : error;
     } finally {
       share = undefined;
     }
