@@ -202,7 +202,8 @@ step('a sick interviewer is replaced, with a warning about a double booking', as
     await dialog.getByLabel('Time zone or city').fill(city);
     await dialog.getByText(`${city.replace('ã', 'a')} time`, { exact: true }).waitFor();
   }
-  await button(dialog, 'Move interview').click();
+  // Another zone shows the same moment, so the interview is not moved.
+  await button(dialog, 'Save anyway').click();
   await page.getByRole('button', { name: /^Replace interviewer/ }).waitFor({ state: 'detached' });
   await received('<dora@example.org>', 'Subject: Interview with Cleo Marsh', 'Where: Room 2');
 });

@@ -5,7 +5,7 @@ import { nextFree } from '../src/hiring/schedule/freeTimes.ts';
 import { busyBlocks } from '../src/hiring/schedule/picker/blocks.ts';
 import type { BusyWeek, PersonTimes, Reason } from '../src/hiring/schedule/picker/busy.ts';
 import { clashesOf } from '../src/hiring/schedule/picker/clashes.ts';
-import { daySpan, instantOf, isoOf, onClock } from '../src/hiring/schedule/picker/week.ts';
+import { daySpan, instantOf, inZone, isoOf, onClock } from '../src/hiring/schedule/picker/week.ts';
 import { setLocale } from '../src/lib/locale.ts';
 
 setLocale('en', ['en-GB']);
@@ -79,4 +79,13 @@ test('without hours, the next free time skips the evening and the weekend', () =
   assert.equal(next('2035-06-15T16:15:00Z'), '2035-06-15T16:15:00.000Z');
   assert.equal(next('2035-06-15T16:30:00Z'), '2035-06-18T08:00:00.000Z');
   assert.equal(nextFree(at('09:00'), { ...search, isFree: () => false }), undefined);
+});
+
+test('another time zone shows the same moment, and leaves a partly typed time alone', () => {
+  const chosen = { date: DATE, time: '02:00' };
+  assert.deepEqual(inZone(chosen, LONDON, 'America/Los_Angeles'), {
+    date: '2035-01-15',
+    time: '18:00',
+  });
+  assert.deepEqual(inZone({ date: DATE, time: '' }, LONDON, 'UTC'), { date: DATE, time: '' });
 });

@@ -95,7 +95,7 @@
       <ClockFields
         {form}
         bind:minutes={editor.values.minutes}
-        bind:zone={editor.values.start.zone}
+        bind:zone={() => editor.values.start.zone, (typed) => moving.setZone(typed)}
       />
     </DetailFields>
   {/if}

@@ -144,7 +144,11 @@
         address={plan.round.address}
         bind:value={plan.place}
       />
-      <ClockFields {form} bind:minutes={plan.minutes} bind:zone={plan.zone} />
+      <ClockFields
+        {form}
+        bind:minutes={plan.minutes}
+        bind:zone={() => plan.zone, (typed) => placing.setZone(typed)}
+      />
     </DetailFields>
   {/if}
   <PickerLayout {form} clashes={progress ? [] : placing.clashes}>

@@ -16,7 +16,7 @@ import { type Person, type Span, spanOf } from './picker/busy.ts';
 import { BusyTimes } from './picker/busyTimes.svelte.ts';
 import { type Clash, orUnchecked } from './picker/check.ts';
 import { clashesOf, type Needs } from './picker/clashes.ts';
-import { isPlausible } from './picker/week.ts';
+import { inZone, isPlausible } from './picker/week.ts';
 
 // `start` is one value, so that a merge never joins one person's day with another's time.
 interface Values extends Panel, Pick<Draft, 'minutes' | 'place'> {
@@ -140,6 +140,14 @@ export class Moving {
 
     const sentences = orUnchecked(this.busy, date, found);
     return sentences.length > 0 ? [{ about: '', sentences }] : [];
+  }
+
+  // Another zone shows the same moment.
+  setZone(typed: string): void {
+    const { start } = this.editor.values;
+    const before = this.zone;
+    start.zone = typed;
+    Object.assign(start, inZone(start, before, this.zone));
   }
 
   blocks(name: string): Block[] {

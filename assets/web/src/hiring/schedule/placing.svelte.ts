@@ -15,7 +15,7 @@ import { MINUTE_MS, overlap, type Span, spanOf } from './picker/busy.ts';
 import { BusyTimes } from './picker/busyTimes.svelte.ts';
 import { type Clash, orUnchecked } from './picker/check.ts';
 import { clashesOf, type Needs } from './picker/clashes.ts';
-import { isPlausible, localTime } from './picker/week.ts';
+import { inZone, isPlausible, localTime } from './picker/week.ts';
 import type { Plan, Slot } from './plan.svelte.ts';
 
 interface Placed extends Span {
@@ -103,6 +103,13 @@ export class Placing {
   needsOf(slot: Slot | undefined): Needs {
     const candidate = slot && { id: slot.row.person_id, name: slot.row.display_name };
     return { panel: { people: this.plan.panel }, candidate, room: this.plan.place.trim() };
+  }
+
+  // Another zone shows the same moments.
+  setZone(typed: string): void {
+    const before = this.zone;
+    this.plan.zone = typed;
+    for (const slot of this.plan.slots) Object.assign(slot, inZone(slot, before, this.zone));
   }
 
   // Places the selected candidate, and selects the next one who has no time.

@@ -28,6 +28,16 @@ export function localTime(at: number, zone: string): { date: string; time: strin
   return wallOf(isoOf(at), zone);
 }
 
+// The same moment on the clock of another zone. A time that is only partly typed stays as it is.
+export function inZone(
+  { date, time }: { date: string; time: string },
+  from: string,
+  to: string,
+): { date: string; time: string } {
+  const moment = from !== to && isPlausible(date) ? momentOf(date, time, from) : null;
+  return moment ? wallOf(moment.at, to) : { date, time };
+}
+
 // Null for a time that the clocks skip.
 export function instantOf(date: string, minute: number, zone: string): number | null {
   const moment = momentOf(date, timeOf(minute), zone);
