@@ -11,8 +11,8 @@ import {
   opened,
   shift,
   short,
-  time,
 } from '../src/kits/edit.ts';
+import { minutesOf } from '../src/shared/kits/minutes.ts';
 import { free, placeFor, slug, taken } from '../src/kits/ids.ts';
 import { fieldName, nearest, partAt, placeName } from '../src/kits/places.ts';
 
@@ -128,9 +128,9 @@ test('a part moves by one place and not beyond the ends', () => {
   assert.deepEqual(list, ['a', 'c', 'b']);
 });
 
-test('minutes are summed, and questions without them counted', () => {
+test('a question that states no minutes takes five', () => {
   const questions = [{ minutes: 5 }, { minutes: null }, { minutes: 10 }];
-  assert.deepEqual(time(questions), { minutes: 15, without: 1 });
+  assert.equal(minutesOf(questions), 20);
 });
 
 test('a long text is shortened by characters, not by halves of them', () => {

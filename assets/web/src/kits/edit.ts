@@ -187,17 +187,6 @@ export function shift<T>(items: T[], at: number, by: -1 | 1): boolean {
   return true;
 }
 
-// The minutes of all questions, and how many questions have none.
-export function time(questions: readonly { minutes: number | null }[]): {
-  minutes: number;
-  without: number;
-} {
-  return {
-    minutes: questions.reduce((sum, one) => sum + (one.minutes ?? 0), 0),
-    without: questions.filter((one) => !one.minutes).length,
-  };
-}
-
 // A long text as the name of a thing.
 export function short(text: string, charactersMax = 90): string {
   const points = Array.from(text.trim().replace(/\s+/g, ' '));

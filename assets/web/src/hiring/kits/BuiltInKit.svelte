@@ -13,7 +13,8 @@
   import Values from '../../ui/Values.svelte';
   import { downloads, editCopy } from './actions.ts';
   import { hasCode } from './formatName.ts';
-  import { LEVELS, time } from '../../kits/edit.ts';
+  import { LEVELS } from '../../kits/edit.ts';
+  import { minutesOf } from '../../shared/kits/minutes.ts';
   import QuestionCode from './QuestionCode.svelte';
 
   let { kit }: { kit: WholeKit } = $props();
@@ -70,7 +71,7 @@
         <DetailsRow
           titleLanguage="en"
           title={name}
-          note={s.competencyNote({ n: asked.length, minutes: time(asked).minutes })}
+          note={s.competencyNote({ n: asked.length, minutes: minutesOf(asked) })}
         >
           <p lang="en">{about}</p>
           <Values

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { inKit } from '../../rating/plan.ts';
   import { guide, staffText } from '#messages';
+  import { minutesOf } from '../../shared/kits/minutes.ts';
   import { withExtra } from '../../visit/when.ts';
   import type { Interviewer } from './interviewer.svelte.ts';
   import type { Meeting } from './meeting.svelte.ts';
@@ -14,11 +15,8 @@
   let booked = $derived(meeting.details.value?.minutes ?? null);
   let minutes = $derived.by(() => {
     const kit = interviewer.kit.value;
-    const each = questions.map((one) => inKit(kit, one.question_id)?.minutes ?? 0);
-    return withExtra(
-      each.reduce((sum, one) => sum + one, 0),
-      extra,
-    );
+    const planned = questions.flatMap((one) => inKit(kit, one.question_id) ?? []);
+    return withExtra(minutesOf(planned), extra);
   });
   let advice = $derived.by(() => {
     if (booked === null) return '';

@@ -30,7 +30,7 @@
   import { loadStored, publishKit, type Stored, type Tagged } from '../api.ts';
   import { isStale } from '../../../lib/api/versions.ts';
   import Conflict from '../Conflict.svelte';
-  import { minutesOf } from '../minutes.ts';
+  import { minutesOf } from '../../../shared/kits/minutes.ts';
   import OutdatedPositions from '../OutdatedPositions.svelte';
   import { planOf } from '../position/plan.ts';
   import PublishPosition from '../position/PublishPosition.svelte';

@@ -1,7 +1,7 @@
 // The rounds that a new position begins with.
 import type { KitText, Round } from '../../../api/hiring.ts';
 import { formText, openingText } from '#messages';
-import { minutesOf } from '../minutes.ts';
+import { minutesOf } from '../../../shared/kits/minutes.ts';
 
 const STEP_MINUTES = 5;
 // The server's limit.
