@@ -6,7 +6,7 @@
   import { type Checks, Form, needed } from '../../parts/form.svelte.ts';
   import FormTrouble from '../../parts/FormTrouble.svelte';
   import { listingText, pageText as s, t } from '#messages';
-  import { currentName } from '../../positions/zone.ts';
+  import { currentName, wallOf } from '../../positions/zone.ts';
   import { zoneName } from '../../shared/schedule/cityName.ts';
   import { ownZone } from '../../visit/when.ts';
   import Button from '../../ui/Button.svelte';
@@ -15,6 +15,7 @@
   import TextField from '../../ui/TextField.svelte';
   import { Editor, type Edits } from '../../ui/editor.svelte.ts';
   import StaleNotice from '../../ui/StaleNotice.svelte';
+  import { closingDateIn } from './adClosingDate.ts';
   import { describe, type PageValues, valuesOf } from './pageValues.ts';
   import DescriptionEditor from './DescriptionEditor.svelte';
   import LegalPrompt from './LegalPrompt.svelte';
@@ -43,6 +44,21 @@
   let isRemote = $state(editor.values.remote_countries.length > 0);
   let legal = $state<{ ask: () => Promise<boolean> }>();
   let zone = $derived(editor.stored.closing?.time_zone ?? currentName(ownZone()));
+
+  // The field follows the date that the ad states, unless the user has chosen another. In a page
+  // that was saved before, an empty field was their choice too.
+  let stated = $derived(
+    closingDateIn(draft.description, wallOf(new Date().toISOString(), zone).date),
+  );
+  let followed = untrack(() => (editor.stored.revision > 0 ? stated : ''));
+  $effect(() => {
+    const date = stated;
+    if (!date) return;
+    untrack(() => {
+      if (date !== followed && ['', followed].includes(draft.closes_on)) draft.closes_on = date;
+      followed = date;
+    });
+  });
 
   async function save(publishes: boolean): Promise<void> {
     if (publishes && !(await legal?.ask())) return;
