@@ -127,4 +127,5 @@ test('a candidate is found, sends a CV, and is corrected and commented on', asyn
   await page.getByText('Uploaded by staff').waitFor();
   await openTab(page, 'Activity');
   await page.getByText('Amara Okafor deleted a file').waitFor();
+  await page.getByText('Amara Okafor uploaded two-columns.pdf').waitFor();
 });

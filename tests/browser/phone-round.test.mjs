@@ -226,7 +226,7 @@ step('a passed visit is a question, and an absent interviewer owes no scorecard'
   await button(page, 'Undo').click();
   await button(page, 'It took place: Uma Shah').click();
   await link(page, 'Complete your scorecard: Uma Shah').click();
-  await button(page, 'Did not attend: Ivan').click();
+  await button(page, 'Mark Ivan as absent').click();
   await page.getByText('Ivan did not attend.').waitFor();
   await see(browser, page, 'on-site-absent');
 

@@ -44,7 +44,10 @@ pub(crate) fn spooled(Upload { name, media_type, bytes }: &Upload) -> SpooledFil
 }
 
 /// Among several files, the refusal names each unreadable one as the field `file[INDEX]`.
-pub(crate) async fn parse_all(sender: Sender, files: &[SpooledFile]) -> Result<Vec<NewDocument>, ApiError> {
+pub(crate) async fn parse_all(
+    sender: Sender,
+    files: &[SpooledFile],
+) -> Result<Vec<NewDocument>, ApiError> {
     let mut documents = Vec::new();
     let mut refused: Option<Refusal> = None;
     for (index, file) in files.iter().enumerate() {

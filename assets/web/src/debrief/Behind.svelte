@@ -7,6 +7,7 @@
   import { debrief as s } from '#messages';
   import AnswerMarks from './AnswerMarks.svelte';
   import type { Answers, Row } from './rows.ts';
+  import CodedAnswer from '../interview/debrief/CodedAnswer.svelte';
   import SpokenAnswer from '../interview/debrief/SpokenAnswer.svelte';
 
   interface Props {
@@ -49,10 +50,11 @@
     <div class="stack">
       <h3>{s.behind.marked}</h3>
       {#each answers.spoken as answer (answer.link)}<SpokenAnswer {answer} {contests} {position} />{/each}
+      {#each answers.coded as answer (answer.question_id)}<CodedAnswer {answer} />{/each}
       {#each answers.typed as answer (answer.answer_id)}
         <AnswerMarks {answer} {contests} />
       {:else}
-        {#if answers.spoken.length + answers.suggested.length === 0}
+        {#if answers.spoken.length + answers.suggested.length + answers.coded.length === 0}
           <p class="soft">{s.behind.notFound}</p>
         {/if}
       {/each}

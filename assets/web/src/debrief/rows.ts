@@ -16,12 +16,14 @@ export type CardItem = Cards['items'][number];
 export type Answer = EngineView['items'][number];
 export type Spoken = EngineView['spoken'][number];
 export type Suggested = EngineView['suggested'][number];
+export type Coded = EngineView['coded'][number];
 
 // What the candidate answered to the questions of one competency.
 export interface Answers {
   typed: readonly Answer[];
   spoken: readonly Spoken[];
   suggested: readonly Suggested[];
+  coded: readonly Coded[];
 }
 
 // A rating from 1 to 5, or why there is none.
@@ -97,7 +99,7 @@ export function voicesOf(cards: readonly CardItem[]): Voice[] {
 
 // The competency that an answer tells about: its question's in the kit, or what the server says.
 export function competencyOf(
-  answer: Answer | Spoken | Suggested,
+  answer: Answer | Spoken | Suggested | Coded,
   kit: InterviewKit,
 ): string | null {
   const asked = kit.questions[answer.question_id];

@@ -193,7 +193,8 @@ async fn prepare(
     count(app, ApplicationLimit::Uploads(mailbox(&link.email)))?;
 
     let files = &write.body.files;
-    let mut documents = application_files::parse_all(application_files::Sender::Candidate, files).await?;
+    let mut documents =
+        application_files::parse_all(application_files::Sender::Candidate, files).await?;
     if has_applied(app, link.clone()).await? {
         // The command will change nothing, so the files need not be stored.
         documents.truncate(1);

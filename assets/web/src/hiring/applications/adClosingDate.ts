@@ -64,7 +64,10 @@ function readingsOf(text: string): Reading[] {
   ].filter(({ readings }) => readings[0]?.month);
 
   const numbers = NUMBERS.exec(text);
-  const all = [...inWords, ...(numbers ? [{ index: numbers.index, readings: inNumbers(numbers) }] : [])];
+  const all = [
+    ...inWords,
+    ...(numbers ? [{ index: numbers.index, readings: inNumbers(numbers) }] : []),
+  ];
   return all.sort((a, b) => a.index - b.index)[0]?.readings ?? [];
 }
 

@@ -40,7 +40,15 @@
     const values = { subject, position: subject, interview: subject, round, by, hasActor: !!by };
     const more = { name: event.interviewer ?? '', isCall: event.format === 'phone' };
     if (event.kind === 'interview_finished' && !hasRoom(event)) return s.tookPlace(values);
-    return s.events[event.kind]({ ...values, ...more });
+    const upload = event.kind === 'cv_uploaded' && describeUpload(event.at, by);
+    return upload || s.events[event.kind]({ ...values, ...more });
+  }
+  // Only a file that is still stored has a name: deleting it deletes that too.
+  function describeUpload(at: string, by: string): string | undefined {
+    const stored = [...candidate.documents, ...(candidate.earlier_cvs ?? [])];
+    const name = stored.find(({ uploaded_at }) => uploaded_at === at)?.file_name;
+    const old = stored.find(({ replaced_at }) => replaced_at === at)?.file_name;
+    return name && (old ? s.replaced({ by, name, old }) : s.uploaded({ by, name }));
   }
   // A phone call or a visit has no start and finish of its own.
   function hasRoom({ format }: Candidate['timeline'][number]): boolean {

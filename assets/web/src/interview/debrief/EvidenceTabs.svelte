@@ -14,6 +14,7 @@
   import {
     type Answer,
     type Answers,
+    type Coded,
     competencyOf,
     type Row,
     type Spoken,
@@ -30,7 +31,10 @@
   let { kit, contests } = $derived(evidence);
   let engine = $derived(evidence.engine);
   let position = $derived(debrief.position?.id ?? null);
-  let chosen = $derived(queryParam('tab') === 'transcript' ? 'record' : queryParam('tab'));
+  let chosen = $derived.by(() => {
+    const linked = queryParam('tab');
+    return linked === 'transcript' || linked === 'code' ? 'record' : linked;
+  });
   // A dispute comes first, because it must be read before deciding.
   let tabs = $derived([
     ...(contests.length > 0
@@ -41,15 +45,16 @@
   ]);
   let shown = $derived((tabs.find(({ value }) => value === chosen) ?? tabs[0])?.value ?? 'record');
 
-  const rowOf = (answer: Answer | Spoken | Suggested): string | null =>
+  const rowOf = (answer: Answer | Spoken | Suggested | Coded): string | null =>
     rows.find((row) => row.id === competencyOf(answer, kit))?.id ?? null;
   const answersTo = (row: string | null): Answers => ({
     typed: engine?.items.filter((answer) => rowOf(answer) === row) ?? [],
     spoken: engine?.spoken.filter((answer) => rowOf(answer) === row) ?? [],
     suggested: engine?.suggested.filter((answer) => rowOf(answer) === row) ?? [],
+    coded: engine?.coded.filter((answer) => rowOf(answer) === row) ?? [],
   });
   let hasAnswers = $derived(
-    engine && engine.items.length + engine.spoken.length + engine.suggested.length > 0,
+    engine && [engine.items, engine.spoken, engine.suggested, engine.coded].some((it) => it[0]),
   );
   let answers = $derived(hasAnswers ? new Map(rows.map(({ id }) => [id, answersTo(id)])) : null);
   let others = $derived(answersTo(null).typed);

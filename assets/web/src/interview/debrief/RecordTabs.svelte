@@ -38,11 +38,15 @@
     code: hasCode,
   });
   let parts = $derived((Object.keys(s.parts) as Part[]).filter((part) => has[part]));
-  // Each link to the transcript opens it, whichever part was chosen before.
+  // Each link to the transcript or the code opens it, whichever part was chosen before.
+  let linksCode = $derived(queryParam('tab') === 'code');
   let linkedVisit = $derived(
-    queryParam('at') || queryParam('tab') === 'transcript' ? router.visit : null,
+    queryParam('at') || queryParam('tab') === 'transcript' || linksCode ? router.visit : null,
   );
-  let linked = $derived<Part>(lines.length === 0 && has.chat ? 'chat' : 'transcript');
+  let linked = $derived.by((): Part => {
+    if (linksCode) return 'code';
+    return lines.length === 0 && has.chat ? 'chat' : 'transcript';
+  });
   let chosen = $derived(linkedVisit === null ? null : linked);
   let shown = $derived.by((): Part => {
     if (chosen && has[chosen]) return chosen;
