@@ -29,6 +29,9 @@ use utoipa::ToSchema;
 
 use crate::interviews::interview_context::scorecards::{kit_of, names};
 
+/// The interviews that are listed at once, so that `latest` ends the reading early.
+const PAGE_INTERVIEWS: usize = 256;
+
 /// Filters interviews by kit and date.
 #[derive(Deserialize)]
 pub(crate) struct ReliabilityQuery {
@@ -89,8 +92,8 @@ pub(crate) async fn reliability(
     let kit = params.kit_id.filter(|id| !id.is_empty());
     let person = viewer.id;
     let read = move |db: &Connection| {
-        let rated = query::hiring::scorecard::rated(db, &period, limit::RATED_INTERVIEWS_MAX + 1)?;
-        let (rows, complete) = rows(db, &viewer, &rated, kit.as_deref(), latest)?;
+        let rated = |before| query::hiring::scorecard::rated(db, &period, before, PAGE_INTERVIEWS);
+        let (rows, complete) = rows(db, &viewer, rated, kit.as_deref(), latest)?;
         let raters: BTreeSet<PersonId> = rows.iter().map(|row| row.rater).collect();
         let names = names(db, raters)?;
         Ok((rows, names, complete))
@@ -129,9 +132,8 @@ pub(crate) async fn own(
     let viewer = caller.person()?.clone();
     let person = viewer.id;
     let read = move |db: &Connection| {
-        let rated =
-            query::hiring::scorecard::rated_by(db, person, limit::RATED_INTERVIEWS_MAX + 1)?;
-        rows(db, &viewer, &rated, None, latest)
+        let rated = |before| query::hiring::scorecard::rated_by(db, person, before, PAGE_INTERVIEWS);
+        rows(db, &viewer, rated, None, latest)
     };
     let work = move |(rows, complete): (RatingRows, bool), _: &StopSignal| {
         // Keep only interviews that the caller rated too.
@@ -166,17 +168,29 @@ fn borrowed(rows: &RatingRows) -> Vec<RatingRow<InterviewId, &str, PersonId>> {
 }
 
 /// Returns the ratings, as first submitted, of interviews whose scorecards the viewer may read, and
-/// whether all of `rated` were within `latest` and [`limit::RATED_INTERVIEWS_MAX`].
+/// whether all of `rated` were within `latest` and [`limit::RATED_INTERVIEWS_MAX`]. `rated` gives
+/// the page before an interview.
 fn rows(
     db: &Connection,
     viewer: &Person,
-    rated: &[InterviewId],
+    rated: impl Fn(Option<InterviewId>) -> Result<Vec<InterviewId>, Fault>,
     kit_id: Option<&str>,
     latest: Option<NonZeroUsize>,
 ) -> Result<(RatingRows, bool), Fault> {
     let mut found = Vec::new();
     let mut remaining = latest.map_or(usize::MAX, NonZeroUsize::get);
-    for interview in rated.iter().copied().take(limit::RATED_INTERVIEWS_MAX) {
+    let mut page = Vec::<InterviewId>::new().into_iter();
+    let mut last = None;
+    for count in 0..=limit::RATED_INTERVIEWS_MAX {
+        if page.as_slice().is_empty() {
+            page = rated(last)?.into_iter();
+        }
+        let Some(interview) = page.next() else { return Ok((found, true)) };
+        if count == limit::RATED_INTERVIEWS_MAX {
+            break;
+        }
+        last = Some(interview);
+
         if query::hiring::position_access::hides_interview(db, interview, viewer.id)? {
             continue;
         }
@@ -199,7 +213,7 @@ fn rows(
             found.extend(ratings(&card));
         }
     }
-    Ok((found, rated.len() <= limit::RATED_INTERVIEWS_MAX))
+    Ok((found, false))
 }
 
 fn ratings(card: &StoredCard) -> RatingRows {

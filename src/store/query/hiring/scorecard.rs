@@ -244,39 +244,41 @@ pub struct TimeRange {
     pub to: Option<Time>,
 }
 
-/// Live interviews that have ended and have a submitted card, the newest first.
+/// A page of the live interviews that have ended and have a submitted card, the newest first.
 pub fn rated(
     db: &Connection,
     period: &TimeRange,
+    before: Option<InterviewId>,
     items_max: usize,
 ) -> Result<Vec<InterviewId>, Fault> {
     let (from, to) = (period.from.map_or(i64::MIN, |t| t.0), period.to.map_or(i64::MAX, |t| t.0));
     let found = db
         .prepare_cached(
-            "SELECT i.id FROM interview AS i WHERE i.kind = 'live'
+            "SELECT i.id FROM interview AS i WHERE +i.kind = 'live' AND i.id < coalesce(?4, 'g')
              AND coalesce(i.finished_at, i.created_at) >= ?1
              AND coalesce(i.finished_at, i.created_at) < ?2
              AND EXISTS (SELECT 1 FROM scorecard AS s
                          WHERE s.interview = i.id AND s.state = 'submitted')
              ORDER BY i.id DESC LIMIT ?3",
         )?
-        .query_map(params![from, to, items_max as i64], |row| row.get("id"))?
+        .query_map(params![from, to, items_max as i64, before], |row| row.get("id"))?
         .collect::<Result<_, _>>()?;
     Ok(found)
 }
 
-/// Live interviews in which this person has submitted a scorecard, the newest first.
+/// A page of the live interviews in which this person has submitted a scorecard, the newest first.
 pub fn rated_by(
     db: &Connection,
     person: PersonId,
+    before: Option<InterviewId>,
     items_max: usize,
 ) -> Result<Vec<InterviewId>, Fault> {
     let found = db
         .prepare_cached(
             "SELECT interview FROM scorecard WHERE person = ?1 AND state = 'submitted'
-             ORDER BY interview DESC LIMIT ?2",
+             AND interview < coalesce(?3, 'g') ORDER BY interview DESC LIMIT ?2",
         )?
-        .query_map(params![person, items_max as i64], |row| row.get("interview"))?
+        .query_map(params![person, items_max as i64, before], |row| row.get("interview"))?
         .collect::<Result<_, _>>()?;
     Ok(found)
 }
