@@ -16,3 +16,12 @@ UPDATE applicant SET progress = json_remove(progress, '$.offered_at')
 WHERE progress ->> 'offered_at' IS NOT NULL;
 DELETE FROM application_event WHERE kind = 'offered';
 DELETE FROM alert WHERE kind = 'reapplied';
+
+DROP TRIGGER person_phone_deleted;
+DROP TRIGGER person_phone_changed;
+DROP TRIGGER person_phone_added;
+DROP TRIGGER person_entry_deleted;
+DROP TRIGGER person_entry_changed;
+DROP TRIGGER person_entry_added;
+DROP TABLE person_key;
+DROP TABLE person_entry;

@@ -19,3 +19,55 @@ INSERT OR IGNORE INTO pipeline_backlog
 SELECT person FROM open_booking_link
 UNION SELECT c.person FROM decision AS d CROSS JOIN interview_candidate AS c
 WHERE d.outcome = 'hold' AND c.interview = d.interview ORDER BY 1;
+
+-- The index of the search for people, derived by `store/apply/accounts/person_index.rs`. `keys` is
+-- a JSON array, or NULL from a change of the name, an address or a phone number until the row is
+-- indexed again.
+CREATE TABLE person_entry (
+    id     INTEGER PRIMARY KEY,
+    person TEXT NOT NULL UNIQUE,
+    keys   TEXT
+) STRICT;
+CREATE INDEX person_entry_stale ON person_entry (id) WHERE keys IS NULL;
+
+-- Which of a block's 64 entries have a key.
+CREATE TABLE person_key (
+    key   TEXT NOT NULL,
+    block INTEGER NOT NULL,
+    bits  INTEGER NOT NULL,
+    PRIMARY KEY (key, block)
+) STRICT, WITHOUT ROWID;
+
+INSERT INTO person_entry (person) SELECT id FROM person ORDER BY id;
+
+-- Triggers remove keys, because erasure also runs on backups, where no command follows.
+CREATE TRIGGER person_keys_removed AFTER UPDATE OF keys ON person_entry
+WHEN old.keys IS NOT NULL BEGIN
+    DELETE FROM person_key WHERE key IN (SELECT value FROM json_each(old.keys))
+    AND block = old.id / 64 AND bits = 1 << (old.id % 64);
+    UPDATE person_key SET bits = bits & ~(1 << (old.id % 64))
+    WHERE key IN (SELECT value FROM json_each(old.keys)) AND block = old.id / 64;
+END;
+CREATE TRIGGER person_entry_added AFTER INSERT ON person BEGIN
+    INSERT INTO person_entry (person) VALUES (new.id);
+END;
+CREATE TRIGGER person_entry_changed AFTER UPDATE OF display_name, email, sign_in_email ON person
+WHEN (old.display_name, old.email, old.sign_in_email)
+    IS NOT (new.display_name, new.email, new.sign_in_email) BEGIN
+    UPDATE person_entry SET keys = NULL WHERE person = new.id;
+END;
+CREATE TRIGGER person_entry_deleted AFTER DELETE ON person BEGIN
+    UPDATE person_entry SET keys = NULL WHERE person = old.id;
+    DELETE FROM person_entry WHERE person = old.id;
+END;
+CREATE TRIGGER person_phone_added AFTER INSERT ON candidate_profile BEGIN
+    UPDATE person_entry SET keys = NULL WHERE person = new.person;
+END;
+CREATE TRIGGER person_phone_changed AFTER UPDATE OF person, phone ON candidate_profile
+WHEN (old.person, old.phone) IS NOT (new.person, new.phone) BEGIN
+    UPDATE person_entry SET keys = NULL WHERE person IN (old.person, new.person);
+END;
+CREATE TRIGGER person_phone_deleted AFTER DELETE ON candidate_profile
+WHEN old.phone IS NOT NULL BEGIN
+    UPDATE person_entry SET keys = NULL WHERE person = old.person;
+END;

@@ -259,6 +259,9 @@ pub const JOB_ROUNDS: u32 = 35;
 /// The schema version from which an import stays once a submitted scorecard relies on it.
 pub const QUOTED_IMPORTS: u32 = 36;
 
+/// The schema version that adds the index of the search for people.
+pub const PERSON_INDEX: u32 = 36;
+
 /// A kit without the fields that a state of this schema version does not store.
 pub fn storable(mut kit: Kit, version: u32) -> Kit {
     for question in &mut kit.questions {

@@ -1,5 +1,6 @@
 //! Text matching for search, which ignores case, accents and typographic variants.
 
+pub mod keys;
 mod spellings;
 
 use icu_normalizer::DecomposingNormalizerBorrowed;

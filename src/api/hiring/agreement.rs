@@ -132,7 +132,8 @@ pub(crate) async fn own(
     let viewer = caller.person()?.clone();
     let person = viewer.id;
     let read = move |db: &Connection| {
-        let rated = |before| query::hiring::scorecard::rated_by(db, person, before, PAGE_INTERVIEWS);
+        let rated =
+            |before| query::hiring::scorecard::rated_by(db, person, before, PAGE_INTERVIEWS);
         rows(db, &viewer, rated, None, latest)
     };
     let work = move |(rows, complete): (RatingRows, bool), _: &StopSignal| {

@@ -33,6 +33,14 @@ pub fn is_same(one: &str, other: &str) -> bool {
     numbers(one).iter().any(is_shared)
 }
 
+/// The digits at the end of each number in a text. Numbers that are the same have the same ones.
+/// The search index stores them.
+pub(crate) fn endings(text: &str) -> Vec<String> {
+    let long = numbers(text).into_iter().filter(|number| number.digits.len() >= DIGITS_MIN);
+    let shared = DIGITS_MIN - CODE_DIGITS_MAX;
+    long.map(|number| number.digits[number.digits.len() - shared..].to_owned()).collect()
+}
+
 impl Written {
     /// Whether it is the other number, with at most a country code and a national zero more.
     fn extends(&self, other: &Written) -> bool {

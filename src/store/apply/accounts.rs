@@ -9,6 +9,7 @@ pub(super) mod credentials;
 pub(super) mod directory;
 mod identities;
 pub(super) mod people;
+pub(super) mod person_index;
 pub(super) mod private_work;
 pub(super) mod sign_in_methods;
 pub(super) mod sign_in_policy;

@@ -9,6 +9,7 @@ pub mod directory;
 pub mod identity;
 pub mod password_request;
 pub mod person;
+pub mod person_index;
 pub(super) mod private_data;
 pub mod private_work;
 pub mod same_person;

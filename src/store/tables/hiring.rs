@@ -148,6 +148,8 @@ pub(super) const CANDIDATES: &[Table] = &[
     table("search_entry", &[Via("applicant")]).texts(&[Own("terms")]).export(Derived),
     table("search_term", &[Via("search_entry")]).texts(&[Own("term")]).export(Derived),
     table("search_infix", &[Via("search_term")]).texts(&[Own("gram"), Own("term")]).export(Derived),
+    table("person_entry", &[Via("person")]).texts(&[Own("keys")]).export(Derived),
+    table("person_key", &[Via("person_entry")]).texts(&[Own("key")]).export(Derived),
 ];
 
 pub(super) const SCHEDULING: &[Table] = &[

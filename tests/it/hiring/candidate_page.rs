@@ -200,3 +200,30 @@ async fn the_page_is_as_blind_as_the_scorecards_and_closed_to_applicants() {
     assert_eq!(seen_by(&rival).await, [""; 0]);
     colleague.api.get(&page(id, "")).await.refused(404, "not_found");
 }
+
+#[tokio::test]
+async fn the_search_follows_a_new_name_and_an_erasure_leaves_no_key() {
+    let org = shared().await;
+    let manager = org.person("manager").await;
+    let opening = position(&manager, None, &[]).await;
+    let id = enter(&manager, &opening, "Qxjörn Vale", &fresh_email("vale")).await;
+    let is_found = async |words: &str| {
+        let found = manager.api.get(&format!("/api/v1/search?q={words}")).await.ok(200);
+        column(&found["candidates"], "id").contains(&id)
+    };
+    let keys = |key: &str| {
+        let sql = format!("SELECT count(*) FROM person_key WHERE key = '{key}'");
+        super::access::count(&org.node, &sql)
+    };
+    for words in ["qx", "xjoern", "vale+qxjorn", "qxjorn+v"] {
+        assert!(is_found(words).await, "{words}");
+    }
+    assert!(!is_found("qxjorn+hill").await);
+
+    let account = format!("/api/v1/people/{id}");
+    manager.api.patch(&account, json!({"display_name": "Zqwen Vale"})).await.ok(200);
+    assert!(is_found("zqwen").await && !is_found("qxjorn").await);
+    crate::deadline::until("the new keys", async || (keys("zqw") == 1).then_some(())).await;
+    org.admin.api.delete(&account).await.ok(204);
+    assert_eq!([keys("qxj"), keys("zqw")], [0, 0]);
+}

@@ -75,7 +75,9 @@ pub(crate) async fn multiply(org: &mut Org, copies: usize, shared: &[&str]) {
     // The next write derives the rows of all copies, which can outlast its timeout.
     org.admin.api.put("/api/v1/admin/purpose", json!({"purpose": "both"})).await;
     let db = Connection::open(org.node.data_dir().join("state.db")).unwrap();
-    let is_stale = || db.prepare("SELECT 1 FROM pipeline_stale").unwrap().exists([]).unwrap();
+    let stale =
+        "SELECT 1 FROM pipeline_stale UNION ALL SELECT 1 FROM person_entry WHERE keys IS NULL";
+    let is_stale = || db.prepare(stale).unwrap().exists([]).unwrap();
     until_idle("the derived rows", async || (!is_stale()).then_some(())).await;
 }
 

@@ -86,7 +86,7 @@ pub(in crate::apply) fn apply(
     Ok(Applied { outcome: Some(outcome), events: None })
 }
 
-/// Updates the search index and deletes abandoned uploads and expired links, after a command.
+/// Updates the search indexes and deletes abandoned uploads and expired links, after a command.
 pub(in crate::apply) fn follow(db: &Connection, envelope: &Envelope) -> Result<(), Fault> {
     // These frequent commands change no application.
     let is_unrelated = matches!(
@@ -98,6 +98,7 @@ pub(in crate::apply) fn follow(db: &Connection, envelope: &Envelope) -> Result<(
     }
     uploads::delete_abandoned(db, envelope.at)?;
     used_links::delete_expired(db, envelope.at)?;
+    crate::apply::accounts::person_index::refresh(db)?;
     search_index::refresh(db)
 }
 

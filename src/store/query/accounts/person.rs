@@ -126,12 +126,15 @@ pub fn list_by_kind(
     } else {
         "+role = 'candidate' AND id NOT IN coach"
     };
+    let shortlist = super::person_index::Shortlist::of(db, search)?;
     let sql = format!(
         "SELECT *, {ADDRESS} AS address FROM person WHERE id > ?1 AND {kind} AND {IS_ACCOUNT}
-         AND {IS_LISTED} ORDER BY id"
+         AND {IS_LISTED} AND {} ORDER BY id",
+        shortlist.condition(2)
     );
+    let after = after.map(|id| id.to_string()).unwrap_or_default();
     let mut statement = db.prepare_cached(&sql)?;
-    let mut rows = statement.query([after.map(|id| id.to_string()).unwrap_or_default()])?;
+    let mut rows = statement.query(params![after, shortlist.entries])?;
     let mut people = Vec::new();
     while people.len() < items_max
         && let Some(row) = rows.next()?

@@ -1,14 +1,15 @@
-//! Finds candidates, accounts and positions by text. SQLite cannot ignore accents, so each query
-//! scans its table, whose size is limited, and matches in Rust.
+//! Finds candidates, accounts and positions by text. SQLite cannot ignore accents, so matching is
+//! done in Rust: for people on those whom the index lists, and for positions on all.
 
 use greenroom_domain::accounts::person::Person;
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::search::{MatchRank, SearchQuery, fold};
-use rusqlite::{Connection, Params};
+use rusqlite::{Connection, Params, params};
 
 use super::candidate_access::{self, CandidateAccess, Viewer};
 use crate::query::Fault;
 use crate::query::accounts::person::{self, IS_ACCOUNT, IS_LISTED};
+use crate::query::accounts::person_index::Shortlist;
 
 /// A position that matches.
 #[derive(Clone, Debug)]
@@ -33,13 +34,15 @@ pub fn candidates(
         let hidden = serde_json::to_string(&viewer.hidden)?;
         let phone = "(SELECT group_concat(phone, char(10)) FROM candidate_profile
              WHERE person = p.id AND scope NOT IN (SELECT value FROM json_each(?1)))";
+        let shortlist = Shortlist::of(db, query)?;
         let sql = format!(
             "SELECT id, display_name, email, {phone} AS phone FROM person AS p
-             WHERE EXISTS (SELECT 1 FROM applicant WHERE person = p.id)
+             WHERE {} AND (EXISTS (SELECT 1 FROM applicant WHERE person = p.id)
                 OR EXISTS (SELECT 1 FROM member AS m CROSS JOIN interview AS i ON i.id = m.interview
-                           WHERE m.person = p.id AND m.part = 'candidate' AND i.kind = 'live')"
+                           WHERE m.person = p.id AND m.part = 'candidate' AND i.kind = 'live'))",
+            shortlist.condition(2)
         );
-        ranked(db, &sql, [hidden], query)?
+        ranked(db, &sql, params![hidden, shortlist.entries], query)?
     } else {
         let sql = "SELECT id, display_name, '' AS email, NULL AS phone FROM person WHERE id IN (
              SELECT c.person FROM member AS v CROSS JOIN member AS c ON c.interview = v.interview
@@ -64,12 +67,14 @@ pub fn candidates(
 
 /// The ids of all accounts whose name or email address matches, best first.
 pub fn accounts(db: &Connection, query: &SearchQuery) -> Result<Vec<PersonId>, Fault> {
+    let shortlist = Shortlist::of(db, query)?;
     let sql = format!(
         "SELECT id, display_name, {} AS email, NULL AS phone FROM person
-         WHERE {IS_ACCOUNT} AND {IS_LISTED}",
-        person::ADDRESS
+         WHERE {IS_ACCOUNT} AND {IS_LISTED} AND {}",
+        person::ADDRESS,
+        shortlist.condition(1)
     );
-    ranked(db, &sql, [], query)
+    ranked(db, &sql, [shortlist.entries], query)
 }
 
 /// The matching accounts in order of creation, after an id.
