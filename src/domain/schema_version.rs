@@ -207,6 +207,9 @@ pub const ACCOUNT_AUDIT: u32 = 36;
 /// The schema version from which a session names its browser and device.
 pub const SESSION_DEVICES: u32 = 36;
 
+/// The schema version from which a large position expires in batches.
+pub const EXPIRY_BATCHES: u32 = 36;
+
 /// The schema version from which a restore lists the links of groups.
 pub const GROUP_LINKS: u32 = 34;
 

@@ -6,7 +6,7 @@ use super::Policy;
 use crate::id::{HoldId, InterviewId, PersonId, PositionId, ReceiptId, SessionId};
 use crate::interviews::pad::MaskCode;
 use crate::operations::privacy::{ExpiredData, HoldSubject, RetentionRule};
-use crate::schema_version::{ACCESS, DELETION_DATES, HIRING, PLAN_CHANGES, SUCCESSORS, TRUST};
+use crate::schema_version::{ACCESS, DELETION_DATES, EXPIRY_BATCHES, HIRING, PLAN_CHANGES, SUCCESSORS, TRUST};
 
 /// A command on consent, retention, legal holds, erasure and the audit log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -84,6 +84,13 @@ pub enum PrivacyCommand {
     MaskCode(MaskCode),
     /// Deletes data whose retention period has ended.
     Expire(ExpiredData),
+    /// Deletes the next few applications of a position whose period is over. `Expire` takes the last.
+    ExpireBatch {
+        /// The position.
+        position: PositionId,
+        /// The receipt, which the batches and the `Expire` that follows them can share.
+        receipt: ReceiptId,
+    },
     /// Writes an audit entry for an action that changes no data, such as a download.
     Audit {
         /// The action.
@@ -123,6 +130,7 @@ impl PrivacyCommand {
             Self::MaskCode(_) => Policy::since(PLAN_CHANGES).interactive().vital(),
             Self::Expire(expired) if expired.positions.is_empty() => Policy::since(TRUST).vital(),
             Self::Expire(_) => Policy::since(HIRING).vital(),
+            Self::ExpireBatch { .. } => Policy::since(EXPIRY_BATCHES).vital(),
             Self::AuditRoute { .. } => Policy::since(crate::schema_version::IDENTITY).vital(),
             Self::Audit { action, .. } => Policy::since(match action {
                 AuditedAction::BackupDownload | AuditedAction::DataExport => TRUST,

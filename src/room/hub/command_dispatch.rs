@@ -166,7 +166,9 @@ impl Hub {
                 self.credentials_changed(command, applied);
                 self.reload_rooms(None);
             }
-            Command::Privacy(PrivacyCommand::Expire(_)) => self.reload_rooms(None),
+            Command::Privacy(PrivacyCommand::Expire(_) | PrivacyCommand::ExpireBatch { .. }) => {
+                self.reload_rooms(None);
+            }
             // An upgrade can move a candidate's interviews from their account to a record.
             Command::Cluster(ClusterCommand::Upgrade { .. }) => self.reload_rooms(None),
             // Members who join later must see the new time.

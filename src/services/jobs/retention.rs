@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use greenroom_cluster::{LeaderLocation, Replica, fresh};
 use greenroom_domain::command::{CommandOutcome, Envelope, PrivacyCommand};
-use greenroom_domain::id::ReceiptId;
+use greenroom_domain::id::{PositionId, ReceiptId};
 use greenroom_domain::limit;
 use greenroom_domain::operations::privacy;
 use greenroom_domain::time::Time;
@@ -65,8 +65,14 @@ pub async fn expire(replica: &Replica) -> Result<usize, Fault> {
         }
         // One position per command, because it can have many candidates.
         positions.truncate(1);
-        let expired =
-            privacy::ExpiredData { receipt: ReceiptId(fresh()), interviews, contexts, positions };
+        let receipt = ReceiptId(fresh());
+        if let Some(&position) = positions.first()
+            && !shrink(replica, position, receipt).await?
+        {
+            return Ok(batches);
+        }
+
+        let expired = privacy::ExpiredData { receipt, interviews, contexts, positions };
         let command = PrivacyCommand::Expire(expired).into();
         match replica.propose_command(Envelope::own(replica.now(), command)).await {
             Ok(CommandOutcome::Erased { receipt, counts, .. }) => {
@@ -81,4 +87,27 @@ pub async fn expire(replica: &Replica) -> Result<usize, Fault> {
             }
         }
     }
+}
+
+/// Deletes a large position's applications in batches, until one command can delete the rest. Other
+/// writes run in between. Returns whether the sweep can go on.
+async fn shrink(replica: &Replica, position: PositionId, receipt: ReceiptId) -> Result<bool, Fault> {
+    while let Some(now) = replica.deletion_time() {
+        let read = move |db: &query::Connection| query::hiring::expiry_batch::next(db, position, now);
+        if replica.read(read).await?.is_empty() {
+            return Ok(true);
+        }
+
+        let command = PrivacyCommand::ExpireBatch { position, receipt }.into();
+        match replica.propose_command(Envelope::own(replica.now(), command)).await {
+            Ok(CommandOutcome::Erased { .. }) => {}
+            // Such as a hold that was placed in between.
+            Ok(_) => break,
+            Err(unavailable) => {
+                tracing::warn!(%unavailable, "the retention sweep is postponed");
+                break;
+            }
+        }
+    }
+    Ok(false)
 }

@@ -17,6 +17,7 @@ pub mod closing;
 pub mod documents;
 pub mod email_access;
 pub mod email_notes;
+pub mod expiry_batch;
 pub mod fairness;
 pub mod file_audience;
 pub(crate) mod final_decisions;

@@ -29,9 +29,18 @@ pub(in crate::apply) fn record(
         return Ok(());
     }
 
-    keep_in_funnel(db, position, people)?;
-
     let until = last_to_leave(&fairness::first_decisions(db, position)?, people);
+    record_until(db, position, people, until)
+}
+
+/// The same, and everyone who was first decided on until this time leaves the fairness report.
+pub(in crate::apply) fn record_until(
+    db: &Connection,
+    position: PositionId,
+    people: &[PersonId],
+    until: Option<Time>,
+) -> Result<(), Fault> {
+    keep_in_funnel(db, position, people)?;
     db.prepare_cached(
         "INSERT INTO early_deletion (position, decided_until) VALUES (?1, ?2)
          ON CONFLICT DO UPDATE SET decided_until = coalesce(?2, decided_until)",

@@ -10,7 +10,7 @@ use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::ACCESS;
 use greenroom_domain::time::Time;
-use rusqlite::{Connection, params};
+use rusqlite::{Connection, OptionalExtension, params};
 
 use super::{erase, legacy_import};
 use crate::apply::accounts::people;
@@ -58,6 +58,12 @@ pub(in crate::apply) fn apply(
         PrivacyCommand::Expire(expired) => {
             rooms.clear();
             expire(db, envelope, expired)
+        }
+        PrivacyCommand::ExpireBatch { position, receipt } => {
+            rooms.clear();
+            let mut counts = DeletionCounts::new();
+            position_retention::expire_batch(db, envelope.at, *receipt, *position, &mut counts)?;
+            record_sweep(db, envelope, *receipt, counts)
         }
         PrivacyCommand::MaskCode(step) => mask_code(db, step.person),
         PrivacyCommand::AuditRoute { action, subject } => {
@@ -245,11 +251,39 @@ fn expire(
     crate::apply::practice::saved_questions::expire(db, observed, &mut counts)?;
     crate::apply::practice::stories::expire(db, observed, &mut counts)?;
     expire_profiles(db, observed, due.profiles, &mut counts)?;
+    record_sweep(db, envelope, receipt, counts)
+}
+
+/// Writes a sweep's audit entry and receipt, or adds to the receipt of its earlier batches.
+fn record_sweep(
+    db: &Connection,
+    envelope: &Envelope,
+    receipt: ReceiptId,
+    mut counts: DeletionCounts,
+) -> ApplyResult<CommandOutcome> {
     if counts.is_empty() {
         return Err(Refusal::conflict("none of this is due for deletion any more").into());
     }
-    audit::record(db, envelope, "retention.expire", receipt)?;
-    write_receipt(db, envelope.at, receipt, None, counts)
+
+    let earlier: Option<String> = db
+        .prepare_cached("SELECT counts FROM erasure WHERE receipt = ?1")?
+        .query_row([receipt.to_string()], |row| row.get(0))
+        .optional()?;
+    let Some(earlier) = earlier else {
+        audit::record(db, envelope, "retention.expire", receipt)?;
+        return write_receipt(db, envelope.at, receipt, None, counts);
+    };
+
+    for (kind, count) in serde_json::from_str::<DeletionCounts>(&earlier)? {
+        *counts.entry(kind).or_default() += count;
+    }
+    // It becomes the newest receipt, so that each node cleans its files again.
+    db.prepare_cached(
+        "UPDATE erasure SET seq = (SELECT max(seq) + 1 FROM erasure), at = ?2, counts = ?3
+         WHERE receipt = ?1",
+    )?
+    .execute(params![receipt.to_string(), envelope.at.0, serde_json::to_string(&counts)?])?;
+    Ok(CommandOutcome::Erased { receipt, at: envelope.at, counts })
 }
 
 fn expire_profiles(

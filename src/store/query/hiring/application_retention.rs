@@ -426,6 +426,12 @@ pub fn needs_choice(db: &Connection, viewer: Option<PersonId>, now: Time) -> Res
     Ok(db.prepare_cached(sql)?.exists(params![serde_json::to_string(&hidden)?, DAY_MS, now.0])?)
 }
 
+/// Whether a legal hold keeps a position's applications. It reads them only while there is a hold.
+pub(crate) fn is_held(db: &Connection, position: PositionId) -> Result<bool, Fault> {
+    Ok(db.prepare_cached("SELECT 1 FROM hold WHERE ended_at IS NULL")?.exists([])?
+        && Holds::read(db)?.cover(db, position)?)
+}
+
 /// The positions in whose interviews a held person ever took part.
 struct Holds(BTreeSet<PositionId>);
 

@@ -53,6 +53,44 @@ pub(crate) fn expire(
         }
     }
 
+    erase_unused(db, at, receipt, people, counts)
+}
+
+/// Deletes the next batch of a large position's applications, if there is one.
+pub(super) fn expire_batch(
+    db: &Connection,
+    at: Time,
+    receipt: ReceiptId,
+    position: PositionId,
+    counts: &mut DeletionCounts,
+) -> ApplyResult<()> {
+    let observed = query::operations::clock::deletion_time(db, at)?;
+    let batch = query::hiring::expiry_batch::next(db, position, observed)?;
+    if batch.is_empty() {
+        return Ok(());
+    }
+
+    if query::hiring::position::total(db, position)?.is_none() {
+        keep_total(db, at, position, &candidates(db, position)?)?;
+    }
+    // All leave the fairness report with the first batch, or its changes would reveal answers.
+    crate::apply::hiring::early_deletion::record_until(db, position, &batch, Some(at))?;
+
+    let mut people = BTreeSet::new();
+    for person in batch {
+        people.extend(delete_one(db, position, person, counts)?);
+    }
+    erase_unused(db, at, receipt, people, counts)
+}
+
+/// Erases those people, or their profiles, whom nothing needs any more.
+fn erase_unused(
+    db: &Connection,
+    at: Time,
+    receipt: ReceiptId,
+    people: BTreeSet<PersonId>,
+    counts: &mut DeletionCounts,
+) -> ApplyResult<()> {
     for person in people {
         if !erase_if_unused(db, at, receipt, person)?
             && query::hiring::candidate_retention::is_unused(db, person)?
@@ -217,11 +255,11 @@ mod tests {
     };
     use greenroom_domain::hiring::appointment::Appointment;
     use greenroom_domain::hiring::position::{Position, Round};
-    use greenroom_domain::id::InterviewId;
+    use greenroom_domain::id::{HoldId, InterviewId};
     use greenroom_domain::interviews::interview::{
         InterviewKind, InterviewPlan, Member, MemberRole,
     };
-    use greenroom_domain::operations::privacy::ExpiredData;
+    use greenroom_domain::operations::privacy::{ExpiredData, HoldSubject};
     use greenroom_domain::text_validation::Email;
 
     use super::*;
@@ -314,6 +352,43 @@ mod tests {
         let (people, total) = left(&opened(10).1);
         assert_eq!(people, 1);
         assert_eq!(total.unwrap(), r#"{"candidates":10,"outcomes":{}}"#);
+    }
+
+    #[test]
+    fn a_large_position_expires_in_batches_that_a_hold_stops_and_a_restart_continues() {
+        let (dir, state) = opened(35);
+        hire(&state, DAY_MS, PositionCommand::Close { position: POSITION });
+        let receipt = ReceiptId(Uuid::from_u128(99));
+        let left_after_batch = |state: &StateDb, at| {
+            apply_at(state, at, PrivacyCommand::ExpireBatch { position: POSITION, receipt }.into());
+            state.read(|db| query::hiring::position::applicant_count(db, POSITION)).unwrap()
+        };
+        let now = 10 * DAY_MS;
+        assert_eq!(left_after_batch(&state, now - 1), 35);
+        assert_eq!(left_after_batch(&state, now), 25);
+
+        let hold = HoldId(Uuid::from_u128(7));
+        let (subject, reason) = (HoldSubject::Person(id(44)), "A claim".to_owned());
+        hire(&state, now, PrivacyCommand::PlaceHold { hold, subject, reason });
+        assert_eq!(left_after_batch(&state, now), 25);
+        hire(&state, now, PrivacyCommand::ReleaseHold { hold });
+
+        drop(state);
+        let state = StateDb::open(&dir.path().join("state.db")).unwrap();
+        assert_eq!([(); 3].map(|()| left_after_batch(&state, now)), [15, 5, 5]);
+        let (interviews, contexts) = (Vec::new(), Vec::new());
+        let expired = ExpiredData { receipt, interviews, contexts, positions: vec![POSITION] };
+        hire(&state, now, PrivacyCommand::Expire(expired));
+
+        let read = |db: &Connection| {
+            assert_eq!(query::accounts::person::count(db)?, 1);
+            let total = query::hiring::position::total(db, POSITION)?;
+            assert_eq!(total.unwrap(), r#"{"candidates":35,"outcomes":{}}"#);
+            assert!(query::operations::privacy::erased_on_request(db)?.is_empty());
+            query::operations::privacy::receipts(db, None, 1)
+        };
+        let newest = state.read(read).unwrap().remove(0);
+        assert_eq!((newest.receipt, newest.counts["applicant"]), (receipt, 35));
     }
 
     #[test]

@@ -1,0 +1,44 @@
+//! Chooses the applications that one command deletes from a large position whose period is over.
+//!
+//! **Invariant:** what is left to do follows from the rows alone, so any leader can continue.
+
+use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::schema_version::EXPIRY_BATCHES;
+use greenroom_domain::time::Time;
+use rusqlite::Connection;
+
+use super::{application_retention, hired_records};
+use crate::query::{Fault, schema_version};
+
+/// The applications in a batch. Each can erase a person, and other writes wait meanwhile.
+const APPLICATIONS_MAX: usize = 10;
+
+/// The next batch. It is empty under a legal hold, and when the sweep's own command can delete the
+/// rest.
+pub fn next(db: &Connection, position: PositionId, now: Time) -> Result<Vec<PersonId>, Fault> {
+    if schema_version::current(db)? < EXPIRY_BATCHES
+        || !application_retention::is_over(db, position, now)?
+    {
+        return Ok(Vec::new());
+    }
+
+    let hires = hired_records::in_position(db, position)?;
+    let mut statement = db.prepare_cached(
+        "SELECT DISTINCT person FROM application_event WHERE position = ?1 ORDER BY person",
+    )?;
+    let mut rows = statement.query([position])?;
+
+    let mut batch = Vec::new();
+    while let Some(row) = rows.next()? {
+        let person: PersonId = row.get(0)?;
+        if hires.get(&person).is_some_and(|hire| hire.postpone(now) != Some(now)) {
+            continue;
+        }
+        if batch.len() == APPLICATIONS_MAX {
+            let is_held = application_retention::is_held(db, position)?;
+            return Ok(if is_held { Vec::new() } else { batch });
+        }
+        batch.push(person);
+    }
+    Ok(Vec::new())
+}
