@@ -6,7 +6,9 @@ use super::Policy;
 use crate::id::{HoldId, InterviewId, PersonId, PositionId, ReceiptId, SessionId};
 use crate::interviews::pad::MaskCode;
 use crate::operations::privacy::{ExpiredData, HoldSubject, RetentionRule};
-use crate::schema_version::{ACCESS, DELETION_DATES, EXPIRY_BATCHES, HIRING, PLAN_CHANGES, SUCCESSORS, TRUST};
+use crate::schema_version::{
+    ACCESS, DELETION_DATES, EXPIRY_BATCHES, HIRING, PLAN_CHANGES, SUCCESSORS, TRUST,
+};
 
 /// A command on consent, retention, legal holds, erasure and the audit log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -91,9 +91,14 @@ pub async fn expire(replica: &Replica) -> Result<usize, Fault> {
 
 /// Deletes a large position's applications in batches, until one command can delete the rest. Other
 /// writes run in between. Returns whether the sweep can go on.
-async fn shrink(replica: &Replica, position: PositionId, receipt: ReceiptId) -> Result<bool, Fault> {
+async fn shrink(
+    replica: &Replica,
+    position: PositionId,
+    receipt: ReceiptId,
+) -> Result<bool, Fault> {
     while let Some(now) = replica.deletion_time() {
-        let read = move |db: &query::Connection| query::hiring::expiry_batch::next(db, position, now);
+        let read =
+            move |db: &query::Connection| query::hiring::expiry_batch::next(db, position, now);
         if replica.read(read).await?.is_empty() {
             return Ok(true);
         }

@@ -69,7 +69,11 @@ async fn other_writes_go_on_while_it_expires() {
     }
     busy.sort();
     let (median, longest) = (busy[busy.len() / 2], busy[busy.len() - 1]);
-    eprintln!("{} writes in {:?}: median {median:?}, longest {longest:?}", busy.len(), start.elapsed());
+    eprintln!(
+        "{} writes in {:?}: median {median:?}, longest {longest:?}",
+        busy.len(),
+        start.elapsed()
+    );
 
     seen.dedup();
     assert!(seen.len() > 30, "writes ran only at {seen:?}");

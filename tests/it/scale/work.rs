@@ -3,6 +3,8 @@
 //! The commands of a hiring round are recorded from a node's journal, and applied again to two
 //! enlarged copies of its earlier state. `--nocapture` prints the steps and bytes of each.
 
+mod every_command;
+
 use std::path::Path;
 use std::sync::atomic::Ordering;
 
