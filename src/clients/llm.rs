@@ -7,6 +7,7 @@
 mod circuit_breaker;
 mod dialect;
 mod error;
+mod outcomes;
 mod reply;
 mod schema;
 
@@ -16,12 +17,14 @@ use std::time::{Duration, Instant};
 
 pub use circuit_breaker::CircuitBreaker;
 use dialect::Dialect;
+use error::Cause;
 pub use error::LlmError;
 use greenroom_domain::error_excerpt;
 use greenroom_domain::limit::pools;
 use greenroom_runtime::pool::{Pool, Requester};
 use greenroom_runtime::telemetry::metrics::{Metrics, ModelResult};
 use http::HeaderValue;
+pub use outcomes::CoachingOutcomes;
 use reply::LlmReply;
 pub use schema::ReplySchema;
 
@@ -88,6 +91,8 @@ pub struct LlmClient {
     pub readings: CircuitBreaker,
     /// Pauses coaching after failures.
     pub rubrics: CircuitBreaker,
+    /// Whether the latest answers were coached.
+    pub outcomes: CoachingOutcomes,
 }
 
 /// One prompt for the model.
@@ -135,6 +140,7 @@ impl LlmClient {
             rephrasings: CircuitBreaker::default(),
             readings: CircuitBreaker::default(),
             rubrics: CircuitBreaker::default(),
+            outcomes: CoachingOutcomes::default(),
         })
     }
 
@@ -178,19 +184,17 @@ impl LlmClient {
             all.into_iter().for_each(CircuitBreaker::succeeded);
         }
         breaker.admit(Instant::now()).map_err(LlmError::Resting)?;
-        match self.record(self.ask(task).await) {
-            Ok(content) => {
-                breaker.succeeded();
-                Ok(content)
-            }
-            Err(trouble) => {
+        let result = self.record(self.ask(task).await);
+        match &result {
+            Err(trouble) if trouble.cause() == Cause::Server => {
                 if breaker.failed(Instant::now()) {
                     tracing::warn!(%trouble, "pausing language model requests after repeated \
                         failures");
                 }
-                Err(trouble)
             }
+            _ => breaker.succeeded(),
         }
+        result
     }
 
     /// Requests one short reply, even while requests are paused.
@@ -214,12 +218,13 @@ impl LlmClient {
         lock(&self.last_error).clone()
     }
 
-    /// Logs a failure, and keeps it for admins until the next success.
+    /// Logs a failure, and keeps it for admins until the next success. A filter at work is none.
     fn record<T>(&self, result: Result<T, LlmError>) -> Result<T, LlmError> {
         if let Err(error) = &result {
             tracing::warn!(why = error.detail(), "a language model request failed");
         }
-        *lock(&self.last_error) = result.as_ref().err().cloned();
+        let failure = result.as_ref().err().filter(|error| !matches!(error, LlmError::Filtered));
+        *lock(&self.last_error) = failure.cloned();
         result
     }
 
@@ -233,6 +238,9 @@ impl LlmClient {
         loop {
             requests += 1;
             let response = self.server.post(&self.request(&dialect, &task), deadline).await;
+            if response.as_ref().is_err_and(is_filtered) {
+                return Err(LlmError::Filtered);
+            }
             if let Err(failure) = &response
                 && is_refusal(failure)
             {
@@ -260,10 +268,7 @@ impl LlmClient {
             }
 
             let body = response.map_err(|failure| self.failed(&failure, &task))?;
-            let reply = LlmReply::parse(&body).ok_or_else(|| LlmError::Unreadable {
-                excerpt: error_excerpt::of_body(&body, &[&self.key, &task.material]),
-            })?;
-            let LlmReply { text, is_truncated, has_reasoning } = reply;
+            let LlmReply { text, is_truncated, has_reasoning, .. } = self.read(&body, &task)?;
             let is_empty = text.is_empty();
             if is_empty && dialect.try_low_effort() {
                 is_guess = !has_reasoning;
@@ -292,6 +297,16 @@ impl LlmClient {
         }
     }
 
+    fn read(&self, body: &[u8], task: &LlmPrompt) -> Result<LlmReply, LlmError> {
+        match LlmReply::parse(body, task.schema.is_some()) {
+            Some(reply) if reply.is_filtered => Err(LlmError::Filtered),
+            Some(reply) => Ok(reply),
+            None => Err(LlmError::Unreadable {
+                excerpt: error_excerpt::of_body(body, &[&self.key, &task.material]),
+            }),
+        }
+    }
+
     /// Whether a 500 may come from the model. Model servers send JSON, unlike a proxy before them.
     fn is_model_error(&self, failure: &OutboundFailure) -> bool {
         matches!(failure.error, OutboundError::Status(500))
@@ -314,6 +329,10 @@ impl LlmClient {
             // Validation errors repeat the request.
             detail: failure.describe(&[&self.key, &task.material]),
             retry_after: is_temporary(failure).then(|| failure.retry_after.unwrap_or(BUSY_WAIT)),
+            // A proxy before a server that is down also sends 503, but names no time.
+            asks_to_wait: is_temporary(failure)
+                && (failure.retry_after.is_some()
+                    || matches!(failure.error, OutboundError::Status(429))),
         }
     }
 }
@@ -326,6 +345,14 @@ fn is_refusal(failure: &OutboundFailure) -> bool {
         OutboundError::Status(500) => names("reasoning_effort") || names("chat_template_kwargs"),
         _ => false,
     }
+}
+
+/// Whether the server's content filter refused the text. The codes are Azure's and OpenAI's.
+fn is_filtered(failure: &OutboundFailure) -> bool {
+    let body = String::from_utf8_lossy(&failure.body);
+    let codes = ["content_filter", "content_policy_violation", "ResponsibleAIPolicyViolation"];
+    matches!(failure.error, OutboundError::Status(400))
+        && codes.iter().any(|code| body.contains(code))
 }
 
 fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {

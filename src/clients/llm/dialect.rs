@@ -106,8 +106,8 @@ impl Dialect {
         is_off
     }
 
-    /// Changes what a refusal complains about. Returns false if nothing is left to try. A schema is
-    /// dropped only from this prompt, because the server may accept others.
+    /// Changes the parameter that a refusal names. Returns false if it names none, or nothing is
+    /// left to try. A schema is dropped only from this prompt: the server may accept others.
     pub(super) fn adapt(&mut self, response: &[u8], prompt: &mut LlmPrompt) -> bool {
         let text = String::from_utf8_lossy(response).to_lowercase();
         let names = |words: &[&str]| words.iter().any(|word| text.contains(word));
@@ -135,14 +135,10 @@ impl Dialect {
             && prompt.schema.as_mut().is_some_and(|schema| schema.remove_limits() > 0)
         {
             return true;
-        } else if names(&["response_format", "json_schema"]) {
+        } else if names(&["response_format", "json_schema", "json schema", "grammar"]) {
             return prompt.schema.take().is_some();
         } else if names(&["system role", "support 'system'"]) {
             self.system_role = false;
-        } else if prompt.schema.take().is_some() {
-            return true;
-        } else {
-            (self.effort, self.template_kwargs) = (None, false);
         }
         *self != before
     }

@@ -18,14 +18,30 @@ pub enum LlmError {
     )]
     Resting(Duration),
     #[error("the language model request failed: {error}{}", next_step(error, *retry_after))]
-    Failed { error: OutboundError, detail: String, retry_after: Option<Duration> },
+    Failed { error: OutboundError, detail: String, retry_after: Option<Duration>, asks_to_wait: bool },
     #[error("the language model request failed: the response is not a chat completion")]
     Unreadable { excerpt: String },
     #[error("the language model's response is empty")]
     Empty { has_reasoning: bool },
     #[error("the language model's response was cut off at its length limit; try again")]
     Truncated,
+    #[error("the language model's content filter blocked this text")]
+    Filtered,
 }
+
+/// What a failure says about the next request.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Cause {
+    /// Nothing: it belongs to this one.
+    Request,
+    /// It has to wait this long.
+    Wait(Duration),
+    /// It will fail too. Only this pauses requests.
+    Server,
+}
+
+const REFUSED: &str = "The server refused one request. If it refuses all of them, check the \
+    model's name and its context size.";
 
 fn next_step(error: &OutboundError, retry_after: Option<Duration>) -> String {
     match (error, retry_after) {
@@ -47,6 +63,34 @@ impl LlmError {
             LlmError::Failed { error: OutboundError::Status(_), .. } => "status",
             LlmError::Unreadable { .. } | LlmError::Truncated => "unreadable",
             LlmError::Empty { .. } => "empty",
+            LlmError::Filtered => "filtered",
+        }
+    }
+
+    pub(super) fn cause(&self) -> Cause {
+        match self {
+            LlmError::Failed { asks_to_wait: true, retry_after: Some(wait), .. } => {
+                Cause::Wait(*wait)
+            }
+            LlmError::Failed {
+                error: OutboundError::Status(400 | 413 | 422) | OutboundError::TooLarge(_),
+                ..
+            }
+            | LlmError::Busy
+            | LlmError::Empty { .. }
+            | LlmError::Truncated
+            | LlmError::Filtered => Cause::Request,
+            LlmError::Failed { .. } | LlmError::Unreadable { .. } | LlmError::Resting(_) => {
+                Cause::Server
+            }
+        }
+    }
+
+    /// How long the server has asked to wait, if it has.
+    pub fn asked_wait(&self) -> Option<Duration> {
+        match self.cause() {
+            Cause::Wait(wait) => Some(wait),
+            Cause::Request | Cause::Server => None,
         }
     }
 
@@ -80,7 +124,7 @@ impl LlmError {
             OutboundError::Status(404 | 405) => {
                 "Check the model's name, and the address, which usually ends in /v1."
             }
-            OutboundError::Status(429) => self.advice(),
+            OutboundError::Status(400 | 413 | 422 | 429) => self.advice(),
             OutboundError::Status(_) | OutboundError::TooLarge(_) => {
                 "Check the model's name and the server's log."
             }
@@ -95,6 +139,8 @@ impl LlmError {
         let LlmError::Failed { error, .. } = self else {
             return match self {
                 LlmError::Unreadable { .. } => "Check chat.url, which usually ends in /v1.",
+                LlmError::Busy | LlmError::Resting(_) => "Try again in a minute.",
+                LlmError::Filtered => "Check the content filter's settings at the server.",
                 _ => {
                     "Turn off reasoning at the server, raise its context size, or choose another \
                     model."
@@ -106,6 +152,7 @@ impl LlmError {
             OutboundError::Status(404 | 405) => {
                 "Check chat.model, and chat.url, which usually ends in /v1."
             }
+            OutboundError::Status(400 | 413 | 422) => REFUSED,
             OutboundError::Status(429) => "Check the account's rate limits and credit.",
             OutboundError::Status(_) => "Check chat.model and the server's log.",
             OutboundError::TooLarge(_) => "Raise chat.max_bytes.",

@@ -21,11 +21,13 @@ pub(super) struct LlmReply {
     pub(super) is_truncated: bool,
     /// Whether the model spent tokens on reasoning.
     pub(super) has_reasoning: bool,
+    /// Whether a content filter stopped it.
+    pub(super) is_filtered: bool,
 }
 
 impl LlmReply {
     /// Returns `None` if the body is not a chat completion.
-    pub(super) fn parse(body: &[u8]) -> Option<LlmReply> {
+    pub(super) fn parse(body: &[u8], has_schema: bool) -> Option<LlmReply> {
         let completion: Value = serde_json::from_slice(body).ok()?;
         let choice = completion["choices"].as_array()?.first().unwrap_or(&Value::Null);
         let message = &choice["message"];
@@ -33,7 +35,12 @@ impl LlmReply {
             Value::Array(parts) => parts.iter().filter_map(|part| part["text"].as_str()).collect(),
             other => other.as_str().unwrap_or_default().to_owned(),
         };
-        let text = without_reasoning(content.trim());
+        let mut text = without_reasoning(content.trim());
+        // LM Studio applies a schema to a Qwen model's reasoning, and then ends the reply.
+        let reasoning = message["reasoning_content"].as_str().unwrap_or_default().trim();
+        if has_schema && text.is_empty() && is_json_object(reasoning) {
+            text = reasoning;
+        }
         let tokens = &completion["usage"]["completion_tokens_details"]["reasoning_tokens"];
         let has_text = |field: &str| message[field].as_str().is_some_and(|text| !text.is_empty());
         // With a schema, some models pad a complete object with spaces up to the limit.
@@ -45,6 +52,7 @@ impl LlmReply {
                 || has_text("reasoning")
                 || has_text("reasoning_content")
                 || tokens.as_u64() > Some(0),
+            is_filtered: choice["finish_reason"] == "content_filter",
         })
     }
 }
@@ -105,9 +113,21 @@ mod tests {
             (json!(format!("{object}\n \n")), "length", object, false, false),
         ] {
             let choice = json!({"finish_reason": finish, "message": {"content": content}});
-            let reply = LlmReply::parse(json!({"choices": [choice]}).to_string().as_bytes());
+            let reply = LlmReply::parse(json!({"choices": [choice]}).to_string().as_bytes(), false);
             let text = text.to_owned();
-            assert_eq!(reply, Some(LlmReply { text, is_truncated, has_reasoning }), "{content}");
+            let expected = LlmReply { text, is_truncated, has_reasoning, is_filtered: false };
+            assert_eq!(reply, Some(expected), "{content}");
+        }
+    }
+
+    #[test]
+    fn reasoning_is_the_reply_only_if_it_is_the_object_that_a_schema_asked_for() {
+        for (reasoning, has_schema, text) in
+            [("{}", true, "{}"), ("{}", false, ""), ("Maybe {}", true, "")]
+        {
+            let message = json!({"content": "", "reasoning_content": reasoning});
+            let body = json!({"choices": [{"message": message}]}).to_string();
+            assert_eq!(LlmReply::parse(body.as_bytes(), has_schema).unwrap().text, text);
         }
     }
 }
