@@ -4,6 +4,7 @@ mod answer_attempts;
 mod job;
 mod llm_coach;
 pub mod llm_judge;
+pub mod llm_trial;
 pub mod local_model;
 mod outage;
 mod peers;

@@ -20,8 +20,6 @@ const REWRITE =
   '20% to 4% within six weeks. I won 3 awards.';
 
 function replyTo(material) {
-  if (!material.startsWith('{')) return 'OK';
-
   const sent = JSON.parse(material);
   if (sent.the_person_asks) return REPLY;
   if (sent.open_points) return JSON.stringify({ text: REWRITE });
@@ -99,6 +97,8 @@ test('a model is set up in the browser, and coaches an answer', async () => {
   await page.getByLabel(/^API key/).fill('sesame');
   await button('Test and save').click();
   await page.getByText('receives practice answers, jobs and CVs').waitFor();
+  await page.getByText(/^It coached a sample answer to .* in \d+ seconds?:$/).waitFor();
+  await page.getByText('You name what you changed.').waitFor();
   await browser.look(page, 'llm-on');
 
   await page.goto(`${server.url}/rooms/${await startPractice(admin)}`);
@@ -123,5 +123,8 @@ test('a model is set up in the browser, and coaches an answer', async () => {
   const listed = await improved.getByRole('listitem').allTextContents();
   assert.deepEqual(listed, ['My manager thanked me.', 'I won 3 awards.']);
   await browser.look(page, 'llm-asked');
+
+  await page.goto(`${server.url}/services`);
+  await page.getByText('It coached the last answer.').waitFor();
   assert.deepEqual(browser.trouble, []);
 });

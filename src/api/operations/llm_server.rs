@@ -6,7 +6,6 @@
 use axum::Json;
 use axum::extract::State;
 use greenroom_auth::cluster_secrets::sealed_api_key;
-use greenroom_clients::diagnosis;
 use greenroom_clients::llm::LlmClient;
 use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::limit;
@@ -24,8 +23,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::mail::server::{is_allowed_endpoint, line};
-use super::services::ServiceKind;
-use super::services::self_test::{ServiceTestResponse, TEST_TIMEOUT};
+use super::services::self_test::ServiceTestResponse;
 
 /// An API key. Some gateways take a signed token of a few kilobytes.
 const KEY_BYTES_MAX: usize = 4_096;
@@ -96,14 +94,13 @@ pub(crate) async fn remove(
     Ok(done.no_content())
 }
 
-/// Requests one word with settings that are not saved.
+/// Coaches a built-in answer with settings that are not saved.
 pub(crate) async fn test(
     State(app): State<SharedApp>,
     write: WriteRequest<LlmServerBody>,
 ) -> Result<Json<ServiceTestResponse>, ApiError> {
     let (_, client) = resolve(&app, &write.body).await?;
-    let result = diagnosis::llm(&client, TEST_TIMEOUT).await;
-    Ok(Json(ServiceTestResponse::of(ServiceKind::Llm, result)))
+    Ok(Json(ServiceTestResponse::of_coaching(&app, &client).await))
 }
 
 async fn view(app: &App) -> Result<LlmSetupResponse, ApiError> {
@@ -153,6 +150,11 @@ async fn resolve(app: &App, body: &LlmServerBody) -> Result<(LlmSettings, LlmCli
 
 /// Answers and CVs never cross a network unencrypted on an admin's word. The operator can allow it.
 fn validate_url(text: &str) -> Result<String, FieldError> {
+    if text.contains('?') {
+        let detail = "must have no query; for Azure, use https://NAME.openai.azure.com/openai/v1 \
+            with the deployment's name as the model";
+        return Err(wrong("url", detail).with_key(ErrorKey::LlmAddressHasQuery));
+    }
     let url = greenroom_config::definitions::llm_base_url(text).ok();
     let url = url.map(|url| url.trim_end_matches("/chat/completions").to_owned());
     url.filter(|url| is_allowed_endpoint(url)).ok_or_else(|| {

@@ -5,6 +5,8 @@ pub(crate) mod mail_delay;
 pub(crate) mod retry;
 pub(crate) mod self_test;
 
+use std::collections::BTreeMap;
+
 use axum::Json;
 use axum::extract::State;
 use axum::http::Uri;
@@ -53,6 +55,28 @@ pub(crate) struct ServiceResponse {
     /// The latest failure, until the service works again.
     #[schema(required)]
     failure: Option<ServiceFailure>,
+    /// Of an LLM that has received answers since the leader started or its settings changed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    coaching: Option<CoachedAnswers>,
+}
+
+/// What became of the latest answers that an LLM was to coach.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct CoachedAnswers {
+    /// At most 50.
+    answers: usize,
+    /// How many were not coached, by reason: `busy`, `resting`, `rate_limited`, `unreachable`,
+    /// `late`, `status`, `filtered`, `too_large`, `empty`, `unreadable` or `misquoted`.
+    not_coached: BTreeMap<String, usize>,
+}
+
+impl CoachedAnswers {
+    fn of(app: &App) -> Option<CoachedAnswers> {
+        let (answers, reasons) = greenroom_services::llm::current(app)?.outcomes.counts();
+        let not_coached = reasons.into_iter().map(|(code, n)| (code.to_owned(), n)).collect();
+        (answers > 0).then_some(CoachedAnswers { answers, not_coached })
+    }
 }
 
 /// Why a service failed.
@@ -77,10 +101,11 @@ pub(crate) async fn list(
         Some((summary(target), advice(&app, target)))
     };
     let mut services = Vec::new();
-    let mut add = |kind, name: Option<&str>, url: &str, failure: Option<(String, &'static str)>| {
+    let mut add = |kind: ServiceKind, name: Option<&str>, url: &str, failure: Option<(String, &'static str)>| {
         let failure = failure.map(|(what, fix)| ServiceFailure { what, fix });
         let name = name.map(str::to_owned);
-        services.push(ServiceResponse { kind, name, host: host_of(url), failure });
+        let coaching = if kind == ServiceKind::Llm { CoachedAnswers::of(&app) } else { None };
+        services.push(ServiceResponse { kind, name, host: host_of(url), failure, coaching });
     };
     let mut failures = app.sign_in_problems.failures();
     for provider in app.oidc_providers.iter().map(|client| &client.provider) {

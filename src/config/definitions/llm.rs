@@ -189,6 +189,10 @@ pub fn base(text: &str) -> Result<String, String> {
     let (scheme, rest) = text.trim().split_once("://").ok_or_else(invalid)?;
     let (authority, path) = rest.split_once('/').unwrap_or((rest, ""));
     let origin = value::origin(&format!("{scheme}://{authority}"))?;
+    if path.contains('?') {
+        let azure = "https://NAME.openai.azure.com/openai/v1";
+        return Err(format!("expected a URL without a query; for Azure, use {azure}"));
+    }
     let plain = |c: char| c.is_ascii_alphanumeric() || "-._~/".contains(c);
     if !path.chars().all(plain) {
         return Err(invalid());

@@ -203,6 +203,7 @@ error_keys! {
     NotABucket = "not_a_bucket",
     NotAnEndpoint = "not_an_endpoint",
     NotAnLlmAddress = "not_an_llm_address",
+    LlmAddressHasQuery = "llm_address_has_query",
     NotAnAbsolutePath = "not_an_absolute_path",
     PathInDataDirectory = "path_in_data_directory",
     NotPublicKeys { max: usize } = "not_public_keys",

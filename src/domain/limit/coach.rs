@@ -3,6 +3,9 @@
 /// The longest LLM timeout: below the timeout of a whole request.
 pub const CHAT_SECONDS_MAX: u64 = 25;
 
+/// A request that tests an LLM: coaching may take four timeouts.
+pub const CHAT_TEST_SECONDS: u64 = 4 * CHAT_SECONDS_MAX + 10;
+
 /// An LLM response: a thousand times the expected size.
 pub const CHAT_BYTES_MAX: u64 = 1 << 20;
 

@@ -34,6 +34,9 @@ const CV_IMPORT: &str = "/api/v1/positions/{id}/cvs";
 /// The routes that wait for a calendar provider.
 const CALENDAR: &str = "/api/v1/me/availability/calendar";
 
+/// The routes that may wait for an LLM to coach an answer.
+const LLM_TESTS: [&str; 2] = ["/api/v1/admin/llm/test", "/api/v1/admin/services/test"];
+
 const REQUEST_ID: HeaderName = HeaderName::from_static("x-request-id");
 
 /// Forbids inline scripts and styles, other origins and being framed. The code runner is a frame.
@@ -184,6 +187,7 @@ fn timeout_for(route: Option<&str>) -> Duration {
         Some(route) if route == CV_IMPORT || spool::ROUTES.contains(&route) => {
             limit::APPLICATION_UPLOAD_SECONDS
         }
+        Some(route) if LLM_TESTS.contains(&route) => limit::CHAT_TEST_SECONDS,
         Some(SPEECH) => limit::RECORDING_ANSWER_SECONDS,
         _ => limit::REQUEST_SECONDS,
     })

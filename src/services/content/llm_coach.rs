@@ -25,10 +25,10 @@ const TURN_WAIT: Duration = Duration::from_secs(10);
 
 /// A request may take this many times `chat.timeout`, because its reply is several times longer
 /// than those that the setting is for,
-const TIMEOUTS_AFTER_LOCAL: u32 = 2;
+pub(super) const TIMEOUTS_AFTER_LOCAL: u32 = 2;
 
 /// and this many where the person has no other feedback to wait for.
-const TIMEOUTS_ALONE: u32 = 4;
+pub(super) const TIMEOUTS_ALONE: u32 = 4;
 
 /// Whether a local result goes to the LLM before it is stored. The reply to a follow-up and a
 /// telling do not: they get no advice of their own.
@@ -45,8 +45,10 @@ pub(super) async fn add_and_store(
     turns: Arc<Semaphore>,
 ) -> Result<(), Fault> {
     let turn = tokio::time::timeout(TURN_WAIT, turns.acquire_owned()).await;
-    if turn.is_err() {
-        tracing::warn!(reason = "busy", "the LLM did not coach an answer");
+    if turn.is_err()
+        && let Some(client) = llm(&app)
+    {
+        record(&client, &job, Err("busy"));
     }
 
     let mut checked = local;
@@ -58,6 +60,7 @@ pub(super) async fn add_and_store(
             ask(&app, &client, &job, material, TIMEOUTS_AFTER_LOCAL).await
         {
             checked = reply.join(&material, &client.model, checked);
+            record(&client, &job, advice_in(&checked));
         }
     }
     drop(turn);
@@ -74,7 +77,27 @@ pub(super) async fn alone(app: &App, job: &ContentJob) -> Option<Checked> {
 
     let (material, reply) =
         ask(app, &client, job, material(job, unchecked), TIMEOUTS_ALONE).await?;
-    Some(reply.alone(&material, &client.model, unchecked))
+    let checked = reply.alone(&material, &client.model, unchecked);
+    record(&client, job, advice_in(&checked));
+    Some(checked)
+}
+
+/// Whether the praise or the step has passed the checks.
+fn advice_in(checked: &Checked) -> Result<(), &'static str> {
+    let coaching = checked.detail.coaching.as_deref();
+    let has_advice = coaching.is_some_and(|it| it.praise.is_some() || it.step.is_some());
+    if has_advice { Ok(()) } else { Err("misquoted") }
+}
+
+/// Counts an answer for the Integrations page. The reply to a follow-up gets no advice anyway.
+fn record(client: &LlmClient, job: &ContentJob, outcome: Result<(), &'static str>) {
+    if job.follows.is_some() {
+        return;
+    }
+    if let Err(reason) = outcome {
+        tracing::warn!(reason, "the LLM did not coach an answer");
+    }
+    client.outcomes.record(outcome);
 }
 
 fn material(job: &ContentJob, content: &Content) -> CoachMaterial {
@@ -99,7 +122,6 @@ async fn ask(
     }
 
     let reply = llm_judge::ask(client, &material, timeouts).await;
-    let reply =
-        reply.inspect_err(|reason| tracing::warn!(reason, "the LLM did not coach an answer"));
+    let reply = reply.inspect_err(|reason| record(client, job, Err(*reason)));
     Some((material, reply.ok()?))
 }

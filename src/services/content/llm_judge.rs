@@ -4,10 +4,13 @@
 //! **Invariant:** everything that a person or an employer wrote is sent as JSON data, and the LLM is
 //! never asked for a grade.
 
-use greenroom_clients::llm::{CircuitBreaker, LlmClient, LlmPrompt, ReplySchema, object_in};
+use std::time::Duration;
+
+use greenroom_clients::llm::{CircuitBreaker, LlmClient, LlmError, LlmPrompt, ReplySchema, object_in};
 use greenroom_domain::id::PersonId;
 use greenroom_feedback::{CoachMaterial, CoachReply, JobBrief};
 use greenroom_store::{Fault, query};
+use serde_json::Value;
 
 use crate::app::App;
 
@@ -50,6 +53,36 @@ const TEXT_CHARS_MAX: usize = 400;
 const TOKENS_PER_POINT: u32 = 80;
 const TOKENS_FOR_ADVICE: u32 = 520;
 
+/// How long an answer waits in all for a server that asks for it. Rate limits are per minute.
+const WAIT_MAX: Duration = Duration::from_secs(60);
+
+/// How often it is sent again after such a wait.
+const REPEATS_MAX: usize = 2;
+
+/// Why an answer was not coached.
+pub(super) enum CoachFailure {
+    /// There is no reply.
+    Request(LlmError),
+    /// The reply is of no use, with the code for why.
+    Reply(&'static str),
+}
+
+impl CoachFailure {
+    fn code(&self) -> &'static str {
+        match self {
+            CoachFailure::Request(error) => error.code(),
+            CoachFailure::Reply(code) => code,
+        }
+    }
+
+    fn asked_wait(&self) -> Option<Duration> {
+        match self {
+            CoachFailure::Request(error) => error.asked_wait(),
+            CoachFailure::Reply(_) => None,
+        }
+    }
+}
+
 /// Adds the job and the person's CV, if the admin has agreed to send them.
 pub async fn with_job(
     app: &App,
@@ -67,12 +100,26 @@ pub async fn with_job(
 }
 
 /// The same as [`ask_at_once`] within so many times `chat.timeout`, for a check in the background.
+/// It also waits out a rate limit.
 pub(super) async fn ask(
     llm: &LlmClient,
     material: &CoachMaterial,
     timeouts: u32,
 ) -> Result<CoachReply, &'static str> {
-    request(llm, material, timeouts, &llm.rubrics).await
+    let mut wait_left = WAIT_MAX;
+    for repeats in 0..=REPEATS_MAX {
+        let failure = match request(llm, material, timeouts, &llm.rubrics).await {
+            Ok(reply) => return Ok(reply),
+            Err(failure) => failure,
+        };
+        let Some(wait) = failure.asked_wait() else { return Err(failure.code()) };
+        if repeats == REPEATS_MAX || wait > wait_left {
+            break;
+        }
+        wait_left -= wait;
+        tokio::time::sleep(wait).await;
+    }
+    Err("rate_limited")
 }
 
 /// The LLM's reply within `chat.timeout`, or a code for why there is none.
@@ -80,30 +127,47 @@ pub async fn ask_at_once(
     llm: &LlmClient,
     material: &CoachMaterial,
 ) -> Result<CoachReply, &'static str> {
-    request(llm, material, 1, &llm.readings).await
+    request(llm, material, 1, &llm.readings).await.map_err(|failure| failure.code())
 }
 
-async fn request(
+/// One request within so many times `chat.timeout`, and the checks of its reply as a whole.
+pub(super) async fn request(
     llm: &LlmClient,
     material: &CoachMaterial,
     timeouts: u32,
     breaker: &CircuitBreaker,
-) -> Result<CoachReply, &'static str> {
+) -> Result<CoachReply, CoachFailure> {
+    let unreadable = |_: serde_json::Error| CoachFailure::Reply("unreadable");
     let task = LlmPrompt {
         text: PROMPT,
-        material: serde_json::to_string(material).map_err(|_| "unreadable")?,
+        material: serde_json::to_string(material).map_err(unreadable)?,
         tokens_max: TOKENS_PER_POINT * material.item_count() as u32 + TOKENS_FOR_ADVICE,
         timeout: llm.timeout * timeouts,
         schema: Some(schema(material)),
     };
-    let response = llm.complete(task, breaker).await.map_err(|error| error.code())?;
+    let response = llm.complete(task, breaker).await.map_err(CoachFailure::Request)?;
     let has_example = |text: &str| text.to_lowercase().contains(EXAMPLE_WORD);
     if has_example(&response) && !material.sources().into_iter().any(has_example) {
-        return Err("misquoted");
+        return Err(CoachFailure::Reply("misquoted"));
     }
 
-    let reply: CoachReply = serde_json::from_str(object_in(&response)).map_err(|_| "unreadable")?;
-    reply.flaw(material).map_or(Ok(reply), Err)
+    let mut written: Value = serde_json::from_str(object_in(&response)).map_err(unreadable)?;
+    remove_nulls(&mut written);
+    let reply: CoachReply = serde_json::from_value(written).map_err(unreadable)?;
+    reply.flaw(material).map_or(Ok(reply), |code| Err(CoachFailure::Reply(code)))
+}
+
+/// A server that ignores the schema writes `null` for what it does not use. The parser limits the
+/// depth.
+fn remove_nulls(value: &mut Value) {
+    match value {
+        Value::Object(members) => {
+            members.retain(|_, member| !member.is_null());
+            members.values_mut().for_each(remove_nulls);
+        }
+        Value::Array(items) => items.iter_mut().for_each(remove_nulls),
+        _ => {}
+    }
 }
 
 /// Each quote comes before what rests on it, so that the model decides on the evidence.

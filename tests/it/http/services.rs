@@ -2,6 +2,7 @@
 
 mod http_mock;
 mod llm;
+mod llm_coaching;
 mod mail;
 mod smtp_mock;
 

@@ -7,6 +7,7 @@ use std::time::Duration;
 use axum::Json;
 use axum::extract::State;
 use greenroom_clients::diagnosis::{self, TestResult};
+use greenroom_clients::llm::LlmClient;
 use greenroom_clients::notifications::{Notifier, OutgoingEmail, WebhookPayload};
 use greenroom_cluster::fresh;
 use greenroom_domain::accounts::person::Person;
@@ -16,6 +17,7 @@ use greenroom_export::message;
 use greenroom_http::error::ApiError;
 use greenroom_http::write::WriteRequest;
 use greenroom_services::app::{App, SharedApp};
+use greenroom_services::content::llm_trial;
 use greenroom_services::email_content::{EmailContent, Sender, base_url};
 use greenroom_store::query;
 use serde::{Deserialize, Serialize};
@@ -54,6 +56,22 @@ pub(crate) struct ServiceTestResponse {
     /// In a test of unsaved email settings: the fingerprint of a certificate that is not trusted.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) certificate_sha256: Option<String>,
+    /// From an LLM that coaches answers: its feedback on a built-in one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    feedback: Option<SampleFeedback>,
+}
+
+/// An LLM's feedback on a built-in answer. It has at least one of `praise` and `step`.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct SampleFeedback {
+    question: &'static str,
+    #[schema(required)]
+    praise: Option<String>,
+    #[schema(required)]
+    step: Option<String>,
+    /// How long it took.
+    duration_ms: u64,
 }
 
 pub(crate) async fn run(
@@ -61,6 +79,11 @@ pub(crate) async fn run(
     write: WriteRequest<ServiceTestBody>,
 ) -> Result<Json<ServiceTestResponse>, ApiError> {
     let body = &write.body;
+    if body.kind == ServiceKind::Llm
+        && let Some(llm) = greenroom_services::content::llm(&app)
+    {
+        return Ok(Json(ServiceTestResponse::of_coaching(&app, &llm).await));
+    }
     let recipient = body.send_email.then(|| write.caller.person()).transpose()?;
     let result = test(&app, body, recipient).await;
     let result = result.ok_or_else(|| Refusal::not_found("configured service"))?;
@@ -73,7 +96,13 @@ pub(crate) async fn run(
 impl ServiceTestResponse {
     pub(crate) fn of(service: ServiceKind, result: TestResult) -> ServiceTestResponse {
         match result {
-            Ok(what) => ServiceTestResponse { ok: true, what, fix: None, certificate_sha256: None },
+            Ok(what) => ServiceTestResponse {
+                ok: true,
+                what,
+                fix: None,
+                certificate_sha256: None,
+                feedback: None,
+            },
             Err(failure) => {
                 tracing::warn!(?service, why = failure.what, "a service test failed");
                 ServiceTestResponse {
@@ -81,9 +110,26 @@ impl ServiceTestResponse {
                     what: failure.what,
                     fix: Some(failure.fix),
                     certificate_sha256: None,
+                    feedback: None,
                 }
             }
         }
+    }
+
+    /// Has an LLM coach the built-in answer.
+    pub(crate) async fn of_coaching(app: &App, llm: &LlmClient) -> ServiceTestResponse {
+        let trial = match llm_trial::run(app, llm).await {
+            Ok(trial) => trial,
+            Err(failure) => return Self::of(ServiceKind::Llm, Err(failure)),
+        };
+        let feedback = Some(SampleFeedback {
+            question: llm_trial::QUESTION,
+            praise: trial.praise,
+            step: trial.step,
+            duration_ms: trial.took.as_millis() as u64,
+        });
+        let what = format!("{} coached a sample answer", llm.model);
+        ServiceTestResponse { feedback, ..Self::of(ServiceKind::Llm, Ok(what)) }
     }
 }
 
@@ -104,6 +150,7 @@ async fn test(app: &App, body: &ServiceTestBody, recipient: Option<&Person>) -> 
             Some(person) => send_test_email(app, &app.notifier, person, &base_url(app)).await,
             None => diagnosis::mail(&app.notifier, TEST_TIMEOUT).await,
         },
+        // This one only writes on request.
         ServiceKind::Llm => {
             let llm = greenroom_services::llm::current(app)?;
             diagnosis::llm(&llm, TEST_TIMEOUT).await

@@ -25,6 +25,9 @@ async fn a_stored_llm_works_at_once_and_its_key_goes_only_to_its_address() {
     model.set_behaviour(Behaviour::Say(401, "", "{}".to_owned()));
     assert_eq!(admin.post(TEST, keyed.clone()).await.ok(200)["fix"], "Check the API key.");
     model.respond_with("OK");
+    assert_eq!(admin.post(TEST, keyed.clone()).await.ok(200)["ok"], false, "that is no coaching");
+    let praise = json!({"answer_quote": "removed the second scan", "text": "You name what you changed."});
+    model.respond_with(&json!({"checklist": [{}, {}, {}, {}], "praise": praise}).to_string());
     assert_eq!(admin.post(TEST, keyed.clone()).await.ok(200)["ok"], true);
     assert_eq!(admin.get(LLM).await.ok(200)["stored"], Value::Null, "a test saves nothing");
 
@@ -47,6 +50,7 @@ async fn a_stored_llm_works_at_once_and_its_key_goes_only_to_its_address() {
 
     admin.put(LLM, settings(&format!("{}/", model.url), None)).await.ok(200);
     org.crash();
+    model.respond_with("OK");
     let (person, example) = practised(&org).await;
     person.api.post(&example, json!({})).await.ok(200);
     assert!(model.last().0.contains("Bearer open-sesame"));

@@ -1,7 +1,7 @@
 <!-- The row of the language model, which an admin can set up here unless the operator has. -->
 <script lang="ts">
   import { llmApi, type LlmSetup } from '../api/llm.ts';
-  import type { Service } from '../api/services.ts';
+  import type { Service, TestResult } from '../api/services.ts';
   import { llmSetupText as s } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Confirm from '../../ui/Confirm.svelte';
@@ -29,9 +29,10 @@
     return parts.filter(Boolean).join(' · ');
   });
 
-  async function changed(message: string): Promise<void> {
+  async function changed(message: string, tested?: TestResult): Promise<void> {
     row?.clearResult();
     await reload();
+    if (tested) row?.showResult(tested);
     dialog = null;
     toast.show(message);
   }

@@ -1,4 +1,4 @@
-<!-- The language model's settings, with what it will receive. They are saved once it has replied. -->
+<!-- The language model's settings, with what it will receive. They are saved once it has coached. -->
 <script lang="ts">
   import { untrack } from 'svelte';
   import { saying } from '../../api/client.ts';
@@ -18,7 +18,7 @@
 
   interface Props {
     setup: LlmSetup;
-    onsaved: (message: string) => Promise<void>;
+    onsaved: (message: string, tested?: TestResult) => Promise<void>;
     onclose: () => void;
   }
   let { setup, onsaved, onclose }: Props = $props();
@@ -56,15 +56,15 @@
     ...(keepsKey && !key ? {} : { api_key: key }),
   });
 
-  async function save(body: LlmServer): Promise<void> {
-    if (await editor.save((headers) => llmApi.save(body, headers))) await onsaved(s.saved);
+  async function save(body: LlmServer, result?: TestResult): Promise<void> {
+    if (await editor.save((headers) => llmApi.save(body, headers))) await onsaved(s.saved, result);
   }
 
   async function testAndSave(): Promise<void> {
     failed = null;
     const tested = server;
     const result = await llmApi.test(tested);
-    if (result.ok) await save(tested);
+    if (result.ok) await save(tested, result);
     else failed = { server: tested, result };
   }
 
@@ -123,7 +123,7 @@
       <a href={GUIDES.llm} target="_blank">{services.guide}</a>
     </p>
   </div>
-  <ServiceResult busy={form.busy} result={failed?.result ?? null}>
+  <ServiceResult busy={form.busy} result={failed?.result ?? null} coaches>
     {#if failed && isEqual(failed.server, server)}
       <div><Button onclick={saveAnyway}>{services.mail.saveAnyway}</Button></div>
     {/if}

@@ -15,6 +15,7 @@
   import Button from '../../ui/Button.svelte';
   import TextField from '../../ui/TextField.svelte';
   import { toast } from '../../ui/toast.svelte.ts';
+  import CoachedAnswers from './CoachedAnswers.svelte';
   import IntegrationRow from './IntegrationRow.svelte';
   import ServiceResult from './ServiceResult.svelte';
   import { GUIDES } from './guides.ts';
@@ -44,10 +45,16 @@
   let Icon = $derived(ICONS[kind]);
   let text = $derived(s.kinds[kind]);
   let name = $derived(service?.name ? `${text.title} ${service.name}` : text.title);
-  let shown = $derived(result ?? (service?.failure ? { ...service.failure, ok: false } : null));
+  let missed = $derived(Object.values(service?.coaching?.not_coached ?? {}));
+  let coachesNone = $derived(missed.reduce((sum, n) => sum + n, 0) === service?.coaching?.answers);
+  let shown: TestResult | null = $derived(result ?? (service?.failure ? { ...service.failure, ok: false } : null));
 
   export function clearResult(): void {
     result = null;
+  }
+
+  export function showResult(tested: TestResult): void {
+    result = tested;
   }
 
   async function test(): Promise<void> {
@@ -74,7 +81,7 @@
   title={text.title}
   detail={service ? [service.name, service.host, detail].filter(Boolean).join(' · ') : text.off}
   isOn={service !== undefined}
-  isFailing={shown?.ok === false}
+  isFailing={shown ? !shown.ok : coachesNone}
 >
   {@render children?.()}
   {#if service}
@@ -100,7 +107,8 @@
         />
       </form>
     {/if}
-    <ServiceResult {busy} result={shown} />
+    {#if service?.coaching}<CoachedAnswers coaching={service.coaching} />{/if}
+    <ServiceResult {busy} result={shown} coaches={kind === 'llm'} />
   {/snippet}
 </IntegrationRow>
 
