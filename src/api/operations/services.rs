@@ -101,7 +101,10 @@ pub(crate) async fn list(
         Some((summary(target), advice(&app, target)))
     };
     let mut services = Vec::new();
-    let mut add = |kind: ServiceKind, name: Option<&str>, url: &str, failure: Option<(String, &'static str)>| {
+    let mut add = |kind: ServiceKind,
+                   name: Option<&str>,
+                   url: &str,
+                   failure: Option<(String, &'static str)>| {
         let failure = failure.map(|(what, fix)| ServiceFailure { what, fix });
         let name = name.map(str::to_owned);
         let coaching = if kind == ServiceKind::Llm { CoachedAnswers::of(&app) } else { None };

@@ -18,7 +18,12 @@ pub enum LlmError {
     )]
     Resting(Duration),
     #[error("the language model request failed: {error}{}", next_step(error, *retry_after))]
-    Failed { error: OutboundError, detail: String, retry_after: Option<Duration>, asks_to_wait: bool },
+    Failed {
+        error: OutboundError,
+        detail: String,
+        retry_after: Option<Duration>,
+        asks_to_wait: bool,
+    },
     #[error("the language model request failed: the response is not a chat completion")]
     Unreadable { excerpt: String },
     #[error("the language model's response is empty")]

@@ -6,7 +6,9 @@
 
 use std::time::Duration;
 
-use greenroom_clients::llm::{CircuitBreaker, LlmClient, LlmError, LlmPrompt, ReplySchema, object_in};
+use greenroom_clients::llm::{
+    CircuitBreaker, LlmClient, LlmError, LlmPrompt, ReplySchema, object_in,
+};
 use greenroom_domain::id::PersonId;
 use greenroom_feedback::{CoachMaterial, CoachReply, JobBrief};
 use greenroom_store::{Fault, query};

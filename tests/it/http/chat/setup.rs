@@ -26,7 +26,8 @@ async fn a_stored_llm_works_at_once_and_its_key_goes_only_to_its_address() {
     assert_eq!(admin.post(TEST, keyed.clone()).await.ok(200)["fix"], "Check the API key.");
     model.respond_with("OK");
     assert_eq!(admin.post(TEST, keyed.clone()).await.ok(200)["ok"], false, "that is no coaching");
-    let praise = json!({"answer_quote": "removed the second scan", "text": "You name what you changed."});
+    let praise =
+        json!({"answer_quote": "removed the second scan", "text": "You name what you changed."});
     model.respond_with(&json!({"checklist": [{}, {}, {}, {}], "praise": praise}).to_string());
     assert_eq!(admin.post(TEST, keyed.clone()).await.ok(200)["ok"], true);
     assert_eq!(admin.get(LLM).await.ok(200)["stored"], Value::Null, "a test saves nothing");

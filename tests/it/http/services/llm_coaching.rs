@@ -75,7 +75,11 @@ async fn the_test_shows_the_feedback_of_each_server_and_fails_without_any() {
         server.respond(respond);
         let result = test(path).await.ok(200);
         let feedback = &result["feedback"];
-        assert_eq!(json!([feedback["praise"], feedback["step"]]), json!([PRAISE, STEP]), "{result}");
+        assert_eq!(
+            json!([feedback["praise"], feedback["step"]]),
+            json!([PRAISE, STEP]),
+            "{result}"
+        );
         assert!(feedback["duration_ms"].is_u64());
     }
     let sent = server.requests()[0].json();

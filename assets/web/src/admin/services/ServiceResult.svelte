@@ -17,7 +17,9 @@
 </script>
 
 {#if busy}
-  <p class="row small soft" role="status"><progress aria-hidden="true"></progress>{coaches ? llmSetupText.sample.testing : s.testing}</p>
+  <p class="row small soft" role="status">
+    <progress aria-hidden="true"></progress>{coaches ? llmSetupText.sample.testing : s.testing}
+  </p>
 {:else if result}
   <Notice kind={result.ok ? 'good' : 'bad'}>
     <div class="text">

@@ -47,7 +47,9 @@
   let name = $derived(service?.name ? `${text.title} ${service.name}` : text.title);
   let missed = $derived(Object.values(service?.coaching?.not_coached ?? {}));
   let coachesNone = $derived(missed.reduce((sum, n) => sum + n, 0) === service?.coaching?.answers);
-  let shown: TestResult | null = $derived(result ?? (service?.failure ? { ...service.failure, ok: false } : null));
+  let shown: TestResult | null = $derived(
+    result ?? (service?.failure ? { ...service.failure, ok: false } : null),
+  );
 
   export function clearResult(): void {
     result = null;

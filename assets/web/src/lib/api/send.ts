@@ -9,7 +9,8 @@ const RETRY_FIRST_MS = 400;
 const RETRY_MAX_MS = 4000;
 const TIMEOUT_MS = 20_000;
 // The server waits up to two minutes for a calendar provider, and 100 seconds for a language model.
-const SLOW_PATHS = /^\/me\/availability\/calendar|\/answers\/[^/]+\/(ask|improved)$|^\/admin\/(llm|services)\/test$/;
+const SLOW_PATHS =
+  /^\/me\/availability\/calendar|\/answers\/[^/]+\/(ask|improved)$|^\/admin\/(llm|services)\/test$/;
 const SLOW_TIMEOUT_MS = 125_000;
 
 type Method = 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
