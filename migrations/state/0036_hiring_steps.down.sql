@@ -25,3 +25,5 @@ DROP TRIGGER person_entry_changed;
 DROP TRIGGER person_entry_added;
 DROP TABLE person_key;
 DROP TABLE person_entry;
+
+DROP TABLE list_import_part;

@@ -71,3 +71,14 @@ CREATE TRIGGER person_phone_deleted AFTER DELETE ON candidate_profile
 WHEN old.phone IS NOT NULL BEGIN
     UPDATE person_entry SET keys = NULL WHERE person = old.person;
 END;
+
+-- The rows of a long list of candidates that have yet to be added, as JSON. `person` imported it.
+CREATE TABLE list_import_part (
+    position TEXT NOT NULL,
+    list     TEXT NOT NULL,
+    number   INTEGER NOT NULL,
+    person   TEXT NOT NULL,
+    body     TEXT NOT NULL,
+    PRIMARY KEY (position, list, number)
+) STRICT;
+CREATE INDEX list_import_part_by_person ON list_import_part (person);

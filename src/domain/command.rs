@@ -128,6 +128,7 @@ subjects! {
     Document(crate::hiring::document::DocumentCommand),
     Audience(crate::hiring::file_audience::AudienceCommand),
     Offer(crate::hiring::offer::OfferCommand),
+    ListImport(crate::hiring::list_import::ListImportCommand),
     Pipeline(PipelineCommand),
     Screening(crate::hiring::screening::ScreeningCommand),
     Round(RoundCommand),

@@ -13,6 +13,7 @@ pub mod candidate_requests;
 pub mod document;
 pub mod file_audience;
 pub mod intake;
+pub mod list_import;
 pub mod name_match;
 pub mod offer;
 pub mod phone;

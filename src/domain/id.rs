@@ -117,6 +117,8 @@ ids! {
     CommentId;
     /// One letter of an offer.
     OfferLetterId;
+    /// A long list of candidates that is being imported.
+    ListImportId;
     /// A person's calendar feed.
     CalendarId;
     /// An email or a webhook call.

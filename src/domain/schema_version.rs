@@ -265,6 +265,9 @@ pub const QUOTED_IMPORTS: u32 = 36;
 /// The schema version that adds the index of the search for people.
 pub const PERSON_INDEX: u32 = 36;
 
+/// The schema version from which a long list of candidates is added in parts.
+pub const LIST_IMPORTS: u32 = 36;
+
 /// A kit without the fields that a state of this schema version does not store.
 pub fn storable(mut kit: Kit, version: u32) -> Kit {
     for question in &mut kit.questions {

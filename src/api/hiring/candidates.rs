@@ -6,14 +6,14 @@ use std::time::{Duration, Instant};
 use axum::Json;
 use axum::extract::State;
 use greenroom_cluster::fresh;
-use greenroom_domain::accounts::person::{BY_INTERVIEW, Role};
-use greenroom_domain::command::{CommandOutcome, NewPerson, PositionCommand, ProfileCommand};
+use greenroom_domain::command::{Batch, Command, CommandOutcome, PositionCommand, ProfileCommand};
 use greenroom_domain::error_key::{ErrorKey, Explanation, Reason};
 use greenroom_domain::hiring::application::ProfileScope;
-use greenroom_domain::hiring::name_match::placeholder;
-use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::hiring::list_import::{CandidateRow, DIRECT_ROWS_MAX, ListImportCommand};
+use greenroom_domain::id::{ListImportId, PersonId, PositionId};
 use greenroom_domain::limit::{self, pools};
 use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::schema_version::LIST_IMPORTS;
 use greenroom_domain::text_validation::Email;
 use greenroom_formats::documents::uploads;
 use greenroom_formats::documents::uploads::list::{CandidateList, EncodedDetails, ListedCandidate};
@@ -24,8 +24,8 @@ use greenroom_http::router::reply::{NoContent, Reply};
 use greenroom_http::write::{EmptyBody, JsonOrFile, WriteRequest};
 use greenroom_runtime::pool::{Pool, PoolPermit};
 use greenroom_services::app::SharedApp;
-use greenroom_services::jobs::pipeline_backlog;
-use greenroom_store::query::accounts::applicant_record;
+use greenroom_services::jobs::{list_imports, pipeline_backlog};
+use greenroom_store::query::hiring::list_import::{self, RowCounts};
 use greenroom_store::query::hiring::typed_address::{self, Typist};
 use greenroom_store::{Fault, query};
 use serde::{Deserialize, Serialize};
@@ -116,18 +116,19 @@ pub(crate) async fn add(
     let position = existing(&app, viewer, id).await?.position.id;
     let (CandidateList { people: rows, skipped, mut warnings }, _slot) =
         parse_list(&write.body).await?;
-    let people = names_and_addresses(&rows)?;
     let parts = parts_with_details(&rows);
+    // An ordinary list has one part with details, and so is accepted atomically.
+    let people = candidate_rows(&rows, parts.first().map_or(0, |first| first.len()))?;
+    let is_long = people.len() > DIRECT_ROWS_MAX && app.has_schema(LIST_IMPORTS).await?;
+    let target = (viewer.id, position);
     let mut attempts = 1..limit::UPLOAD_ATTEMPTS_MAX;
     let done = loop {
         let command = async || {
-            let people = find_or_stage(&app, &write, position, people.clone()).await?;
-            // An ordinary list has one part, and so is imported atomically.
-            if let Some(first) = parts.first() {
-                let import = import_details(first, people.iter().copied().map(Some))?;
-                write.staged.after([scoped(&[ProfileScope::Position(position)], import)]);
+            if is_long {
+                queue(&app, target, people.clone()).await
+            } else {
+                add_directly(&app, &write, target, people.clone()).await
             }
-            Ok(PositionCommand::AddCandidates { position, people }.into())
         };
         match write.run(&app, command).await {
             // A concurrent request created one of the accounts; the next attempt finds it.
@@ -136,6 +137,9 @@ pub(crate) async fn add(
             done => break done?,
         }
     };
+    if is_long {
+        warnings.extend(finish(&app, target, people, started_at + DETAILS_TIMEOUT).await?);
+    }
     pipeline_backlog::drain(&app.replica).await?;
     for part in parts.iter().skip(1) {
         let stored = tokio::time::timeout_at(
@@ -253,51 +257,69 @@ fn failure(result: Option<Result<(), ApiError>>) -> Option<String> {
     }
 }
 
-/// The id of each person's record. Missing records are staged with the request's command.
-async fn find_or_stage(
+/// The rows as a command carries them. The first `detailed` have their details.
+fn candidate_rows(
+    rows: &[ListedCandidate],
+    detailed: usize,
+) -> Result<Vec<CandidateRow>, ApiError> {
+    let mut all = Vec::with_capacity(rows.len());
+    for (n, row) in rows.iter().enumerate() {
+        let new_id = PersonId(fresh());
+        let encoded = row.details.as_ref().filter(|_| n < detailed);
+        let details = encoded.map(|it| it.decode(new_id)).transpose().map_err(Fault::from)?;
+        let email = Email::new("email", &row.email)?;
+        all.push(CandidateRow { new_id, name: row.name.clone(), email, details });
+    }
+    Ok(all)
+}
+
+/// The command that adds a short list. Its new records and its details are staged with it.
+async fn add_directly(
     app: &SharedApp,
     write: &ImportRequest,
-    position: PositionId,
-    people: Vec<(String, Email)>,
-) -> Result<Vec<PersonId>, ApiError> {
-    let typist = Typist { person: write.caller.person_id(), position: Some(position) };
-    let read = move |db: &query::Connection| {
-        let mut found = Vec::with_capacity(people.len());
-        let mut names = Vec::new();
-        for (mut name, email) in people {
-            let known = typed_address::record(db, typist, &email, &name)?;
-            if let Some(member) = &known
-                && query::accounts::applicant_name::follows_staff(db, member)?
-            {
-                let name = name[..name.floor_char_boundary(limit::NAME_BYTES_MAX)].to_owned();
-                names.push(ProfileCommand::Introduce { person: member.id, name });
-            }
-            if known.is_none() && name == placeholder(&email) {
-                name = applicant_record::default_name(db, &email)?;
-            }
-            found.push((known.map(|person| person.id), name, email));
-        }
-        Ok((found, names))
-    };
-    let (found, names) = app.replica.read(read).await?;
-    for command in names {
-        write.staged.before(command.into());
+    (by, position): (PersonId, PositionId),
+    rows: Vec<CandidateRow>,
+) -> Result<Command, ApiError> {
+    let read = move |db: &query::Connection| list_import::commands(db, by, position, rows);
+    let Batch { before, main, after } = app.replica.read(read).await?;
+    for command in before {
+        write.staged.before(command);
     }
+    write.staged.after(after);
+    Ok(main)
+}
 
-    let id_of = |(known, display_name, email): (Option<PersonId>, String, Email)| {
-        known.unwrap_or_else(|| {
-            let person = NewPerson {
-                id: PersonId(fresh()),
-                email,
-                display_name,
-                role: Role::Candidate,
-                password_hash: None,
-                invite_expires_at: Some(BY_INTERVIEW),
-            };
-            write.staged.account(person, app.replica.now()).id
-        })
+/// The command that accepts a long list as a whole.
+async fn queue(
+    app: &SharedApp,
+    (by, position): (PersonId, PositionId),
+    rows: Vec<CandidateRow>,
+) -> Result<Command, ApiError> {
+    let list = ListImportId(fresh());
+    let read = move |db: &query::Connection| {
+        let RowCounts { added, created } = list_import::counts(db, by, position, &rows)?;
+        Ok(ListImportCommand::Queue { position, list, rows, added, created })
     };
-    Ok(found.into_iter().map(id_of).collect())
+    Ok(app.replica.read(read).await?.into())
+}
+
+/// Adds a list that was accepted, until a deadline. Returns a warning if some rows are missing.
+async fn finish(
+    app: &SharedApp,
+    (by, position): (PersonId, PositionId),
+    rows: Vec<CandidateRow>,
+    deadline: Instant,
+) -> Result<Option<Explanation>, ApiError> {
+    let drained = tokio::time::timeout_at(deadline.into(), list_imports::drain(&app.replica)).await;
+    drained.unwrap_or(Ok(()))?;
+
+    let read = move |db: &query::Connection| list_import::counts(db, by, position, &rows);
+    let count = app.replica.read(read).await?.added as usize;
+    let detail = format!(
+        "{count} rows have not been added; if they do not appear within a minute, import the same \
+         file again"
+    );
+    Ok((count > 0).then(|| ErrorKey::ImportIncomplete { count }.explain(detail)))
 }
 
 /// Whether the state refused a new account because its email address is in use.

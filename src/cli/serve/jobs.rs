@@ -67,6 +67,7 @@ fn spawn(app: &SharedApp, settings: &Settings, to_report: mpsc::Receiver<Intervi
     tokio::spawn(report::run(replica.clone(), app.report_builder(), to_report));
     tokio::spawn(abandoned_interviews::run(replica.clone(), timeouts));
     tokio::spawn(greenroom_services::jobs::pipeline_backlog::run(replica.clone()));
+    tokio::spawn(greenroom_services::jobs::list_imports::run(replica.clone()));
     tokio::spawn(retention::run(replica.clone()));
     tokio::spawn(key_rotation::run(replica.clone()));
     tokio::spawn(token_usage::run(replica.clone(), app.token_usage.clone()));

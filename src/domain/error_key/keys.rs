@@ -288,6 +288,7 @@ error_keys! {
     AddressCorrected { line: usize, written: String, email: String } = "address_corrected",
     AddressUnusual { line: usize, email: String, character: String } = "address_unusual",
     MoreAddressesUnusual { count: usize } = "more_addresses_unusual",
+    ImportIncomplete { count: usize } = "import_incomplete",
     DetailsIncomplete { email: String } = "details_incomplete",
     RowHidden = "row_hidden",
     RowAboveHeader = "row_above_header",

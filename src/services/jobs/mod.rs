@@ -5,6 +5,7 @@ pub mod abandoned_interviews;
 pub mod backup;
 pub mod erasure_cleanup;
 pub mod key_rotation;
+pub mod list_imports;
 pub mod metrics_history;
 pub mod pipeline_backlog;
 pub mod report;

@@ -52,6 +52,7 @@ fn single(db: &Connection, rooms: &mut RoomCache, envelope: &Envelope) -> ApplyR
         Command::Kit(step) => interviews::kits::apply(db, envelope, step),
         Command::Language(step) => interviews::spoken_language::apply(db, step),
         Command::LegacyImport(step) => operations::legacy_import::apply(db, envelope, step),
+        Command::ListImport(step) => hiring::list_imports::apply(db, envelope, step),
         Command::Locale(step) => language::apply(db, envelope, step),
         Command::Audience(step) => hiring::file_audience::apply(db, envelope, step),
         Command::Offer(step) => hiring::offers::apply(db, envelope, step),

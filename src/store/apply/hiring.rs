@@ -22,6 +22,7 @@ pub(super) mod formats;
 pub(super) mod funnel;
 pub(super) mod guests;
 pub(super) mod intake;
+pub(super) mod list_imports;
 pub(super) mod moves;
 mod offer_state;
 pub(super) mod offers;

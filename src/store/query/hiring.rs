@@ -29,6 +29,7 @@ pub mod intake;
 pub mod interview_start;
 pub mod known_to_candidate;
 pub mod languages;
+pub mod list_import;
 pub mod moves;
 pub mod offer;
 pub mod pipeline;

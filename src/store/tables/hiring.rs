@@ -135,6 +135,10 @@ pub(super) const CANDIDATES: &[Table] = &[
     table("pipeline_count", &[Via("pipeline_entry")]).export(Derived),
     table("pipeline_missing_cards", &[Via("applicant")]).export(Derived),
     table("pipeline_missing_total", &[Via("pipeline_missing_cards")]).export(Derived),
+    table("list_import_part", &[Position, PERSON])
+        .retention(Temporary)
+        .texts(&[Own("body")])
+        .export(Internal),
     table("pipeline_stale", &[Via("person")]).retention(Temporary).export(Derived),
     table("pipeline_backlog", &[Via("person")]).retention(Temporary).export(Derived),
     table("funnel_entry", &[Via("applicant")])

@@ -122,3 +122,47 @@ async fn an_export_of_two_thousand_candidates_is_one_upload() {
     let done = form(&org.admin.api, &path, ("all.txt", &bytes), Value::Null).send().await.ok(200);
     assert_eq!(done, json!({"added": 2_000, "known": 0, "wrong": []}));
 }
+
+#[tokio::test]
+async fn a_long_list_is_added_whole_and_once_with_its_details() {
+    let manager = shared().await.person("manager").await.api;
+    let path = position(&manager).await;
+    let lines =
+        Vec::from_iter((0..110).map(|n| format!("Kim {n},{},555 0{n:03}\n", fresh_email("kim"))));
+    let list =
+        |count: usize| json!({"csv": format!("Name,Email,Phone\n{}", lines[..count].concat())});
+    manager.post(&path, list(5)).await.ok(200);
+
+    for is_repeated in [false, true] {
+        let call = manager.call(hyper::Method::POST, &path).key("long").json(&list(110));
+        let reply = call.send().await;
+        assert_eq!(reply.is_replayed(), is_repeated);
+        assert_eq!(reply.ok(200), json!({"added": 105, "known": 5, "wrong": []}));
+    }
+    assert_eq!(names(&manager, &path).await.len(), 110);
+    let export = manager.get(&path.replace("/candidates", "/export?format=csv")).await.text();
+    assert!(export.contains("555 0109"), "{export}");
+
+    let closed = position(&manager).await;
+    manager.post(&closed.replace("/candidates", "/close"), json!({})).await.ok(200);
+    manager.post(&closed, list(110)).await.refused(409, "conflict.state");
+}
+
+#[tokio::test]
+async fn a_list_that_was_accepted_is_completed_after_a_restart() {
+    let mut org = Org::start().await;
+    let created = org.admin.api.post("/api/v1/positions", json!({"title": "Porter"})).await.ok(201);
+    let (id, admin) = (text(&created["id"]), org.admin.id.clone());
+    let new_id = "019a0b1c-2d3e-7f40-8a5b-6c7d8e9f0a02";
+    let rows = json!([{"new_id": new_id, "name": "Noor Haddad", "email": "noor@example.org"}]);
+    // The first part is for a position that is gone, and must not hold up the second.
+    let parts = format!(
+        "INSERT INTO list_import_part VALUES
+         ('{new_id}', '{new_id}', 0, '{admin}', '{rows}'), ('{id}', '{new_id}', 0, '{admin}', '{rows}')"
+    );
+    crate::scale::seed::edit(&mut org, |db| db.execute_batch(&parts).unwrap());
+
+    let path = format!("/api/v1/positions/{id}/candidates");
+    let is_added = async || (names(&org.admin.api, &path).await == ["Noor Haddad"]).then_some(());
+    crate::deadline::until("the rest of the list", is_added).await;
+}

@@ -24,15 +24,21 @@ pub fn of_position(
     id: PositionId,
     people: &[PersonId],
 ) -> Result<Option<Refusal>, Fault> {
+    // Earlier schema versions count existing candidates twice, and a replay must decide alike.
+    let only_new = schema_version::current(db)? >= BATCHES;
+    let mut new = 0;
+    for person in people {
+        new += usize::from(!(only_new && position::has_applicant(db, id, *person)?));
+    }
+    of_list(db, id, new)
+}
+
+/// Why a position cannot take this many new candidates, if it cannot.
+pub fn of_list(db: &Connection, id: PositionId, new: usize) -> Result<Option<Refusal>, Fault> {
     if position::by_id(db, id)?.is_none_or(|known| known.closed_at.is_some()) {
         return Ok(Some(Refusal::conflict("there is no such position, or it is closed")));
     }
-    // Earlier schema versions count existing candidates twice, and a replay must decide alike.
-    let only_new = schema_version::current(db)? >= BATCHES;
-    let mut count = position::applicant_count(db, id)?;
-    for person in people {
-        count += usize::from(!(only_new && position::has_applicant(db, id, *person)?));
-    }
+    let count = position::applicant_count(db, id)? + new;
     let detail = format!("a position has at most {} candidates", limit::CANDIDATES_MAX);
     Ok((count > limit::CANDIDATES_MAX).then(|| Refusal::conflict(detail)))
 }
