@@ -255,7 +255,7 @@ error_keys! {
     TableTooLarge = "table_too_large",
     TooManyRows { max: usize } = "too_many_rows",
     UnknownSheet = "unknown_sheet",
-    AmbiguousEncoding { used: String, other: String } = "ambiguous_encoding",
+    AmbiguousEncoding { used: String } = "ambiguous_encoding",
     FormattingUnreadable = "formatting_unreadable",
     HiddenSheets { sheets: Vec<String> } = "hidden_sheets",
     HiddenRows { first: usize, more: usize } = "hidden_rows",
@@ -263,7 +263,6 @@ error_keys! {
 
     // Lists of people.
     ListEmpty = "list_empty",
-    ChooseEncoding { used: String, other: String } = "choose_encoding",
     ChooseSheet { sheets: Vec<String> } = "choose_sheet",
     ChooseEmailColumn { columns: Vec<String> } = "choose_email_column",
     HeaderEmpty { line: usize } = "header_empty",

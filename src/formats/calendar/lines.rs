@@ -31,8 +31,7 @@ fn decode(mut text: impl Read, each: impl FnMut(&str)) -> io::Result<()> {
     }
     // UTF-16 and bare carriage returns come from files that were saved by hand, which are small.
     text.read_to_end(&mut bytes)?;
-    let lossy = |_| String::from_utf8_lossy(&bytes).into_owned();
-    let text = encoding::decode(&bytes).map_or_else(lossy, |decoded| decoded.text);
+    let text = encoding::decode(&bytes).map_err(io::Error::other)?.text;
     unfold(text.replace('\r', if text.contains('\n') { "" } else { "\n" }).as_bytes(), each)
 }
 

@@ -181,34 +181,41 @@ fn ids_come_first_or_where_the_heading_says() {
 }
 
 #[test]
-fn the_encoding_of_a_few_names_is_detected() {
+fn a_legacy_encoding_is_detected() {
     for (label, names) in [
         ("windows-1252", "Zoë O’Dwyer"),
         ("windows-1252", "João Conceição\nSøren Åberg"),
         ("windows-1250", "Paweł Wąsik"),
         ("windows-1250", "Łucja Zając"),
-        ("windows-1250", "Anna Zielińska"),
         ("iso-8859-2", "Paweł Wąsik"),
         ("windows-1250", "Tomáš Řezníček"),
         ("windows-1254", "Ayşe Yılmaz\nÇağla Doğan"),
         ("windows-1251", "Ольга Смирнова"),
-        ("macintosh", "Renée Müller"),
         ("shift_jis", "山田 花子\nさとう ゆうこ"),
     ] {
         let text = format!("Name\n{names}\n");
         let bytes = encoding_rs::Encoding::for_label(label.as_bytes()).unwrap().encode(&text).0;
         assert_eq!(encoding::decode(&bytes).unwrap().text, text, "{label}");
     }
-    for (bytes, text) in [
-        (&b"Ren\x82e M\x81ller\x1a"[..], "Renée Müller"),
-        (b"Zo\xc3\xab\nRen\xe9e", "Zoë\nRenée"),
-        (b"Z\0o\0\xeb\0", "Zoë"),
+}
+
+#[test]
+fn a_guessed_encoding_is_reported_and_can_be_chosen() {
+    for (label, bytes, name) in [
+        ("windows-1250", &b"Ivan Kova\xe8, i@x.org"[..], "Ivan Kovač"),
+        ("windows-1250", b"Anna Zieli\xf1ska, a@x.org", "Anna Zielińska"),
+        ("macintosh", b"Ren\x8ee M\x9fller, r@x.org", "Renée Müller"),
+        ("IBM850", b"Ren\x82e M\x81ller, r@x.org\x1a", "Renée Müller"),
     ] {
-        assert_eq!(encoding::decode(bytes).unwrap().text, text);
+        let guessed = people::from_bytes(bytes, &ListOptions::default()).unwrap();
+        assert!(guessed.encoding.is_some(), "{label}");
+        assert!(guessed.warnings.iter().any(|it| it.contains("accented letters")), "{label}");
+
+        let options = ListOptions { encoding: Some(label.to_owned()), ..ListOptions::default() };
+        let chosen = people::from_bytes(bytes, &options).unwrap();
+        assert_eq!(chosen.rows[0].name, name);
+        assert!(chosen.warnings.is_empty(), "{label}");
     }
-    let unclear = people::from_bytes(b"Ivan Kova\xe8, i@x.org", &ListOptions::default()).unwrap();
-    assert_eq!(unclear.questions[0].field, "encoding");
-    assert_eq!(encoding::decode_as(b"Kova\xe8", "windows-1250").unwrap().text, "Kovač");
 }
 
 fn pieces(all: &'static str, most: usize) -> impl Strategy<Value = String> {

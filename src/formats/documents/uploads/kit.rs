@@ -124,13 +124,7 @@ fn decoded(file: &[u8]) -> Result<FileText, Refusal> {
                 .explain(format!("{why}; use DOCX, PDF, TOML, YAML, CSV, XLSX or ODS")),
         )
     })?;
-    let warning = decoded.alternative.map(|other| {
-        let used = decoded.encoding;
-        let detail =
-            format!("was read as {used} but could also be {other}; check the accented letters");
-        let key = ErrorKey::AmbiguousEncoding { used: used.into(), other: other.into() };
-        key.explain(detail)
-    });
+    let warning = decoded.doubt();
     Ok(FileText { text: decoded.text, sheets: Vec::new(), warning })
 }
 

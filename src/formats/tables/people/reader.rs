@@ -58,11 +58,8 @@ impl ListReader<'_> {
         if decoded.is_guessed || options.encoding.is_some() {
             list.encoding = Some(decoded.encoding.to_owned());
         }
-        if let Some(alternative) = decoded.alternative {
-            let used = decoded.encoding;
-            let detail = format!("the file could be {used} or {alternative}; choose its encoding");
-            let key = ErrorKey::ChooseEncoding { used: used.into(), other: alternative.into() };
-            list.questions.push(wrong("encoding", detail).with_key(key));
+        if let Some(doubt) = decoded.doubt() {
+            list.warn(doubt);
         }
         Ok(list)
     }

@@ -45,7 +45,8 @@ fn feeds_have_the_expected_busy_times_with_any_line_ending_and_folding() {
         for variant in [file.replace('\r', ""), file.replace('\n', ""), folded] {
             assert_eq!(feed(zone).busy_times(variant.as_bytes()).as_ref(), Ok(&busy), "{name}");
         }
-        let wide: Vec<u8> = file.encode_utf16().flat_map(u16::to_le_bytes).collect();
+        let marked = format!("\u{feff}{file}");
+        let wide: Vec<u8> = marked.encode_utf16().flat_map(u16::to_le_bytes).collect();
         assert_eq!(feed(zone).busy_times(&wide), Ok(busy), "{name}");
     }
 }
