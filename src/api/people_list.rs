@@ -7,7 +7,7 @@ use greenroom_domain::refusal::Refusal;
 use greenroom_formats::documents::uploads;
 use greenroom_formats::documents::uploads::list::ListFile;
 use greenroom_formats::tables::people::{
-    ClassOptions, ColumnField, ListOptions, ListPurpose, PeopleList,
+    ClassOptions, ColumnField, ListOptions, ListPurpose, PeopleList, SkippedValue,
 };
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::Reply;
@@ -31,6 +31,8 @@ pub(crate) struct PeopleListBody {
     pub(crate) encoding: Option<String>,
     /// Whether to skip the hidden rows of a sheet. By default they are read, with a warning.
     pub(crate) skip_hidden: Option<bool>,
+    /// Skips the rows with these values, from the `values` of a column in the preview.
+    pub(crate) skip_values: Option<Vec<SkippedValue>>,
     /// Set by the handlers of a class list.
     #[serde(skip)]
     pub(crate) class: Option<ClassOptions>,
@@ -54,7 +56,7 @@ pub(crate) async fn parse(
     purpose: ListPurpose,
     import: Option<Vec<(String, String)>>,
 ) -> Result<Result<Bytes, Refusal>, ApiError> {
-    let PeopleListBody { csv, columns, header, sheet, encoding, skip_hidden, class } = body;
+    let PeopleListBody { csv, columns, header, sheet, encoding, skip_hidden, skip_values, class } = body;
     let bytes = match (file, &csv) {
         (Some(_), Some(_)) => {
             return Ok(Err(Refusal::field("csv", "must be omitted with a file")));
@@ -62,7 +64,7 @@ pub(crate) async fn parse(
         (Some(file), None) => &file.bytes[..],
         (None, text) => text.as_deref().unwrap_or_default().as_bytes(),
     };
-    let options = ListOptions { columns, header, sheet, encoding };
+    let options = ListOptions { columns, header, sheet, encoding, skip_values };
     let parser = ListFile { options, class, purpose, skip_hidden, is_file: file.is_some(), import };
     Ok(uploads::run(&parser, bytes).await?)
 }

@@ -17,7 +17,7 @@ use greenroom_domain::schema_version::LIST_IMPORTS;
 use greenroom_domain::text_validation::Email;
 use greenroom_formats::documents::uploads;
 use greenroom_formats::documents::uploads::list::{CandidateList, EncodedDetails, ListedCandidate};
-use greenroom_formats::tables::people::{ColumnField, ListPurpose, PeopleList};
+use greenroom_formats::tables::people::{ColumnField, ListPurpose, PeopleList, SkippedValue};
 use greenroom_http::error::ApiError;
 use greenroom_http::extract::id::Id;
 use greenroom_http::router::reply::{NoContent, Reply};
@@ -70,6 +70,8 @@ pub(crate) struct CandidatesBody {
     encoding: Option<String>,
     /// Whether to skip the hidden rows of a sheet. By default they are read, with a warning.
     skip_hidden: Option<bool>,
+    /// Skips the rows with these values, from the `values` of a column in the preview.
+    skip_values: Option<Vec<SkippedValue>>,
 }
 
 /// One candidate.
@@ -175,14 +177,14 @@ pub(crate) async fn add(
 async fn parse_list(
     body: &JsonOrFile<CandidatesBody>,
 ) -> Result<(CandidateList, Option<PoolPermit>), ApiError> {
-    let CandidatesBody { candidates, csv, columns, header, sheet, encoding, skip_hidden } =
+    let CandidatesBody { candidates, csv, columns, header, sheet, encoding, skip_hidden, skip_values } =
         body.fields.clone();
     let more = candidates.into_iter().map(|item| (item.email, item.name.unwrap_or_default()));
     if csv.is_none() && body.file.is_none() {
         return Ok((CandidateList::of(PeopleList::default(), more.collect(), "csv")?, None));
     }
     let slot = import_slot(&IMPORTS, QUEUE_TIMEOUT).await?;
-    let text = PeopleListBody { csv, columns, header, sheet, encoding, skip_hidden, class: None };
+    let text = PeopleListBody { csv, columns, header, sheet, encoding, skip_hidden, skip_values, class: None };
     let json =
         people_list::parse(text, body.file.as_ref(), ListPurpose::Import, Some(more.collect()))
             .await??;

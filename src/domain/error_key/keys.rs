@@ -290,6 +290,7 @@ error_keys! {
     ImportIncomplete { count: usize } = "import_incomplete",
     DetailsIncomplete { email: String } = "details_incomplete",
     RowHidden = "row_hidden",
+    RowValueSkipped { column: String } = "row_value_skipped",
     RowAboveHeader = "row_above_header",
     RowWithoutAddress = "row_without_address",
     RowAddressInvalid { text: String } = "row_address_invalid",

@@ -14,6 +14,7 @@ mod list;
 mod person;
 mod preview;
 mod reader;
+mod value_filter;
 mod values;
 mod vocabulary;
 
@@ -26,6 +27,7 @@ pub use list::{ListColumn, ListLine, ListOptions, ListPurpose, PeopleList};
 pub use person::ListedPerson;
 pub use preview::{ColumnChoice, ColumnOption, HiddenRows};
 pub(crate) use reader::ListReader;
+pub use value_filter::{ColumnValue, SkippedValue};
 
 use super::Sheet;
 

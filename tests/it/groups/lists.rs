@@ -130,6 +130,28 @@ async fn a_student_without_an_address_is_listed_beside_an_empty_parents_cell() {
 }
 
 #[tokio::test]
+async fn rows_are_left_out_by_a_column_with_few_values() {
+    let class = Class::new(shared().await).await;
+    let lines = "Name,Email,Section,Status,Locker\n\
+                 Ida Marsh,s41@uni.example,A,Enrolled,1\n\
+                 Ben Okafor,s55@uni.example,A,Dropped,2\n\
+                 Tom Vidal,s72@uni.example,B,Enrolled,3\n\
+                 Mei Lind,s80@uni.example,B,,4";
+    let path = class.group_path("/invitations/preview");
+    let preview = class.coach.api.post(&path, json!({"text": lines})).await.ok(200);
+    let offered = [2, 3, 4].map(|n| &preview["list"]["columns"][n]["values"]);
+    let statuses = json!([{"value": "Enrolled", "rows": 2}, {"value": "Dropped", "rows": 1},
+        {"value": "", "rows": 1}]);
+    assert_eq!(json!(offered), json!([null, statuses, null]));
+
+    let skipped = json!([{"column": 4, "value": "Dropped"}, {"column": 4, "value": ""},
+        {"column": 99, "value": "Enrolled"}]);
+    let (response, invited) = invite(&class, json!({"text": lines, "skip_values": skipped})).await;
+    assert_eq!(invited, STUDENTS);
+    assert_eq!(response["skipped"][0]["reason"]["key"], "row_value_skipped");
+}
+
+#[tokio::test]
 async fn preview_shows_who_is_new_and_stores_nothing() {
     let org = shared().await;
     let class = Class::new(org).await;

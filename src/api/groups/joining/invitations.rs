@@ -14,9 +14,7 @@ use greenroom_domain::permission::GroupPermission::Coach;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::text_validation::Email;
 use greenroom_formats::documents::uploads;
-use greenroom_formats::tables::people::{
-    ClassOptions, ColumnField, ListPurpose, ListedPerson, PeopleList,
-};
+use greenroom_formats::tables::people::{ClassOptions, ColumnField, ListPurpose, ListedPerson, PeopleList, SkippedValue};
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_http::extract::id::Id;
@@ -53,6 +51,8 @@ pub(crate) struct GroupInviteBody {
     encoding: Option<String>,
     /// Whether to skip the hidden rows of a sheet. By default they are read.
     skip_hidden: Option<bool>,
+    /// Skips the rows with these values, from the `values` of a column in the preview.
+    skip_values: Option<Vec<SkippedValue>>,
     /// The column of student numbers, counted from 1, or 0 if there is none.
     student_number_column: Option<usize>,
     /// The same for sections.
@@ -270,10 +270,10 @@ async fn parse(
         body.fields;
     let class = Some(ClassOptions { student_number_column, section_column, without_address });
 
-    let GroupInviteBody { text, columns, header, sheet, encoding, skip_hidden, .. } =
+    let GroupInviteBody { text, columns, header, sheet, encoding, skip_hidden, skip_values, .. } =
         body.fields.clone();
     let field = if text.is_none() && body.file.is_some() { "file" } else { "text" };
-    let fields = PeopleListBody { csv: text, columns, header, sheet, encoding, skip_hidden, class };
+    let fields = PeopleListBody { csv: text, columns, header, sheet, encoding, skip_hidden, skip_values, class };
     let parsed = people_list::parse(fields, body.file.as_ref(), purpose, None).await?;
     let json = parsed.map_err(|mut refusal| {
         refusal.fields.pop().map_or(refusal, |error| error.about(field).into())

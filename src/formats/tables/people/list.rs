@@ -11,6 +11,7 @@ use super::class_list::ClassColumns;
 use super::headings::ColumnField;
 use super::person::ListedPerson;
 use super::preview::{ColumnChoice, HiddenRows};
+use super::value_filter::{ColumnValue, SkippedValue};
 
 /// Corrections to how a list is read. Whatever is omitted is detected.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -23,6 +24,8 @@ pub struct ListOptions {
     pub sheet: Option<String>,
     /// The encoding of a text file, such as `windows-1250`.
     pub encoding: Option<String>,
+    /// The values whose rows are left out.
+    pub skip_values: Option<Vec<SkippedValue>>,
 }
 
 /// What a list is read for. An email cannot be taken back, so invitations allow fewer guesses.
@@ -84,6 +87,10 @@ pub struct ListColumn {
     /// Its first value. Null if the column is empty.
     #[schema(required)]
     pub example: Option<String>,
+    /// Its values, if it is unused and has two to six. Else absent.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    pub values: Vec<ColumnValue>,
 }
 
 /// A row that is no person.

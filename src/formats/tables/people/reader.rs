@@ -289,6 +289,7 @@ impl PeopleList {
             }
             reader.check_count(self.rows.len())?;
         }
+        self.filter_by_values(body, options.skip_values.as_deref().unwrap_or_default());
         if header.is_some() {
             self.warn_of_shared_address();
         }
@@ -338,7 +339,7 @@ impl PeopleList {
         let column = |(n, field): (usize, &ColumnField)| {
             let example = body.iter().map(|row| row.cell(n)).find(|cell| !cell.is_empty());
             let heading = columns::label(header, n);
-            ListColumn { heading, field: *field, example: example.map(str::to_owned) }
+            ListColumn { heading, field: *field, example: example.map(str::to_owned), values: Vec::new() }
         };
         self.columns = mapping.fields.iter().enumerate().map(column).collect();
         mapping

@@ -9,6 +9,7 @@
   import ColumnQuestion from './ColumnQuestion.svelte';
   import { type ListImport, PERSON_FIELDS } from './list.svelte.ts';
   import { shortened } from './shortened.ts';
+  import ValueFilter from './ValueFilter.svelte';
   import { columnLabel } from './wording.ts';
 
   interface Props {
@@ -118,6 +119,7 @@
     onchange={(checked) => list.reread({ ...list.options, skip_hidden: !checked })}
   />
 {/if}
+<ValueFilter {list} {preview} />
 {#if preview.columns.length > 0}
   <Disclosure title={s.columns} bind:open>
     <div class="columns">

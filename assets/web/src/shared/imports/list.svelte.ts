@@ -98,9 +98,11 @@ export class ListImport {
     return this.options.columns ?? this.preview?.columns.map(({ field }) => field) ?? [];
   }
 
-  // The hidden rows that the user chose to leave out. They need no correction.
+  // The rows that the user chose to leave out. They need no correction.
   get leftOut(): number[] {
-    return (this.options.skip_hidden && this.preview?.hidden_rows?.lines) || [];
+    const hidden = (this.options.skip_hidden && this.preview?.hidden_rows?.lines) || [];
+    const unticked = this.preview?.rows.filter((row) => row.reason?.key === 'row_value_skipped');
+    return [...hidden, ...(unticked ?? []).map((row) => row.line)];
   }
 
   // The warnings that no control of the preview asks about.

@@ -1,0 +1,91 @@
+//! Lets the user leave out rows by an unused column with few values, such as a status or a role.
+
+use std::collections::HashMap;
+
+use greenroom_domain::error_key::ErrorKey;
+use greenroom_domain::text_validation::in_one_line;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::headings::ColumnField;
+use super::list::PeopleList;
+use super::person::cell_value;
+use crate::tables::Row;
+
+/// The most values of a column that is offered: more tick boxes are not read at a glance.
+const VALUES_MAX: usize = 6;
+
+/// A longer value is a remark, not a category.
+const VALUE_BYTES_MAX: usize = 60;
+
+/// One of the few values of a column.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct ColumnValue {
+    /// Empty for the rows that have none.
+    pub value: String,
+    /// The number of rows that have it.
+    pub rows: usize,
+}
+
+/// A value whose rows are skipped.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct SkippedValue {
+    /// Its column, counted from 1.
+    pub column: usize,
+    /// As in the column's `values`.
+    pub value: String,
+}
+
+impl PeopleList {
+    /// Lists the values of each unused column that has few, and rejects the rows with a `skipped`
+    /// one. Only a listed value can be skipped, so that the preview always shows why.
+    pub(super) fn filter_by_values(&mut self, body: &[Row], skipped: &[SkippedValue]) {
+        // A row of one cell is a remark, or a line in another layout.
+        let table = body.iter().filter(|row| row.filled().count() > 1);
+        let table: HashMap<usize, &Row> = table.map(|row| (row.line, row)).collect();
+        let rows: Vec<&Row> = self.rows.iter().filter_map(|it| table.get(&it.line).copied()).collect();
+        let used = self.class_columns.map(|it| [it.student_number, it.section]).unwrap_or_default();
+
+        for (index, column) in self.columns.iter_mut().enumerate() {
+            let is_unused = matches!(column.field, ColumnField::Other | ColumnField::Ignore);
+            if !is_unused || used.contains(&Some(index + 1)) {
+                continue;
+            }
+            column.values = few_values(&rows, index).unwrap_or_default();
+
+            let is_skipped =
+                |value: &str| skipped.iter().any(|it| it.column == index + 1 && it.value == value);
+            for ColumnValue { value, .. } in column.values.iter().filter(|it| is_skipped(&it.value)) {
+                let detail = format!("the row is left out by its value in “{}”", column.heading);
+                let key = ErrorKey::RowValueSkipped { column: column.heading.clone() };
+                let problem = key.explain(detail);
+                for person in &mut self.rows {
+                    if table.get(&person.line).is_some_and(|row| value_of(row, index) == *value) {
+                        person.reject(problem.clone());
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// A column's values in the order of their first rows, if there are several and one recurs.
+fn few_values(rows: &[&Row], column: usize) -> Option<Vec<ColumnValue>> {
+    let mut values: Vec<ColumnValue> = Vec::new();
+    for row in rows {
+        let value = value_of(row, column);
+        if let Some(known) = values.iter_mut().find(|it| it.value == value) {
+            known.rows += 1;
+        } else if values.len() == VALUES_MAX || value.len() > VALUE_BYTES_MAX {
+            return None;
+        } else {
+            values.push(ColumnValue { value, rows: 1 });
+        }
+    }
+    (2..rows.len()).contains(&values.len()).then_some(values)
+}
+
+fn value_of(row: &Row, column: usize) -> String {
+    in_one_line(&cell_value(row.cell(column)))
+}
