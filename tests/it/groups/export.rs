@@ -227,6 +227,17 @@ async fn table_member_reminder_and_exports_agree_on_incomplete_work() {
 }
 
 #[tokio::test]
+async fn canvas_gets_no_title_that_ends_like_an_id() {
+    let class = Class::new(shared().await).await;
+    for title in ["Week 1", "Pitch (2027)", "Pitch (short)"] {
+        class.assign(json!({"title": title, "questions": QUESTIONS[..1]})).await.ok(201);
+    }
+
+    let file = class.coach.api.get(&class.group_path("/export?layout=canvas")).await.text();
+    assert!(file.contains(",Week 1,Week 1 [2],Pitch [2027],Pitch (short)\r\n"), "{file}");
+}
+
+#[tokio::test]
 async fn canvas_gets_no_cell_that_would_clear_a_grade() {
     let org = shared().await;
     let class = Class::new(org).await;

@@ -120,7 +120,7 @@ pub(super) fn for_canvas(term: &Term<'_>, rows: &[Row], assignments: &[usize]) -
     let titles = columns::titles(term.assignments);
     for &index in assignments {
         possible.push("1".to_owned());
-        columns.push(text(titles[index].clone(), move |row| canvas_mark(term, row, index)));
+        columns.push(text(canvas_title(&titles[index]), move |row| canvas_mark(term, row, index)));
     }
 
     let marked = graded(rows)
@@ -128,6 +128,14 @@ pub(super) fn for_canvas(term: &Term<'_>, rows: &[Row], assignments: &[usize]) -
     let mut table = Table::of(&columns, marked);
     table.sheet.rows.insert(0, possible.into_iter().map(SheetCell::Text).collect());
     table
+}
+
+/// Canvas takes a final number in round brackets for the id of one of its assignments.
+fn canvas_title(title: &str) -> String {
+    match title.strip_suffix(')').and_then(|rest| rest.rsplit_once('(')) {
+        Some((start, number)) if number.parse::<u128>().is_ok() => format!("{start}[{number}]"),
+        _ => title.to_owned(),
+    }
 }
 
 /// `None` while the credit is undecided.
