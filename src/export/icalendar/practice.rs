@@ -38,22 +38,18 @@ pub fn daily_practice(language: Language, practice: &DailyPractice<'_>, now: Tim
 
     let local = Zone::named(zone_name).unwrap_or(Zone::UTC);
     let starts = local.at(first, time);
-    let zone = CalendarZone::for_times(zone_name, starts, end(starts, MINUTES));
+    let last_start = local.at(last, time);
+    let zone = CalendarZone::for_times(zone_name, starts, end(starts, MINUTES))
+        .unwrap_or_else(|| CalendarZone::listed(zone_name, starts, end(last_start, MINUTES)));
     let clock_time = Zone::UTC.at(first, time);
     let times = [(Property::Dtstart, clock_time), (Property::Dtend, end(clock_time, MINUTES))];
     for (property, at) in times {
-        let name = zone.iter().map(|zone| Parameter::tzid(zone.name().to_owned()));
+        let name = [Parameter::tzid(zone.name().to_owned())];
         event.add_property_with_params(property, name, without_zone(at));
     }
 
-    // Without a `VTIMEZONE` the times float, because UTC would shift the hour when clocks change.
-    let until = match &zone {
-        Some(zone) => {
-            zone.write(&mut file);
-            in_utc(local.at(last, time))
-        }
-        None => without_zone(Zone::UTC.at(last, time)),
-    };
+    zone.write(&mut file);
+    let until = in_utc(last_start);
     event.add_property(Property::Rrule, format!("FREQ=DAILY;UNTIL={until}"));
 
     let title = text(&message!(language, "calendar-practice-title"));

@@ -3,7 +3,8 @@
 //! **Invariant:** every client reads the written times correctly. Some, including Outlook, support
 //! only two transitions a year, each on the nth or last weekday of a month. For zones with other
 //! rules (Morocco, Israel) or a recent change of rules there is no `CalendarZone`. Times are then
-//! written in UTC, which every calendar converts to the user's zone.
+//! written in UTC, which every calendar converts to the user's zone. A daily event must keep its
+//! local hour instead, so its zone then lists the transitions one by one.
 
 use std::iter::once;
 
@@ -52,6 +53,24 @@ impl CalendarZone {
         }
         let changes = changes(&zone, starts)?;
         Some(CalendarZone { zone, changes })
+    }
+
+    /// The zone between these times, with each transition as a date and not as a rule.
+    pub(super) fn listed(name: &str, starts: Time, ends: Time) -> CalendarZone {
+        let zone = find(name).unwrap_or(TimeZone::UTC);
+        let first = fixed_observance(&zone, starts);
+        let mut from = first.to;
+        let mut changes = vec![first];
+
+        let ahead = zone.following(moment(starts)).take(CHANGES);
+        for change in ahead.take_while(|change| change.timestamp() <= moment(ends)) {
+            let to = change.offset();
+            let starts = from.to_datetime(change.timestamp());
+            let name = change.abbreviation().to_owned();
+            changes.push(Observance { starts, from, to, name, rule: None });
+            from = to;
+        }
+        CalendarZone { zone, changes }
     }
 
     /// UTC, which has no transitions.

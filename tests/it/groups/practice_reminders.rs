@@ -153,6 +153,13 @@ async fn without_mail_the_owner_gets_a_calendar_file_until_the_eve() {
     assert!(file.contains(&format!("RRULE:FREQ=DAILY;UNTIL={}T", day(3))), "{file}");
     assert!(file.contains("BEGIN:VALARM") && !file.contains("Warehouse"), "{file}");
 
+    // No yearly rule describes these zones.
+    for zone in ["America/Vancouver", "Africa/Casablanca", "Asia/Jerusalem"] {
+        let file = api.get(&format!("{path}/calendar?time_zone={zone}&time=12:00")).await.text();
+        assert!(file.contains(&format!("DTSTART;TZID={zone}:")), "{file}");
+        assert!(file.contains(&format!("TZID:{zone}\r\n")), "{file}");
+    }
+
     let refusals =
         [other.get(&path).await, other.get(&calendar).await, other.put(&path, at_noon()).await];
     for reply in refusals.into_iter().chain([other.delete(&path).await]) {
