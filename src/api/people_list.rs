@@ -56,7 +56,8 @@ pub(crate) async fn parse(
     purpose: ListPurpose,
     import: Option<Vec<(String, String)>>,
 ) -> Result<Result<Bytes, Refusal>, ApiError> {
-    let PeopleListBody { csv, columns, header, sheet, encoding, skip_hidden, skip_values, class } = body;
+    let PeopleListBody { csv, columns, header, sheet, encoding, skip_hidden, skip_values, class } =
+        body;
     let bytes = match (file, &csv) {
         (Some(_), Some(_)) => {
             return Ok(Err(Refusal::field("csv", "must be omitted with a file")));

@@ -292,6 +292,8 @@ fn typed(mut line: String, c: char) -> String {
         '\u{f02d}' => line.push('–'),
         '\u{f076}' | '\u{f0a7}' | '\u{f0b7}' | '\u{f0d8}' | '\u{f0fc}' => line.push('•'),
         '\u{e000}'..='\u{f8ff}' => line.push(' '),
+        // No number is hyphenated, so this is a range such as 3-5.
+        '\u{ad}' if line.ends_with(|c: char| c.is_ascii_digit()) => line.push('-'),
         c if is_invisible(c) => {}
         c if c.is_control() && c != '\t' => {}
         c => line.push(c),

@@ -177,14 +177,31 @@ pub(crate) async fn add(
 async fn parse_list(
     body: &JsonOrFile<CandidatesBody>,
 ) -> Result<(CandidateList, Option<PoolPermit>), ApiError> {
-    let CandidatesBody { candidates, csv, columns, header, sheet, encoding, skip_hidden, skip_values } =
-        body.fields.clone();
+    let CandidatesBody {
+        candidates,
+        csv,
+        columns,
+        header,
+        sheet,
+        encoding,
+        skip_hidden,
+        skip_values,
+    } = body.fields.clone();
     let more = candidates.into_iter().map(|item| (item.email, item.name.unwrap_or_default()));
     if csv.is_none() && body.file.is_none() {
         return Ok((CandidateList::of(PeopleList::default(), more.collect(), "csv")?, None));
     }
     let slot = import_slot(&IMPORTS, QUEUE_TIMEOUT).await?;
-    let text = PeopleListBody { csv, columns, header, sheet, encoding, skip_hidden, skip_values, class: None };
+    let text = PeopleListBody {
+        csv,
+        columns,
+        header,
+        sheet,
+        encoding,
+        skip_hidden,
+        skip_values,
+        class: None,
+    };
     let json =
         people_list::parse(text, body.file.as_ref(), ListPurpose::Import, Some(more.collect()))
             .await??;

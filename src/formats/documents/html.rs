@@ -45,7 +45,8 @@ fn declared_charset(html: &str) -> Option<String> {
 
 /// One line for each paragraph, list item and table cell.
 fn text_of(html: &str) -> Option<String> {
-    let is_box_layout = |value: &str| BOX_LAYOUTS.iter().any(|it| value.trim_start().starts_with(it));
+    let is_box_layout =
+        |value: &str| BOX_LAYOUTS.iter().any(|it| value.trim_start().starts_with(it));
     let has_boxes = html.split("display:").skip(1).any(is_box_layout);
     let style = format!("{STYLE}\n{}", if has_boxes { BOX_STYLE } else { "" });
 
@@ -54,7 +55,8 @@ fn text_of(html: &str) -> Option<String> {
         .raw_mode(true)
         .allow_width_overflow()
         .unicode_strikeout(false);
-    let text = reader.add_agent_css(&style).ok()?.string_from_read(html.as_bytes(), COLUMNS).ok()?;
+    let text =
+        reader.add_agent_css(&style).ok()?.string_from_read(html.as_bytes(), COLUMNS).ok()?;
 
     let lines = text.lines().map(str::trim).filter(|line| !line.is_empty());
     Some(lines.map(without_superscript_marks).collect::<Vec<_>>().join("\n"))

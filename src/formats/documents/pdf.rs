@@ -355,7 +355,9 @@ impl TextLine {
             let alone = run.text.chars().count() == 1 && run.text.starts_with(is_accent);
             let next = runs.get(at + 1).filter(|_| alone);
             let gap = next.map_or(run.x, |next| next.x.min(run.x)) - end - spacing;
-            let space = if run.drawn { 2.0 * LETTER } else { word_gap };
+            let after_initial =
+                at.checked_sub(1).and_then(|n| spacing::after_initial(&runs[n], run));
+            let space = if run.drawn { 2.0 * LETTER } else { after_initial.unwrap_or(word_gap) };
             if gap > TAB * self.size || run.text.starts_with('\t') {
                 text.truncate(text.trim_end().len());
                 text.push('\t');

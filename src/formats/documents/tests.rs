@@ -27,6 +27,13 @@ fn odt_text(body: &str) -> Result<String, String> {
 }
 
 #[test]
+fn a_soft_hyphen_stays_only_after_a_digit() {
+    let text = "Ware\u{ad}house supervisor at Dockside Freight, with teams of 3\u{ad}5 people";
+    let wanted = "Warehouse supervisor at Dockside Freight, with teams of 3-5 people";
+    assert_eq!(super::normalised(text).unwrap(), wanted);
+}
+
+#[test]
 fn a_heading_on_a_floating_bar_comes_before_the_text_that_it_pushes_down() {
     let document = r#"<w:document><w:body>
         <w:p><w:r><w:t>Planning</w:t></w:r><w:r><w:drawing><wp:anchor>

@@ -181,6 +181,15 @@ fn ids_come_first_or_where_the_heading_says() {
 }
 
 #[test]
+fn the_birth_name_stands_in_for_an_empty_surname() {
+    let found = list(
+        "Nom patronymique;Nom d'usage;Prénom;Courriel\n\
+         DUVAL;;Zoé;zd@univ.example\nLE BRAS;MARTIN;Anaïs;am@univ.example",
+    );
+    assert_eq!([&found.rows[0].name, &found.rows[1].name], ["Zoé DUVAL", "Anaïs MARTIN"]);
+}
+
+#[test]
 fn a_legacy_encoding_is_detected() {
     for (label, names) in [
         ("windows-1252", "Zoë O’Dwyer"),

@@ -68,7 +68,10 @@ fn split<'a>(rows: &[Row<'a>], known: &[&str]) -> Vec<DialogueRow<'a>> {
     };
     let texts = || rows.iter().map(|row| after_time(row).1).filter(|text| !text.is_empty());
     let labels = SpeakerLabels::of(texts(), known);
-    let has_other_labels = texts().filter_map(label_without_colon).count() * 2 > texts().count();
+    // A label in a row of its own also accounts for the row below it.
+    let rows_of = |(_, text): (&str, &str)| if text.is_empty() { 2 } else { 1 };
+    let labelled_rows: usize = texts().filter_map(label_without_colon).map(rows_of).sum();
+    let has_other_labels = labelled_rows * 2 > texts().count();
     let rows = rows.iter().map(|row| {
         let (time, text) = after_time(row);
         let other = label_without_colon(text)

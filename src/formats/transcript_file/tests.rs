@@ -12,6 +12,15 @@ fn turns(text: &str) -> Vec<String> {
 }
 
 #[test]
+fn a_speaker_in_brackets_above_their_words_starts_a_turn() {
+    let text = "[Speaker 1]\nWhat did you do?\n\n[Speaker 2]\nI planned the routes.\n\n\
+                [Speaker 1]\nWhat was hard?\n\n[Speaker 2]\nThe rota.\n";
+    let turns = turns(text);
+    assert_eq!(turns.len(), 4);
+    assert_eq!(turns[1], "0 Speaker 2|I planned the routes.");
+}
+
+#[test]
 fn every_export_format_gives_the_same_turns() {
     let wanted = ["3000 Núñez, Ada|Why R&D? Tell me: why?", "65000 Bo (he/him)|It was 10:30. 42"];
     for text in [

@@ -116,8 +116,10 @@ async fn an_export_of_two_thousand_candidates_is_one_upload() {
     let org = Org::start().await;
     let path = position(&org.admin.api).await;
     let row = |n| format!("{n};Zoë;Berg {n};zoe{n}@example.org;Night porter\r\n");
-    let table =
-        format!("\u{feff}ID;First name;Last name;Email;Job\r\n{}", String::from_iter((0..2_000).map(row)));
+    let table = format!(
+        "\u{feff}ID;First name;Last name;Email;Job\r\n{}",
+        String::from_iter((0..2_000).map(row))
+    );
     let bytes: Vec<u8> = table.encode_utf16().flat_map(u16::to_le_bytes).collect();
     let done = form(&org.admin.api, &path, ("all.txt", &bytes), Value::Null).send().await.ok(200);
     assert_eq!(done, json!({"added": 2_000, "known": 0, "wrong": []}));

@@ -14,7 +14,9 @@ use greenroom_domain::permission::GroupPermission::Coach;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::text_validation::Email;
 use greenroom_formats::documents::uploads;
-use greenroom_formats::tables::people::{ClassOptions, ColumnField, ListPurpose, ListedPerson, PeopleList, SkippedValue};
+use greenroom_formats::tables::people::{
+    ClassOptions, ColumnField, ListPurpose, ListedPerson, PeopleList, SkippedValue,
+};
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_http::extract::id::Id;
@@ -270,10 +272,20 @@ async fn parse(
         body.fields;
     let class = Some(ClassOptions { student_number_column, section_column, without_address });
 
-    let GroupInviteBody { text, columns, header, sheet, encoding, skip_hidden, skip_values, .. } =
-        body.fields.clone();
+    let GroupInviteBody {
+        text, columns, header, sheet, encoding, skip_hidden, skip_values, ..
+    } = body.fields.clone();
     let field = if text.is_none() && body.file.is_some() { "file" } else { "text" };
-    let fields = PeopleListBody { csv: text, columns, header, sheet, encoding, skip_hidden, skip_values, class };
+    let fields = PeopleListBody {
+        csv: text,
+        columns,
+        header,
+        sheet,
+        encoding,
+        skip_hidden,
+        skip_values,
+        class,
+    };
     let parsed = people_list::parse(fields, body.file.as_ref(), purpose, None).await?;
     let json = parsed.map_err(|mut refusal| {
         refusal.fields.pop().map_or(refusal, |error| error.about(field).into())

@@ -11,6 +11,9 @@ const TIGHT_SPACE_MIN: f32 = 0.07;
 /// This many equal gaps are spaces, and not kerning.
 const TIGHT_SPACES_MIN: usize = 3;
 
+/// The narrowest space after a large initial, in font sizes: that of common fonts.
+const INITIAL_SPACE: f32 = 0.25;
+
 /// The letter spacing, as in headings such as "S K I L L S".
 pub(super) fn letter_spacing(runs: &[TextRun], size: f32) -> f32 {
     let letters: Vec<&TextRun> = runs.iter().filter(|run| run.text != " ").collect();
@@ -39,4 +42,13 @@ pub(super) fn word_gap(runs: &[TextRun]) -> f32 {
     let has_spaces = runs.iter().any(|run| run.text.contains(' '));
     let are_words = equal >= TIGHT_SPACES_MIN && letters >= 3 * gaps.len() && !has_spaces;
     if are_words { SPACE.min(0.85 * median) } else { SPACE }
+}
+
+/// The gap that separates words where a large initial precedes smaller capitals, in font sizes.
+/// Such headings are often letter-spaced, which also widens the gap after the initial.
+pub(super) fn after_initial(before: &TextRun, run: &TextRun) -> Option<f32> {
+    let is_initial =
+        before.text.chars().count() == 1 && before.text.starts_with(char::is_uppercase);
+    let is_smaller = run.size < 0.95 * before.size && run.text.starts_with(char::is_uppercase);
+    (is_initial && is_smaller).then_some(INITIAL_SPACE)
 }

@@ -12,6 +12,8 @@ use super::addresses::{
 use super::class_list::ListedStudent;
 use super::headings::ColumnField;
 use super::values::is_east_asian;
+use super::vocabulary::BIRTH_NAMES;
+use crate::tables::words::key;
 use crate::tables::{Row, delimited};
 
 /// What spreadsheets show in place of a value that they could not compute.
@@ -135,7 +137,8 @@ pub(super) fn name_problem(name: &str) -> Option<Explanation> {
 /// Reads a row. `labels` has a heading for each field.
 pub(super) fn from_row(row: &Row, fields: &[ColumnField], labels: &[String]) -> ListedPerson {
     let mut names = NameParts::default();
-    let (mut phone, mut source, mut id, mut other) = (None, None, None, Vec::new());
+    let (mut phone, mut source, mut id, mut other) =
+        (None, None, None, Vec::<(String, String)>::new());
     let emails = || (0..fields.len()).filter(|column| fields[*column] == ColumnField::Email);
     let email = emails().find(|column| has_address(row.cell(*column)));
     let email = email.or_else(|| emails().find(|column| !row.cell(*column).is_empty()));
@@ -155,6 +158,10 @@ pub(super) fn from_row(row: &Row, fields: &[ColumnField], labels: &[String]) -> 
                 other.push((label.clone(), value));
             }
         }
+    }
+    if names.last.is_empty() && names.full.is_empty() {
+        let birth_name = other.iter().find(|(label, _)| BIRTH_NAMES.has(&key(label)));
+        names.last.extend(birth_name.map(|(_, value)| value.clone()));
     }
     let mut name = names.joined();
     let mut address = email.map(|column| cell_value(row.cell(column))).unwrap_or_default();

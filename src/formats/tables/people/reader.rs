@@ -339,7 +339,12 @@ impl PeopleList {
         let column = |(n, field): (usize, &ColumnField)| {
             let example = body.iter().map(|row| row.cell(n)).find(|cell| !cell.is_empty());
             let heading = columns::label(header, n);
-            ListColumn { heading, field: *field, example: example.map(str::to_owned), values: Vec::new() }
+            ListColumn {
+                heading,
+                field: *field,
+                example: example.map(str::to_owned),
+                values: Vec::new(),
+            }
         };
         self.columns = mapping.fields.iter().enumerate().map(column).collect();
         mapping

@@ -44,7 +44,8 @@ impl PeopleList {
         // A row of one cell is a remark, or a line in another layout.
         let table = body.iter().filter(|row| row.filled().count() > 1);
         let table: HashMap<usize, &Row> = table.map(|row| (row.line, row)).collect();
-        let rows: Vec<&Row> = self.rows.iter().filter_map(|it| table.get(&it.line).copied()).collect();
+        let rows: Vec<&Row> =
+            self.rows.iter().filter_map(|it| table.get(&it.line).copied()).collect();
         let used = self.class_columns.map(|it| [it.student_number, it.section]).unwrap_or_default();
 
         for (index, column) in self.columns.iter_mut().enumerate() {
@@ -56,7 +57,8 @@ impl PeopleList {
 
             let is_skipped =
                 |value: &str| skipped.iter().any(|it| it.column == index + 1 && it.value == value);
-            for ColumnValue { value, .. } in column.values.iter().filter(|it| is_skipped(&it.value)) {
+            for ColumnValue { value, .. } in column.values.iter().filter(|it| is_skipped(&it.value))
+            {
                 let detail = format!("the row is left out by its value in “{}”", column.heading);
                 let key = ErrorKey::RowValueSkipped { column: column.heading.clone() };
                 let problem = key.explain(detail);

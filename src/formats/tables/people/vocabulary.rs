@@ -141,6 +141,11 @@ pub(super) static TWO_SURNAMES_FIRST: WordList =
 /// Names of the account with which a teacher previews a course in Canvas.
 pub(super) static TEST_STUDENTS: WordList = WordList::new("teststudent studenttest");
 
+/// Headings of the surname at birth. Beside it, a registry fills in another only where it differs.
+pub(super) static BIRTH_NAMES: WordList = WordList::new(
+    "nompatronymique nomdenaissance patronyme geburtsname birthname maidenname apellidodesoltera",
+);
+
 /// First words of the rows in a list that are no people.
 pub(super) static TOTALS: WordList =
     WordList::new("total totals count points summe gesamt anzahl insgesamt effectif");
