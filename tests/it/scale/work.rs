@@ -104,7 +104,11 @@ fn enlarged(original: &Path, size: usize, shared: &[&str], room: &str) -> StateD
     drop(db);
     let state = StateDb::open(&path).unwrap();
     // This derives the rows of the copies.
-    apply(&state, &Envelope::own(Time(0), IntakeCommand::ContinueIndexing {}.into()));
+    let index = Envelope::own(Time(0), IntakeCommand::ContinueIndexing {}.into());
+    apply(&state, &index);
+    while state.read(query::accounts::person_index::has_backlog).unwrap() {
+        apply(&state, &index);
+    }
     assert!(state.read(query::hiring::intake::search::is_complete).unwrap());
     state
 }
