@@ -41,7 +41,10 @@ fn add_accounts(db: &rusqlite::Connection, role: &str, count: usize) -> Vec<Stri
         insert.execute([&id, role]).unwrap();
         id
     };
-    (0..count).map(add).collect()
+    let ids = (0..count).map(add).collect();
+    // Nobody searches for them, and the index would keep the node busy.
+    db.execute("DELETE FROM person_entry WHERE keys IS NULL", []).unwrap();
+    ids
 }
 
 #[tokio::test]
