@@ -116,9 +116,12 @@ impl RoundProgress {
         if placement.stage == PipelineStage::Passed && placement.interview.is_none() {
             placement.interview = interviews.iter().rposition(|(_, one)| one.state == Finished);
             placement.round = rounds.last().map(|round| round.id.clone());
-            if self.offered_at.is_some() && placement.interview.is_none() {
-                placement.stage = PipelineStage::Offer;
-            }
+        }
+        // As with a decision, a round that is added later does not retract the offer.
+        let is_idle = matches!(placement.stage, PipelineStage::Passed | PipelineStage::ToSchedule);
+        let was_interviewed = interviews.iter().any(|(_, one)| one.state == Finished);
+        if self.offered_at.is_some() && is_idle && !was_interviewed {
+            placement.stage = PipelineStage::Offer;
         }
         placement
     }

@@ -51,7 +51,7 @@ fn moot_since(counts: &str) -> String {
                      (SELECT key FROM json_each(p.body, '$.rounds') WHERE value ->> 'id' = b.round)
                    - (SELECT key FROM json_each(p.body, '$.rounds') WHERE value ->> 'id' = a.round),
                      0), b.starts_at - a.starts_at) > 0
-                 -- Rounds can be reordered or repeated. As in `pipeline::place`, a final decision
+                 -- Rounds can be reordered or repeated. As for the stage, a final decision
                  -- ends what came before it, and any other what came before its interview.
                  AND coalesce(i.started_at, a.starts_at) <= max(
                      (SELECT coalesce(started_at, b.starts_at) FROM interview
