@@ -144,7 +144,7 @@ async fn rows_are_left_out_by_a_column_with_few_values() {
         {"value": "", "rows": 1}]);
     assert_eq!(json!(offered), json!([null, statuses, null]));
 
-    let skipped = json!([{"column": 4, "value": "Dropped"}, {"column": 4, "value": ""},
+    let skipped = json!([{"column": 4, "value": "Dropped"}, {"column": 5, "value": "4"},
         {"column": 99, "value": "Enrolled"}]);
     let (response, invited) = invite(&class, json!({"text": lines, "skip_values": skipped})).await;
     assert_eq!(invited, STUDENTS);

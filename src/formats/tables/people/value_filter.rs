@@ -1,6 +1,6 @@
 //! Lets the user leave out rows by an unused column with few values, such as a status or a role.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
 use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::text_validation::in_one_line;
@@ -39,7 +39,7 @@ pub struct SkippedValue {
 
 impl PeopleList {
     /// Lists the values of each unused column that has few, and rejects the rows with a `skipped`
-    /// one. Only a listed value can be skipped, so that the preview always shows why.
+    /// value in any unused column.
     pub(super) fn filter_by_values(&mut self, body: &[Row], skipped: &[SkippedValue]) {
         // A row of one cell is a remark, or a line in another layout.
         let table = body.iter().filter(|row| row.filled().count() > 1);
@@ -55,17 +55,19 @@ impl PeopleList {
             }
             column.values = few_values(&rows, index).unwrap_or_default();
 
-            let is_skipped =
-                |value: &str| skipped.iter().any(|it| it.column == index + 1 && it.value == value);
-            for ColumnValue { value, .. } in column.values.iter().filter(|it| is_skipped(&it.value))
-            {
-                let detail = format!("the row is left out by its value in “{}”", column.heading);
-                let key = ErrorKey::RowValueSkipped { column: column.heading.clone() };
-                let problem = key.explain(detail);
-                for person in &mut self.rows {
-                    if table.get(&person.line).is_some_and(|row| value_of(row, index) == *value) {
-                        person.reject(problem.clone());
-                    }
+            let own = skipped.iter().filter(|it| it.column == index + 1);
+            let own: HashSet<&str> = own.map(|it| it.value.as_str()).collect();
+            if own.is_empty() {
+                continue;
+            }
+
+            let detail = format!("the row is left out by its value in “{}”", column.heading);
+            let key = ErrorKey::RowValueSkipped { column: column.heading.clone() };
+            let problem = key.explain(detail);
+            for person in &mut self.rows {
+                let value = table.get(&person.line).map(|row| value_of(row, index));
+                if value.is_some_and(|value| own.contains(value.as_str())) {
+                    person.reject(problem.clone());
                 }
             }
         }
