@@ -26,6 +26,7 @@ async fn code_and_a_reply_to_a_follow_up_count_under_their_question_but_starter_
     let craft = ask("When was craft needed?").await;
     let mut open = edit("open-craft", 0, (0, 0, "def f():"));
     open["question_id"] = craft.clone();
+    open["language"] = json!("python");
     socket.act(open).await;
     socket.act(edit("typed", 1, (8, 8, " pass"))).await;
     let follow_up = ask("And how fast is that?").await;
@@ -35,6 +36,7 @@ async fn code_and_a_reply_to_a_follow_up_count_under_their_question_but_starter_
     let care = ask("When was care needed?").await;
     let mut open = edit("open-care", 2, (0, 13, "def g():"));
     open["question_id"] = care.clone();
+    open["language"] = json!("python");
     socket.act(open).await;
     ann.api.post(&path(&live, "/finish"), json!({})).await.ok(200);
     submit(&ann, &live, card(&competencies, 4)).await;

@@ -42,22 +42,24 @@ pub fn unmasked(db: &Connection, person: PersonId) -> Result<Vec<Vec<InterviewId
     Ok(groups)
 }
 
-/// The questions for which a candidate typed in the pad. Starter code is no answer: it is loaded
-/// with a question or a language. The limit of a pad's edits bounds the work.
+/// The questions for which a candidate typed in the pad, in an edit or a draft. Starter code is no
+/// answer: it is loaded with a question and a language. The pad's limits bound the work.
 pub fn answered_questions(db: &Connection, room: &Room) -> Result<BTreeSet<QuestionId>, Fault> {
     let mut statement = db.prepare_cached(
-        "SELECT by, question_id FROM pad_edit
-         WHERE interview = ?1 AND (question_id IS NOT NULL OR language IS NULL) ORDER BY version",
+        "SELECT version, 0 AS is_draft, by, question_id,
+             changes <> '[]' AND (question_id IS NULL OR language IS NULL) AS is_typed
+         FROM pad_edit WHERE interview = ?1
+         UNION ALL SELECT base_version, 1, by, NULL, 1 FROM pad_draft
+         WHERE interview = ?1 AND NOT late ORDER BY 1, 2",
     )?;
     let mut rows = statement.query([room.plan.id])?;
     let mut answered = BTreeSet::new();
     let mut current: Option<QuestionId> = None;
     while let Some(row) = rows.next()? {
+        current = row.get::<_, Option<QuestionId>>("question_id")?.or(current);
         let by: PersonId = row.get("by")?;
-        let moved_to: Option<QuestionId> = row.get("question_id")?;
-        if moved_to.is_some() {
-            current = moved_to;
-        } else if room.members.get(&by) == Some(&MemberRole::Candidate) {
+        let is_typed: bool = row.get("is_typed")?;
+        if is_typed && room.members.get(&by) == Some(&MemberRole::Candidate) {
             answered.extend(current);
         }
     }
