@@ -29,6 +29,7 @@ test('no date is read if it is unlabelled, past, ambiguous or no day', () => {
     'You meet every deadline, from 15 March 2027 on.',
     'Closing date: open until filled',
     'Closing date: open until filled. Start on 15 March 2027.',
+    'Wir erwarten Bewerbungen für eine Stelle, befristet bis 31.12.2027',
     'Closing date: 15 March 2026',
     'Closing date: 20 December',
     'Closing date: 03/04/2027',

@@ -12,7 +12,7 @@ const DAY_MS = 86_400_000;
 const LABELS = [
   'closing date|applications? (?:close|deadline|due)|deadline(?: for applications|:)|closes:',
   'apply (?:by|no later than)',
-  'bewerbungs(?:frist|schluss)|bewerb[^.\\n]{0,60}? bis',
+  'bewerbungs(?:frist|schluss)|bewerb(?:(?!befrist)[^.\\n]){0,60}? bis',
   'fecha (?:limite|de cierre)|plazo de (?:solicitud|inscripcion|presentacion)',
   'date (?:limite|de cloture)|candidat[^.\\n]{0,60}? (?:avant le|jusqu.au)',
 ];
