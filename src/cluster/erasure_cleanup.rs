@@ -43,6 +43,12 @@ impl Replica {
         Ok((newest > scrubbed || is_stale).then_some(newest))
     }
 
+    /// Whether a large position is expiring, so that one scrub after its last batch is enough.
+    pub async fn scrub_can_wait(&self) -> Result<bool, Fault> {
+        let (scrubbed, now) = (self.last_scrubbed_receipt(), self.now());
+        self.read(move |db| query::hiring::expiry_batch::defers_scrub(db, scrubbed, now)).await
+    }
+
     /// Whether there is enough disk space to rewrite the files. Until then they keep erased data.
     pub fn has_room_to_scrub(&self) -> bool {
         let state = self.inner.state.path();

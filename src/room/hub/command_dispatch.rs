@@ -166,9 +166,8 @@ impl Hub {
                 self.credentials_changed(command, applied);
                 self.reload_rooms(None);
             }
-            Command::Privacy(PrivacyCommand::Expire(_) | PrivacyCommand::ExpireBatch { .. }) => {
-                self.reload_rooms(None);
-            }
+            Command::Privacy(PrivacyCommand::Expire(_)) => self.reload_rooms(None),
+            Command::Privacy(PrivacyCommand::ExpireBatch { .. }) => self.close_deleted_rooms(),
             // An upgrade can move a candidate's interviews from their account to a record.
             Command::Cluster(ClusterCommand::Upgrade { .. }) => self.reload_rooms(None),
             // Members who join later must see the new time.
@@ -232,6 +231,21 @@ impl Hub {
                         let _ = inputs.send(RoomInput::Erased(now.map(Box::new))).await;
                     }
                     Err(fault) => tracing::error!(%fault, %interview, "cannot reload a room"),
+                }
+            });
+        }
+    }
+
+    /// Closes the rooms whose interview is gone. The others notice nothing, however often it runs.
+    fn close_deleted_rooms(&self) {
+        for (interview, handle) in self.lock_rooms().iter() {
+            let (interview, inputs) = (*interview, handle.inputs.clone());
+            let replica = self.replica().clone();
+            tokio::spawn(async move {
+                let read =
+                    move |db: &query::Connection| query::interviews::room::load(db, interview);
+                if matches!(replica.read(read).await, Ok(None)) {
+                    let _ = inputs.send(RoomInput::Erased(None)).await;
                 }
             });
         }

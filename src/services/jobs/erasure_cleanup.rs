@@ -144,6 +144,9 @@ impl Cleanup {
                 break;
             }
         }
+        if due.is_some() && self.replica.scrub_can_wait().await? {
+            return Ok(None);
+        }
         Ok(due)
     }
 

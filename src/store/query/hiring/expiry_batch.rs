@@ -8,10 +8,14 @@ use greenroom_domain::time::Time;
 use rusqlite::Connection;
 
 use super::{application_retention, hired_records};
+use crate::query::operations::privacy;
 use crate::query::{Fault, schema_version};
 
 /// The applications in a batch. Each can erase a person, and other writes wait meanwhile.
 const APPLICATIONS_MAX: usize = 10;
+
+/// Without a batch for this long, the series has stopped, for example at a legal hold.
+const PAUSE_MAX_MS: i64 = 10_000;
 
 /// The next batch. It is empty under a legal hold, and when the sweep's own command can delete the
 /// rest.
@@ -41,4 +45,15 @@ pub fn next(db: &Connection, position: PositionId, now: Time) -> Result<Vec<Pers
         batch.push(person);
     }
     Ok(Vec::new())
+}
+
+/// Whether the cleaning of files can wait, because more batches are about to follow and nobody has
+/// requested an erasure since the receipt `scrubbed`.
+pub fn defers_scrub(db: &Connection, scrubbed: u64, now: Time) -> Result<bool, Fault> {
+    // A batch stores its time in both, and the command that ends the series only in the receipt.
+    let sql = "SELECT 1 FROM erasure AS r, early_deletion AS d
+        WHERE r.seq = (SELECT max(seq) FROM erasure) AND r.person IS NULL
+        AND d.decided_until = r.at AND abs(?1 - r.at) < ?2";
+    Ok(db.prepare_cached(sql)?.exists([now.0, PAUSE_MAX_MS])?
+        && privacy::requested_after(db, scrubbed)?.is_empty())
 }

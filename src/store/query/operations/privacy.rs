@@ -279,8 +279,14 @@ pub fn receipts(
 /// The people whose erasure was requested, and so reaches the backups. The receipt of a person who
 /// expired is that of the sweep, combined with their id. The ids of erased class list rows follow.
 pub fn erased_on_request(db: &Connection) -> Result<Vec<PersonId>, Fault> {
-    let mut statement = db.prepare_cached("SELECT receipt, person FROM erasure ORDER BY seq")?;
-    let mut rows = statement.query([])?;
+    Ok([requested_after(db, 0)?, erased_row::ids(db)?].concat())
+}
+
+/// The people whose erasure was requested after the receipt with this sequence number.
+pub(crate) fn requested_after(db: &Connection, seq: u64) -> Result<Vec<PersonId>, Fault> {
+    let sql = "SELECT receipt, person FROM erasure WHERE seq > ?1 ORDER BY seq";
+    let mut statement = db.prepare_cached(sql)?;
+    let mut rows = statement.query([seq.cast_signed()])?;
 
     let mut sweeps = BTreeSet::new();
     let mut people = Vec::new();
@@ -294,7 +300,7 @@ pub fn erased_on_request(db: &Connection) -> Result<Vec<PersonId>, Fault> {
     }
 
     people.retain(|(_, sweep)| !sweeps.contains(sweep));
-    Ok(people.into_iter().map(|(person, _)| person).chain(erased_row::ids(db)?).collect())
+    Ok(people.into_iter().map(|(person, _)| person).collect())
 }
 
 /// The ids of all erased people, and of their class list rows.

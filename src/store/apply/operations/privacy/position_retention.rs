@@ -366,6 +366,10 @@ mod tests {
         let now = 10 * DAY_MS;
         assert_eq!(left_after_batch(&state, now - 1), 35);
         assert_eq!(left_after_batch(&state, now), 25);
+        let defers_scrub = |state: &StateDb, at| {
+            state.read(|db| query::hiring::expiry_batch::defers_scrub(db, 0, Time(at))).unwrap()
+        };
+        assert!(defers_scrub(&state, now) && !defers_scrub(&state, now + 60_000));
 
         let hold = HoldId(Uuid::from_u128(7));
         let (subject, reason) = (HoldSubject::Person(id(44)), "A claim".to_owned());
@@ -378,7 +382,8 @@ mod tests {
         assert_eq!([(); 3].map(|()| left_after_batch(&state, now)), [15, 5, 5]);
         let (interviews, contexts) = (Vec::new(), Vec::new());
         let expired = ExpiredData { receipt, interviews, contexts, positions: vec![POSITION] };
-        hire(&state, now, PrivacyCommand::Expire(expired));
+        hire(&state, now + 1, PrivacyCommand::Expire(expired));
+        assert!(!defers_scrub(&state, now + 1));
 
         let read = |db: &Connection| {
             assert_eq!(query::accounts::person::count(db)?, 1);
