@@ -55,8 +55,9 @@ static BUILT_IN: LazyLock<Vec<Arc<KitEntry>>> = LazyLock::new(|| {
 impl KitEntry {
     /// Whether it asks for knowledge or code, which no story answers.
     pub fn asks_for_knowledge(&self) -> bool {
-        let is_knowledge = self.question.asks == Some(QuestionType::Knowledge);
-        is_knowledge || self.is_code || self.question.reference.is_some()
+        let is_factual =
+            matches!(self.question.asks, Some(QuestionType::Knowledge | QuestionType::Fact));
+        is_factual || self.is_code || self.question.reference.is_some()
     }
 }
 
