@@ -37,7 +37,7 @@ pub fn document() -> Value {
             "version": env!("CARGO_PKG_VERSION"),
             "description": "Practice and hiring interviews with explainable scoring. \
                 Errors are problem details (RFC 9457) with stable codes. \
-                Every POST that writes takes an Idempotency-Key.",
+                Every write takes an Idempotency-Key.",
             "license": {"name": "Apache-2.0", "identifier": "Apache-2.0"},
         },
         "servers": [{"url": "/"}],
@@ -71,7 +71,7 @@ fn paths_and_schemas() -> (BTreeMap<&'static str, BTreeMap<String, Value>>, Sche
 fn operation(route: &Route, schemas: &mut Schemas) -> Value {
     let mut parameters: Vec<Value> = path_parameters(route.path);
     parameters.extend(route.query.iter().map(Parameter::to_json));
-    if route.method == "POST" && route.path.starts_with("/api/v1/") {
+    if !route.method.is_safe() && route.path.starts_with("/api/v1/") {
         let description = match route.keyed {
             IdempotencyMode::Stored => {
                 "A retry with the same key within 24 hours returns the first result.".to_owned()
@@ -258,6 +258,10 @@ fn problem_schema() -> Value {
             "code": {"type": "string"},
             "request_id": {"type": "string"},
             "retry_after_ms": {"type": "integer"},
+            "applied": {
+                "type": "boolean",
+                "description": "True if an earlier request with this Idempotency-Key was applied.",
+            },
             "key": key,
             "args": args,
             "errors": {"type": "array", "items": {

@@ -39,6 +39,8 @@ pub enum ApiError {
     Down(String),
     /// The call process is being replaced.
     Restarting(String),
+    /// An email can neither be sent nor wait for the mail server.
+    MailQueueFull,
     /// Uploaded files cannot be stored or are still being copied.
     Files {
         /// The stable error code.
@@ -59,6 +61,8 @@ pub struct Problem {
     reason: Option<Box<Reason>>,
     retry_after_ms: Option<u64>,
     failover: Option<FailoverOutcome>,
+    /// Whether an earlier request with the same idempotency key was applied.
+    pub(crate) applied: bool,
     /// The internal error. It is logged and never sent to the client.
     fault: Option<String>,
 }
@@ -90,6 +94,7 @@ impl Problem {
                 _ => None,
             },
             failover: None,
+            applied: false,
             fault: None,
         }
     }
@@ -105,6 +110,7 @@ impl Problem {
             reason: None,
             retry_after_ms: None,
             failover: None,
+            applied: false,
             fault: None,
         }
     }
@@ -127,6 +133,9 @@ impl Problem {
         }
         if let Some(ms) = self.retry_after_ms {
             body["retry_after_ms"] = ms.into();
+        }
+        if self.applied {
+            body["applied"] = true.into();
         }
         body.to_string()
     }
@@ -228,6 +237,10 @@ impl IntoResponse for ApiError {
                 retry_after_ms: Some(500),
                 ..Problem::bare(StatusCode::SERVICE_UNAVAILABLE, "call.unavailable", &detail)
             },
+            ApiError::MailQueueFull => {
+                let detail = "the email could not be sent; try again in a few minutes";
+                Problem::bare(StatusCode::SERVICE_UNAVAILABLE, "mail.unavailable", detail)
+            }
             ApiError::Files { code, detail } => {
                 Problem::bare(StatusCode::SERVICE_UNAVAILABLE, code, &detail)
             }

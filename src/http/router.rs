@@ -115,6 +115,8 @@ where
             body_bytes_max,
             versioning: route.versioning,
             audit: route.audit,
+            is_plain_delete: route.method == Method::DELETE
+                && (route.successes)().iter().any(|success| success.status == 204),
         };
         // A route layer, so that an unsupported method is 405 even without credentials.
         let guard = from_fn_with_state(guard_config, guard);

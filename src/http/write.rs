@@ -9,6 +9,7 @@ mod idempotency_key;
 mod json_or_file;
 pub(crate) mod precondition;
 mod propose;
+pub(crate) mod repeat;
 mod transcript_form;
 mod upload;
 
@@ -132,7 +133,7 @@ impl Head {
         let from = client_ip::network(&parts.extensions);
         let key = read_key(&parts.headers)?;
         let keyed = key.map(|key| (key, format!("{} {}", parts.method, parts.uri.path())));
-        let staged = StagedCommands::new(parts.extensions.remove());
+        let staged = StagedCommands::new(parts.extensions.remove(), parts.extensions.remove());
         staged.after(audit::route_entry(&caller, &mut parts).await);
         let agent = parts.headers.get(header::USER_AGENT).cloned();
         let request_id = request_id.unwrap_or_default();
@@ -212,8 +213,16 @@ impl<T> WriteRequest<T> {
         (self.key, self.in_flight) = (None, None);
         let key = ScopedKey::new(scope, &unscoped_key.key, unscoped_key.material.clone());
         self.in_flight = Some(app.idempotency_keys.enter(key.name())?);
+        self.note_unchecked(Some(&key));
         self.key = Some(key);
         Ok(self)
+    }
+
+    /// Tells the router which key to look up if the handler refuses the request before it runs.
+    fn note_unchecked(&self, key: Option<&ScopedKey>) {
+        if let Some(unchecked) = &self.staged.unchecked_key {
+            unchecked.set(key.cloned());
+        }
     }
 
     /// The request id and the client's network, for the audit log.
@@ -258,6 +267,7 @@ impl<T> WriteRequest<T> {
         app: &SharedApp,
         command: impl AsyncFnOnce() -> Result<Command, ApiError>,
     ) -> Result<WriteOutcome, ApiError> {
+        self.note_unchecked(None);
         let writer = self.writer();
         if let Some(done) = writer.replay(app).await? {
             return Ok(done);

@@ -228,7 +228,7 @@ fn public_pages() -> Vec<Route> {
         post("/api/v1/applications", Public, applications::start)
             .summary("Request a link to apply")
             .has_own_credentials()
-            .unkeyed("it writes nothing")
+            .idempotent_on_node("A retry on this node within two minutes sends no second email.")
             .access(Tokens::Allowed, Audit::None),
         post("/api/v1/applications/link", Public, applications::read_link)
             .summary("Check a link to apply")

@@ -84,6 +84,8 @@ pub(crate) struct GuardConfig {
     pub(crate) versioning: Option<Versioning>,
     /// Whether the route is audited.
     pub(crate) audit: Audit,
+    /// Whether the route is a DELETE that responds without a body.
+    pub(crate) is_plain_delete: bool,
 }
 
 impl Caller {

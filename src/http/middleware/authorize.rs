@@ -25,6 +25,7 @@ use crate::connection::request_info::{BodyPreflight, PreflightAccepted, ThroughO
 use crate::error::ApiError;
 use crate::extract::body_reader::{BodySlot, BufferedBody};
 use crate::router::access::Audit;
+use crate::write::repeat::UncheckedKey;
 
 /// The parts of a request that the guard checks.
 struct GuardInput<'a> {
@@ -166,6 +167,21 @@ async fn run_handler(config: &GuardConfig, mut request: Request, next: Next) -> 
         request.extensions_mut().insert(config.audit);
     }
 
+    let unchecked = request.headers().contains_key("idempotency-key").then(UncheckedKey::default);
+    if let Some(key) = &unchecked {
+        request.extensions_mut().insert(key.clone());
+    }
+
+    let response = run_versioned(config, request, next).await;
+    match unchecked {
+        Some(key) if response.status().is_client_error() => {
+            Box::pin(key.correct(&config.app, config.is_plain_delete, response)).await
+        }
+        _ => response,
+    }
+}
+
+async fn run_versioned(config: &GuardConfig, request: Request, next: Next) -> Response {
     let uses_tags = versions::applies_to(&request);
     let kind = match config.versioning {
         Some(Versioning::Record(kind)) if uses_tags => Some(kind),

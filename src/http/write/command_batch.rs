@@ -8,6 +8,7 @@ use greenroom_domain::limit;
 use greenroom_domain::time::Time;
 
 use super::precondition::Precondition;
+use super::repeat::UncheckedKey;
 
 /// The commands that wait for a request's main command.
 #[derive(Default)]
@@ -16,11 +17,16 @@ pub struct StagedCommands {
     after: Mutex<Vec<Command>>,
     /// `If-Match`, if the request has it and the route has a record.
     pub(super) precondition: Option<Arc<Precondition>>,
+    /// Shared with the router, if the request has an idempotency key.
+    pub(super) unchecked_key: Option<UncheckedKey>,
 }
 
 impl StagedCommands {
-    pub(super) fn new(precondition: Option<Arc<Precondition>>) -> Self {
-        Self { precondition, ..Self::default() }
+    pub(super) fn new(
+        precondition: Option<Arc<Precondition>>,
+        unchecked_key: Option<UncheckedKey>,
+    ) -> Self {
+        Self { precondition, unchecked_key, ..Self::default() }
     }
 
     /// Adds a command ahead of all others.

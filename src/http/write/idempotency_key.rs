@@ -13,6 +13,7 @@ use sha2::{Digest, Sha256};
 use crate::error::ApiError;
 
 /// An idempotency key scoped to its owner.
+#[derive(Clone)]
 pub(super) struct ScopedKey {
     name: KeyName,
     material: FingerprintInput,

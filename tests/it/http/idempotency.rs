@@ -47,6 +47,40 @@ async fn same_key_replays_the_result_and_rejects_a_different_request() {
 }
 
 #[tokio::test]
+async fn a_repeated_delete_succeeds_although_its_record_is_gone() {
+    let person = shared().await.person("candidate").await;
+    let create = async |name: &str| {
+        let token = person.api.post("/api/v1/me/tokens", json!({"name": name})).await.ok(201);
+        format!("/api/v1/me/tokens/{}", text(&token["id"]))
+    };
+    let (one, other) = (create("One").await, create("Other").await);
+    let delete = |path: &str, key: &str| person.api.call(Method::DELETE, path).key(key).send();
+
+    assert_eq!(delete(&one, "first").await.status, 204);
+    let again = delete(&one, "first").await;
+    assert_eq!((again.status, again.is_replayed()), (204, true));
+    delete(&one, "second").await.refused(404, "not_found");
+
+    assert_eq!(delete(&other, "third").await.status, 204);
+    let reused = delete(&other, "first").await.refused(404, "not_found");
+    assert_eq!(reused["applied"], Value::Null, "that key deleted something else");
+}
+
+#[tokio::test]
+async fn a_refused_repeat_says_that_the_first_request_was_applied() {
+    let person = shared().await.person("candidate").await;
+    let practice = fixtures::reported(&person.api).await;
+    let (share, body) = (fixtures::path(&practice, "/shares"), json!({"expires_in": 600}));
+    keyed(&person.api, &share, "share", &body).await.ok(201);
+    assert_eq!(person.api.delete(&fixtures::path(&practice, "")).await.status, 204);
+
+    let again = keyed(&person.api, &share, "share", &body).await.refused(404, "not_found");
+    assert_eq!(again["applied"], true);
+    let new = keyed(&person.api, &share, "new", &body).await.refused(404, "not_found");
+    assert_eq!(new["applied"], Value::Null);
+}
+
+#[tokio::test]
 async fn a_key_has_1_to_128_characters() {
     let person = shared().await.person("candidate").await;
     let body = json!({"kind": "practice"});

@@ -50,7 +50,6 @@ const UNKEYED: &[(&str, &str)] = &[
     ("/api/v1/me/email/confirmation", "emails to one account are limited"),
     ("/api/v1/me/email/confirm", "repeating it changes nothing"),
     ("/api/v1/reminders/unsubscribe", "repeating it changes nothing"),
-    ("/api/v1/applications", "it writes nothing"),
     ("/api/v1/applications/link", "it writes nothing"),
     ("/api/v1/applications/own", "it writes nothing"),
     ("/api/v1/positions/{id}/cvs/preview", "it writes nothing"),
@@ -89,7 +88,8 @@ const UNKEYED: &[(&str, &str)] = &[
 
 /// Routes that need their own node, and are tested separately.
 const NEEDS_OWN_NODE: &[&str] = &[
-    // `hiring/intake` replays these seven.
+    // `hiring/intake` replays these eight.
+    "/api/v1/applications",
     "/api/v1/applications/own/documents",
     "/api/v1/applications/own/documents/remove",
     "/api/v1/applications/own/withdraw",

@@ -3,11 +3,11 @@
 //! **Invariant:** until the link is used, no account is looked up, and nothing is stored but an
 //! email that is delayed.
 
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use axum::Json;
 use axum::extract::{Query, State};
-use axum::http::{Extensions, HeaderMap, StatusCode};
+use axum::http::{Extensions, HeaderMap};
 use axum::response::IntoResponse;
 use greenroom_auth::cluster_secrets::application_link::ApplicationLink;
 use greenroom_auth::cluster_secrets::hash_token;
@@ -25,11 +25,12 @@ use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_domain::text_validation::{self, Email, in_one_line};
 use greenroom_http::connection::client_ip;
-use greenroom_http::error::{ApiError, Problem};
+use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::{Created, Reply};
 use greenroom_http::write::{ApplicationForm, WriteRequest};
 use greenroom_services::app::SharedApp;
 use greenroom_services::notify::sealed_queue::Sending;
+use greenroom_store::Fault;
 use greenroom_store::query::accounts::applicant_record::for_form;
 use greenroom_store::query::hiring::intake::{ApplicantState, used_links};
 use greenroom_store::query::{self, Connection};
@@ -44,6 +45,9 @@ use crate::hiring::application_files;
 use crate::operations::mail::time_zone::ZoneQuery;
 
 const DEFAULT_SOURCE: &str = StandardText::ApplicationPage.stored();
+
+/// How long a repeated request for a link sends no second email. It covers a page's retries.
+const REPEAT_WINDOW: Duration = Duration::from_secs(120);
 
 /// Who wants to apply.
 #[derive(Deserialize, ToSchema)]
@@ -118,16 +122,21 @@ pub(crate) async fn start(
         return Err(Refusal::conflict(detail).into());
     }
     let from = ClientNetwork::of(client_ip::of(&extensions));
-    count(&app, ApplicationLimit::Network(from))?;
-    let reader = crate::language::of_reader(&app, &write.caller, &headers).await?;
-    let sending = send_link(&app, from, opening, &link, reader).await?;
-    if sending == Sending::QueueFull {
-        let detail = "the email could not be sent; try again in a few minutes";
-        let problem = Problem::bare(StatusCode::SERVICE_UNAVAILABLE, "mail.unavailable", detail);
-        return Ok(Reply::unchecked(problem.into_response(), false));
-    }
-    let delayed = (sending == Sending::Delayed).then_some(true);
-    Ok(Reply::new(ApplicationStartResponse { expires_in: LINK_MS / 1_000, delayed }))
+    let scope = format!("link:{}:{}", link.position, hash_token(link.email.as_str()));
+    let write = write.under(&app, scope)?;
+    let send = async || {
+        count(&app, ApplicationLimit::Network(from))?;
+        let reader = crate::language::of_reader(&app, &write.caller, &headers).await?;
+        let sending = send_link(&app, from, opening, &link, reader).await?;
+        if sending == Sending::QueueFull {
+            return Err(ApiError::MailQueueFull);
+        }
+        let delayed = (sending == Sending::Delayed).then_some(true);
+        let body = ApplicationStartResponse { expires_in: LINK_MS / 1_000, delayed };
+        Ok(serde_json::to_value(body).map_err(Fault::from)?)
+    };
+    let (body, replayed) = write.run_cached(&app, REPEAT_WINDOW, send).await?;
+    Ok(Reply::unchecked(Json(body).into_response(), replayed))
 }
 
 pub(crate) async fn read_link(

@@ -4,6 +4,7 @@ use greenroom_auth::cluster_secrets::Secrets;
 use greenroom_auth::cluster_secrets::application_link::ApplicationLink;
 use greenroom_domain::hiring::intake::{CV_BYTES_COUNTED_MIN, DAILY_BYTES_MAX, LINK_DAYS};
 use greenroom_store::query;
+use hyper::Method;
 use rusqlite::Connection;
 use serde_json::{Value, json};
 
@@ -103,6 +104,26 @@ impl Site {
         link.issued_at = link.issued_at.plus_ms(-LINK_DAYS * 86_400_000);
         link.token(&secrets)
     }
+}
+
+#[tokio::test]
+async fn a_repeated_request_for_a_link_sends_one_email() {
+    let site = Site::new().await;
+    site.publish(json!({"enabled": true})).await.ok(200);
+    let stranger = site.org.node.api();
+    let start = |email: &str| {
+        let body = json!({"position_id": site.position["id"], "name": "Ada", "email": email});
+        stranger.call(Method::POST, "/api/v1/applications").json(&body).key("once").send()
+    };
+
+    let first = start("ada@example.org").await.ok(202);
+    let again = start("ada@example.org").await;
+    assert!(again.is_replayed());
+    assert_eq!(again.ok(202), first);
+    assert_eq!(site.smtp.emails_to("ada@example.org").len(), 1);
+
+    start("other@example.org").await.ok(202);
+    assert_eq!(site.smtp.emails_to("other@example.org").len(), 1, "each applicant has own keys");
 }
 
 #[tokio::test]
