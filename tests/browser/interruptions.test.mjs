@@ -68,6 +68,9 @@ step('a draft outlives an answer and the end of the practice on another device',
   await button(phone, 'Try again').waitFor();
   assert.equal(await kept(phone).count(), 0);
   await browser.look(laptop, 'practice-unsent-draft');
+  await button(laptop, 'Discard draft').click();
+  await button(laptop, 'Undo').click();
+  assert.equal(await kept(laptop).inputValue(), DRAFT);
   await button(laptop, 'Try again with this draft').click();
   await kept(laptop).waitFor({ state: 'detached' });
   assert.equal(await box(laptop).inputValue(), DRAFT);

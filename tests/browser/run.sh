@@ -24,7 +24,7 @@ OPERATIONS=(operation backups restore public-address tls proxy oidc ldap service
 # Side paths of hiring, and the help. The first tier's time limit has no room for them.
 SIDE_PATHS=(hiring.week hiring.pipeline rounds phone-round languages imports screening pad-questions
   kit-from-ad insight figures help later-changes)
-SECOND_TIER=(hiring.pseudo-language pseudo-language firefox demo call-sound pad-editor
+SECOND_TIER=(hiring.pseudo-language pseudo-language firefox demo call-sound pad-editor undo-pages room-again
   "${SIDE_PATHS[@]}" "${OPERATIONS[@]}" "${REALTIME[@]}")
 
 # is_among FILE NAME...

@@ -33,6 +33,17 @@ function answer(seq: number, id: string): RoomEvent {
   return { seq, at: AT, by: 'me', kind: 'answer.analysed', data };
 }
 
+test('a replay does not end an interview that was reopened', () => {
+  let view = { ...empty(), kind: 'live', state: 'scheduled', last_seq: 3 } as ReturnType<typeof empty>;
+  const kinds = ['interview.started', 'interview.finished', 'interview.reset', 'interview.started'];
+  const states = kinds.map((kind, n) => {
+    view = fold(view, { seq: n + 1, at: AT, by: null, kind, data: {} } as RoomEvent) ?? view;
+    return view.state;
+  });
+  assert.deepEqual(states, ['scheduled', 'scheduled', 'scheduled', 'live']);
+  assert.equal(view.was_reset, false, 'it starts by itself, like a new one');
+});
+
 test('the open question is the earliest without an answer', () => {
   let view = empty();
   for (const event of [ask(1, 'q1'), ask(2, 'q2'), answer(3, 'q1')])

@@ -1,0 +1,136 @@
+// The Undos of an interview: its attendance, its room and its scorecard. See cases.mjs.
+import { button } from '../hiring.mjs';
+import { interview, QUESTIONS } from './records.mjs';
+
+const ANSWER = 'I called the doctor at once, and told the family myself.';
+const ATTENDANCE = 'shared/schedule/attendance.svelte.ts';
+// Long enough ago that the page asks whether it took place.
+const passed = (world) => interview(world, -120);
+const absence = (interviewer) => ({
+  act: (world, { room }) => world.admin('POST', `${room}/absences`, { interviewer: interviewer?.(world), absent: true }),
+  undo: (world, { room }) => world.admin('POST', `${room}/absences`, { interviewer: interviewer?.(world), absent: false }),
+});
+
+async function held(world) {
+  const record = await passed(world);
+  await world.admin('POST', `${record.room}/held`);
+  await world.reported(record.room);
+  return record;
+}
+
+// A finished interview in which two questions were answered.
+async function answered(world) {
+  const record = await interview(world, 0);
+  const { room, others } = record;
+  await world.admin('POST', `${room}/start`);
+  for (const text of QUESTIONS.slice(0, 2)) {
+    const { question_id } = await world.admin('POST', `${room}/questions`, { text });
+    await world.as(others.guest)('POST', `${room}/answers`, { question_id, text: ANSWER });
+  }
+  await world.admin('POST', `${room}/finish`);
+  await world.reported(room);
+  const { items } = await world.admin('GET', `${room}/events`);
+  return { ...record, seq: items.find(({ kind }) => kind === 'answer.analysed').seq };
+}
+
+export const INTERVIEWS = [
+  {
+    name: 'It took place',
+    in: [ATTENDANCE],
+    arrange: passed,
+    api: {
+      async act(world, { room }) {
+        await world.admin('POST', `${room}/held`);
+        await world.reported(room);
+      },
+      undo: (world, { room }) => world.admin('POST', `${room}/reopen`),
+    },
+    page: { act: (page) => button(page, 'It took place').click() },
+  },
+  {
+    name: 'No-show',
+    in: [ATTENDANCE, 'shared/schedule/AttendanceNotice.svelte'],
+    arrange: passed,
+    api: absence(),
+    page: { act: (page) => button(page, 'No-show').click() },
+  },
+  {
+    name: 'An interviewer did not attend',
+    in: [ATTENDANCE],
+    arrange: held,
+    api: absence((world) => world.people.interviewer.id),
+    page: { act: (page) => page.getByRole('button', { name: /Ilse Brandt/ }).click() },
+  },
+  {
+    name: 'Decline interview',
+    in: ['shared/staffing/Attendance.svelte', 'hiring/today/InterviewRow.svelte', 'hiring/agenda/AgendaRow.svelte'],
+    async arrange(world) {
+      const record = await interview(world, 3000);
+      return { ...record, path: `/rooms/${record.id}` };
+    },
+    api: {
+      act: (world, { room }) => world.admin('PUT', `${room}/attendance`, { declined: true }),
+      undo: (world, { room }) => world.admin('PUT', `${room}/attendance`, { declined: false }),
+    },
+    page: {
+      async act(page) {
+        await button(page, 'Decline interview').click();
+        await button(page.getByRole('dialog'), 'Decline interview').click();
+      },
+      undo: (page) => button(page, 'Attend after all').click(),
+    },
+  },
+  {
+    name: 'Start interview',
+    in: ['interview/live/Guide.svelte', 'interview/live/StaffRoom.svelte'],
+    arrange: (world) => interview(world, 20),
+    api: {
+      async act(world, { room }) {
+        await world.admin('POST', `${room}/start`);
+        await world.admin('POST', `${room}/questions`, { text: QUESTIONS[0] });
+      },
+      undo: (world, { room }) => world.admin('DELETE', `${room}/start`),
+    },
+    page: 'room.test.mjs',
+  },
+  {
+    name: 'Remove a quote',
+    in: ['rating/card.svelte.ts'],
+    async arrange(world) {
+      const record = await answered(world);
+      const quotes = `${record.room}/scorecards/me/quotes`;
+      const body = { competency: 'fit', text: 'I called', parts: [{ seq: record.seq, from: 0, to: 8 }] };
+      const [{ id: restores }] = (await world.admin('POST', quotes, body)).quotes;
+      return { ...record, quotes, body: { ...body, restores } };
+    },
+    api: {
+      act: (world, { quotes, body }) => world.admin('DELETE', `${quotes}/${body.restores}`),
+      undo: (world, { quotes, body }) => world.admin('POST', quotes, body),
+    },
+    page: { act: (page) => page.getByRole('button', { name: /^Remove the quote/ }).click() },
+  },
+  {
+    name: 'Change what a section of the transcript is about',
+    in: ['interview/reader/ChangeDialog.svelte'],
+    async arrange(world) {
+      const record = await answered(world);
+      const outline = `${record.room}/outline`;
+      const [{ seqs, question_id }] = (await world.admin('GET', outline)).sections;
+      const change = (topic) => world.admin('POST', `${outline}/corrections`, { action: 'change', seq: seqs[0], ...topic });
+      return { ...record, views: [...record.views, outline], question_id, change };
+    },
+    api: {
+      act: (_, { change }) => change({ kind: 'other' }),
+      undo: (_, { change, question_id }) => change({ question_id }),
+    },
+    page: {
+      async act(page) {
+        await button(page, 'Change').first().click();
+        await page.getByRole('dialog').getByRole('button', { name: /^Not in the guide/ }).click();
+      },
+    },
+    // The section has its topic again, now on a person's word.
+    may: ['source'],
+  },
+  { name: 'Reset to the starter code', in: ['realtime/pad/CodePad.svelte'], page: 'pad-questions.test.mjs' },
+];
