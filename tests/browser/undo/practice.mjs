@@ -6,11 +6,19 @@ const AD = 'Warehouse supervisor\n\nRequirements\n- Attention to detail\n- Exper
 const FACTS = ['Parcels went missing.', 'I mapped every step.', 'Losses fell by half.'].map((text) => ({ text }));
 const rowMenu = (page) => page.getByRole('table', { name: 'What they are likely to ask' }).getByRole('button', { name: /^Actions for/ });
 
-// A saved job whose second question has a story.
+// A saved job, with the lines of its ad ticked.
+async function saved(world, text) {
+  const { id } = await world.admin('POST', '/me/job-ads', { text, title: world.unique(text.split('\n')[0]) });
+  const ad = `/me/job-ads/${id}`;
+  const { offered } = await world.admin('GET', `${ad}/needs`);
+  await world.admin('PUT', `${ad}/needs`, { items: offered.slice(0, 3) });
+  return { id, ad };
+}
+
+// A job whose second question has a story.
 async function job(world) {
   const { admin } = world;
-  const { id } = await admin('POST', '/me/job-ads', { text: AD, title: world.unique('Supervisor') });
-  const ad = `/me/job-ads/${id}`;
+  const { id, ad } = await saved(world, AD);
   const { items, spares } = await admin('GET', `${ad}/questions`);
   const question = items[1].id;
   const told = { title: world.unique('Parcels'), facts: FACTS };
@@ -142,6 +150,19 @@ export const PRACTICE = [
         await button(page, 'Use no story').click();
       },
     },
+  },
+  {
+    name: 'Use a suggested story',
+    in: ['practice/jobs/LikelyRow.svelte'],
+    async arrange(world) {
+      const { id, ad } = await saved(world, 'Farrier\n\nDuties\n- Forge steel shoes to measure\n- Keep records of each visit');
+      await world.admin('POST', '/me/stories', { title: 'The lame pony', facts: [{ text: 'I forged steel shoes for a lame pony.' }] });
+      const { question_id, suggestion } = (await world.admin('GET', `${ad}/stories`)).items.find((one) => one.suggestion);
+      const choose = (story_id) => world.admin('PUT', `/me/questions/${question_id}/story`, { story_id, job_id: id });
+      return { choose, story_id: suggestion.id, views: [`${ad}/stories`, `${ad}/needs`], path: `/jobs/${id}` };
+    },
+    api: { act: (_, { choose, story_id }) => choose(story_id), undo: (_, { choose }) => choose(null) },
+    page: { act: (page) => button(page, 'Use it').first().click() },
   },
   {
     name: 'Discard the draft of a story',
