@@ -107,7 +107,7 @@ step('a status is undone, and is not saved over a newer one or without a network
   await button(page, 'Shortlist').waitFor();
   await page.context().setOffline(true);
   await steps.chooseAction(page, 'Shortlist');
-  await page.getByRole('dialog', { name: 'The status was not changed' }).waitFor();
+  await page.getByRole('dialog', { name: 'The change was not confirmed' }).waitFor();
   await page.context().setOffline(false);
   await button(dialog(), 'Close').click();
 

@@ -256,7 +256,7 @@ step('Shortlist sends a typed question first, the interviewer replies, and the a
   await page.getByText('Ivan Petrov gets access to this applicant’s documents').waitFor();
   await page.route('**/comments', (route) => route.fulfill({ status: 500 }), { times: 1 });
   await button(page, 'Shortlist').click();
-  await page.getByText('Your comment was not sent').waitFor();
+  await page.getByText('Send your comment first').waitFor();
   assert.equal(await stages(), 'new rejected rejected new new');
   await button(page, 'Shortlist').click();
   await shows('End of the list');

@@ -132,7 +132,7 @@ step('signing out asks before it deletes an answer, and clears every tab', async
 
   await page.route('**/auth/logout', (route) => route.abort());
   await signOut('Sign out');
-  await page.getByText('You are still signed in.').first().waitFor();
+  await page.getByText('You may still be signed in.').first().waitFor();
   await page.unroute('**/auth/logout');
 
   await signOut('Sign out');

@@ -152,7 +152,7 @@ step('a recording shows its progress, survives a reload, and its speakers are co
   await page.route('**/recording', (route) => route.fulfill({ status: 500 }));
   await button(dialog, 'Discard recording').click();
   await button(page, 'Discard').click();
-  await dialog.getByRole('alert').getByText('The recording was not discarded.').waitFor();
+  await dialog.getByRole('alert').getByText('Something went wrong on the server.').waitFor();
   await page.unrouteAll();
   await see(browser, page, 'recording-import', { dark: true });
   await button(dialog, 'Keep my choices').click();

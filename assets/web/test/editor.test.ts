@@ -47,7 +47,7 @@ function open(stored: Stored) {
   });
   const save = (): Promise<boolean> =>
     editor.save((headers, current) =>
-      send<Stored>('PUT', '/record', { ...current, ...editor.values }, undefined, headers),
+      send<Stored>('PUT', '/record', { body: { ...current, ...editor.values }, headers }),
     );
   return { editor, save };
 }

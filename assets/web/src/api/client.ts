@@ -1,7 +1,7 @@
 // What a request can throw, and the refusals that concern the whole page.
 import type { FieldProblem, Problem } from './types.ts';
 import { explain, explainCode } from '../lib/errors.ts';
-import { t } from '#messages';
+import { errorText, t } from '#messages';
 
 // What the server refused, or that it could not be reached (`status` 0, `code` 'offline').
 // `message` and `fields` are ready to show.
@@ -12,6 +12,10 @@ export class ApiError extends Error {
   readonly requestId: string | undefined;
   readonly fields: FieldProblem[];
   readonly retryAfterMs: number | undefined;
+  // The server refused a repeat, but has applied the first request.
+  readonly wasApplied: boolean;
+  // The write may have been applied, so no page may say that it failed.
+  isUnconfirmed = false;
 
   constructor(problem: Problem, { message, fields } = explainCode(problem)) {
     super(message);
@@ -21,6 +25,18 @@ export class ApiError extends Error {
     this.requestId = problem.request_id;
     this.fields = fields;
     this.retryAfterMs = problem.retry_after_ms;
+    this.wasApplied = problem.applied === true;
+  }
+
+  // The same error for a write that may have been applied.
+  unconfirmed(why: 'lost' | 'once' | 'applied'): ApiError {
+    // A refusal's status and fields would make its caller say what was wrong.
+    const status = this.status === 401 ? 401 : 200;
+    const error = why === 'lost' ? this : new ApiError({ status, code: why, detail: '' });
+    const namesCause = why === 'lost' && (this.key || this.status === 401 || this.status === 500);
+    if (!namesCause) error.message = errorText.unconfirmed[why];
+    error.isUnconfirmed = true;
+    return error;
   }
 }
 
@@ -42,6 +58,15 @@ export function saying(error: unknown): string {
   // A TypeError or SyntaxError is a bug, and its message is of no use on screen.
   const isOurs = error instanceof Error && error.name === 'Error' && error.message !== '';
   return isOurs ? error.message : t.errors.unknown;
+}
+
+export function isUnconfirmed(error: unknown): boolean {
+  return error instanceof ApiError && error.isUnconfirmed;
+}
+
+// The same inside a sentence such as "It was not saved. {why}", unless that may be untrue.
+export function sayingFailed(error: unknown, failed: (why: string) => string): string {
+  return isUnconfirmed(error) ? saying(error) : failed(saying(error));
 }
 
 // Other conflicts have the same code, and whoever meets them can do something about them.

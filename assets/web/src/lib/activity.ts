@@ -7,10 +7,16 @@ const TEXT_FIELD =
   'textarea, input:is(:not([type]), [type=text], [type=email], [type=tel], [type=url])';
 
 let lastInput = Date.now();
+let inputs = 0;
 let edited: HTMLInputElement[] = [];
 
 export function isUnattended(): boolean {
   return Date.now() - lastInput > CAUSE_MS;
+}
+
+// Changes with every click and key press.
+export function inputCount(): number {
+  return inputs;
 }
 
 // Whether leaving the page would lose text, because its form keeps no draft.
@@ -21,6 +27,7 @@ export function hasUnstoredText(): boolean {
 export function watchActivity(onactive: () => void): void {
   function note({ type, target }: Event): void {
     lastInput = Date.now();
+    inputs += 1;
     if (type === 'input' && target instanceof Element && target.matches(TEXT_FIELD)) {
       const others = edited.filter((field) => field.isConnected && field !== target);
       edited = [...others, target as HTMLInputElement];

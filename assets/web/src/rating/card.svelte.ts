@@ -1,5 +1,5 @@
 // One's own scorecard as a page sees it. What is written on it is saved by itself.
-import { ApiError, saying } from '../api/client.ts';
+import { ApiError, saying, sayingFailed } from '../api/client.ts';
 import {
   type CardPatch,
   type Competency,
@@ -127,7 +127,7 @@ export class Sheet {
         await this.withQuotes(() => addQuote(this.id, { competency, ...passage }));
       confirm(s.wasQuoted({ name: to.name }));
     } catch (error) {
-      toast.fail(scorecardText.notQuoted({ cause: saying(error) }));
+      toast.fail(sayingFailed(error, (cause) => scorecardText.notQuoted({ cause })));
     }
   }
 
@@ -139,7 +139,7 @@ export class Sheet {
       const undo = () => this.withQuotes(() => addQuote(this.id, body));
       toast.show(scorecardText.quoteRemoved, status === 'current' ? undo : undefined);
     } catch (error) {
-      toast.fail(scorecardText.notRemoved({ cause: saying(error) }));
+      toast.fail(sayingFailed(error, (cause) => scorecardText.notRemoved({ cause })));
     }
   }
 

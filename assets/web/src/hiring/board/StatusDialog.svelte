@@ -2,7 +2,7 @@
      its email, and a hire can end applications. -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import { saying } from '../../api/client.ts';
+  import { saying, sayingFailed } from '../../api/client.ts';
   import { applications } from '../../shared/api/applications.ts';
   import { StaleStatus } from '../../shared/api/expectation.ts';
   import type { PipelineRow } from '../../shared/api/pipeline.ts';
@@ -70,7 +70,9 @@
       workflow,
     ];
     const unpublished = await applications.unpublish(id).catch((error: unknown) => {
-      throw new Error(`${done} ${statusText.stillPublished} ${saying(error)}`);
+      throw new Error(
+        `${done} ${sayingFailed(error, (why) => `${statusText.stillPublished} ${why}`)}`,
+      );
     });
     await ondone([]);
     const undo = async (): Promise<void> => {

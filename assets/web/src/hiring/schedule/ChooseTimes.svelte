@@ -1,7 +1,8 @@
 <!-- Chooses a time for each candidate, and schedules them. A time that has passed is logged. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { saying } from '../../api/client.ts';
+  import { isUnconfirmed, saying } from '../../api/client.ts';
+  import { isLastActionUnconfirmed } from '../../lib/api/intents.ts';
   import { type Checks, Form } from '../../parts/form.svelte.ts';
   import { leadOf } from '../../positions/appointment.ts';
   import { explainStale, StaleStatus } from '../../shared/api/expectation.ts';
@@ -88,6 +89,11 @@
 
   // A candidate who has changed loses their time, so that the next click does not schedule them.
   async function explain(error: unknown, slot: Slot): Promise<Error> {
+    if (isUnconfirmed(error)) {
+      const text = t.labelled({ label: slot.row.display_name, value: saying(error) });
+      return new Error(text, { cause: error });
+    }
+
     const cause = await explainStale(error, plan.position.id, [slot.row]);
     const { display_name: name, stage } = slot.row;
     if (cause instanceof StaleStatus) {
@@ -119,7 +125,8 @@
       }
     } catch (error) {
       plan.slots = plan.slots.filter((slot) => !created.includes(slot));
-      void placing.busy.refresh(dates);
+      // An interview that was not confirmed would clash with itself.
+      if (!isLastActionUnconfirmed()) void placing.busy.refresh(dates);
       throw error;
     } finally {
       progress = null;

@@ -1,6 +1,6 @@
 <!-- Why one person's speech is not being stored, with the actions that this reader has. -->
 <script lang="ts">
-  import { saying } from '../../api/client.ts';
+  import { sayingFailed } from '../../api/client.ts';
   import { transcriptionApi } from '../../realtime/api/transcription.ts';
   import type { Id } from '../../api/types.ts';
   import { isStale, saveUnchanged } from '../../lib/api/versions.ts';
@@ -46,7 +46,7 @@
       toast.show(s.switched({ language: spokenLanguageName(code) }));
       leave();
     } catch (error) {
-      room.refusal = s.unsaved({ why: saying(error) });
+      room.refusal = sayingFailed(error, (why) => s.unsaved({ why }));
       if (isStale(error)) await transcription.load();
     }
     busy = false;

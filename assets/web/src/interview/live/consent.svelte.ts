@@ -1,5 +1,5 @@
 // The candidates' answers to the consent request, and a candidate's way to give one.
-import { saying } from '../../api/client.ts';
+import { sayingFailed } from '../../api/client.ts';
 import { api } from '../../api/routes.ts';
 import type { Consent, Id } from '../../api/types.ts';
 import { announce } from '../../parts/announce.svelte.ts';
@@ -51,7 +51,7 @@ export class ConsentState {
       }
       announce(this.pending ? live.consent.given : live.consent.declined);
     } catch (error) {
-      this.problem = live.consent.unsaved({ why: saying(error) });
+      this.problem = sayingFailed(error, (why) => live.consent.unsaved({ why }));
     }
     this.pending = null;
   }

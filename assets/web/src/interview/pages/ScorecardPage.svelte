@@ -1,7 +1,7 @@
 <!-- The reader's scorecard of an interview, beside its transcript if it has one. -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import { ApiError, saying } from '../../api/client.ts';
+  import { ApiError, saying, sayingFailed } from '../../api/client.ts';
   import { http } from '../../lib/api/http.ts';
   import { hiring, type InterviewKit } from '../../api/hiring.ts';
   import { api } from '../../api/routes.ts';
@@ -185,7 +185,7 @@
     // The server does this by itself only once the appointment is over.
     if (isDue) {
       interview = await markHeld(id).catch((error: unknown) => {
-        toast.show(s.notMarkedHeld({ cause: saying(error) }));
+        toast.show(sayingFailed(error, (cause) => s.notMarkedHeld({ cause })));
         return interview;
       });
     }

@@ -3,7 +3,7 @@
      a notice shows a recording that is not imported yet. -->
 <script lang="ts">
   import { onMount, tick } from 'svelte';
-  import { ApiError, saying } from '../../api/client.ts';
+  import { ApiError, saying, sayingFailed } from '../../api/client.ts';
   import { http } from '../../lib/api/http.ts';
   import type { Schemas } from '../../lib/api/schemas.ts';
   import { explain } from '../../lib/errors.ts';
@@ -132,7 +132,7 @@
       [file, reading, form.problem] = [
         undefined,
         false,
-        { text: s.notDiscarded({ cause: saying(error) }) },
+        { text: sayingFailed(error, (cause) => s.notDiscarded({ cause })) },
       ];
       return resume();
     }
@@ -208,7 +208,7 @@
     try {
       await recording.discard();
     } catch (error) {
-      const text = s.notDiscarded({ cause: saying(error) });
+      const text = sayingFailed(error, (cause) => s.notDiscarded({ cause }));
       if (open) form.problem = { text };
       else toast.fail(text);
       return;
@@ -277,7 +277,9 @@
     if (count === undefined) return;
     let text = s.done({ count });
     if (mayFinish && finish) {
-      await markHeld(interview.id).catch(() => (text += ` ${s.notFinished}`));
+      await markHeld(interview.id).catch((error: unknown) => {
+        text += ` ${sayingFailed(error, () => s.notFinished)}`;
+      });
     }
     [open, mustRepeat] = [false, false];
     toast.show(text);

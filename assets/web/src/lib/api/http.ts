@@ -21,8 +21,7 @@ function method<M extends Method>(name: M) {
   ): Promise<T> => {
     const options = (given[0] ?? {}) as Options;
     const body = options.body ?? (name === 'post' ? {} : undefined);
-    const verb = name.toUpperCase() as Uppercase<Method>;
-    return send(verb, pathOf(route, options), body, undefined, options.headers);
+    return send(name.toUpperCase(), pathOf(route, options), { body, headers: options.headers });
   };
 }
 
@@ -47,5 +46,5 @@ export function textOf<R extends Route<'get'>>(
   route: R,
   ...given: OptionsArgument<'get', R>
 ): Promise<string> {
-  return send('GET', pathOf(route, given[0] as Options), undefined, (text) => text);
+  return send('GET', pathOf(route, given[0] as Options), { read: (text) => text });
 }

@@ -1,10 +1,13 @@
 // Saves that never overwrite what the user has not seen. Forms use this through `ui/editor`.
-import { ApiError } from '../../api/client.ts';
+import { ApiError, isUnconfirmed } from '../../api/client.ts';
 import { isEqual } from '../merge.ts';
 import { versionOf } from './send.ts';
 
 // An attempt is repeated only if another part of the record changed, which seldom happens twice.
 const ATTEMPTS_MAX = 3;
+
+// What a save with an unknown outcome was based on. A fresh read would take it for another's change.
+const unconfirmedBases = new WeakMap<object, object>();
 
 export type Precondition = Record<string, string>;
 
@@ -34,12 +37,15 @@ export async function trySave<Stored extends object, Result>(
   { read, valuesOf }: Versioned<Stored>,
   write: Write<Stored, Result>,
 ): Promise<{ saved: Result } | { newer: Stored }> {
-  let current = versionOf(seen) ? seen : await read();
+  const base = (unconfirmedBases.get(seen) ?? seen) as Stored;
+  unconfirmedBases.delete(seen);
+  let current = versionOf(base) ? base : await read();
 
   for (let attempt = 1; isEqual(valuesOf(current), valuesOf(seen)); attempt += 1) {
     try {
       return { saved: await write(ifMatch(versionOf(current)), current) };
     } catch (error) {
+      if (isUnconfirmed(error)) unconfirmedBases.set(seen, current);
       if (!isStale(error) || attempt === ATTEMPTS_MAX) throw error;
     }
     current = await read();

@@ -1,5 +1,5 @@
 // What a job asks for, with the changes that its page offers.
-import { saying } from '../../api/client.ts';
+import { saying, sayingFailed } from '../../api/client.ts';
 import { isStale, saveUnchanged } from '../../lib/api/versions.ts';
 import { Resource } from '../../ui/resource.svelte.ts';
 import { toast } from '../../ui/toast.svelte.ts';
@@ -93,7 +93,7 @@ export class Needs {
     try {
       await jobAds.matchNeeds(this.job);
     } catch (error) {
-      this.problem = s.notCompared({ reason: saying(error) });
+      this.problem = sayingFailed(error, (reason) => s.notCompared({ reason }));
     }
     await this.reload();
     this.isMatching = false;

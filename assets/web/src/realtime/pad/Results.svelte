@@ -105,7 +105,7 @@
           <Progress {execution} {language} />
         {:else if run}
           {#if runs.unshared && isOwn}
-            <Notice kind="warn" text={padText.unshared({ reason: runs.unshared })}>
+            <Notice kind="warn" text={runs.unshared}>
               <Button onclick={() => runs.share()}>{t.retry}</Button>
             </Notice>
           {/if}

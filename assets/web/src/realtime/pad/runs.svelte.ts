@@ -1,5 +1,6 @@
 // Runs the pad's code in this browser, and shares the result with the room.
-import { saying } from '../../api/client.ts';
+import { padText } from '#messages';
+import { sayingFailed } from '../../api/client.ts';
 import type { Id } from '../../api/types.ts';
 import type { CodeRun } from '../../room/fold.ts';
 import type { Room } from '../../room/room.svelte.ts';
@@ -75,7 +76,8 @@ export class PadRuns {
       const { seq } = await padApi.recordRun(this.interviewId, { ...run, output });
       if (this.own.run === run) this.own = { run, seq };
     } catch (error) {
-      if (this.own.run === run) this.unshared = saying(error);
+      if (this.own.run !== run) return;
+      this.unshared = sayingFailed(error, (reason) => padText.unshared({ reason }));
     }
   }
 }

@@ -1,7 +1,7 @@
 <!-- An existing interview's spoken language, which is saved as soon as it is chosen. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { saying } from '../../api/client.ts';
+  import { sayingFailed } from '../../api/client.ts';
   import { transcriptionApi, type TranscriptionSetup } from '../api/transcription.ts';
   import type { Id } from '../../api/types.ts';
   import { transcriptionText as s } from '#messages';
@@ -41,7 +41,7 @@
       onsaved?.();
     } catch (failure) {
       if (isStale(failure)) await setup.load();
-      error = s.unsaved({ why: saying(failure) });
+      error = sayingFailed(failure, (why) => s.unsaved({ why }));
     }
     pending = null;
   }

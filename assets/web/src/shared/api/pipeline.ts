@@ -2,7 +2,6 @@
 import { http, urlOf } from '../../lib/api/http.ts';
 import type { Schemas } from '../../lib/api/schemas.ts';
 import { saveOnLatest } from '../../lib/api/versions.ts';
-import { freshId } from '../../api/id.ts';
 import { concerns } from './applications.ts';
 import type { Id, InviteLink, Person } from '../../api/types.ts';
 
@@ -104,8 +103,6 @@ export const pipeline = {
       http.put('/positions/{id}/pipeline/status', {
         path: { id },
         body: { ...selection, status, reason },
-        // Otherwise a retry after a lost response would conflict with its own first attempt.
-        headers: { 'Idempotency-Key': freshId() },
       }),
     );
     return { items: done.flatMap((one) => one.items) };

@@ -1,6 +1,6 @@
 // Checks and uploads chosen files one after another, so that they keep their order.
-import { cvFileText, documentListText as s } from '#messages';
-import { saying } from '../../api/client.ts';
+import { cvFileText, documentListText as s, t } from '#messages';
+import { isUnconfirmed, saying } from '../../api/client.ts';
 import { toast } from '../../ui/toast.svelte.ts';
 import type { UploadOptions } from '../api/documents.ts';
 import { BYTES_MAX, fileProblem, fileRefusal, FILES_MAX, withSmallerPhoto } from '../cv/cvFile.ts';
@@ -75,7 +75,12 @@ export class UploadQueue {
       this.done = s.added({ name: file.name });
     } catch (error) {
       const reason = fileRefusal(error) ?? saying(error);
-      this.problems.push(s.notAdded({ name: chosen.name, reason }));
+      const { name } = chosen;
+      this.problems.push(
+        isUnconfirmed(error)
+          ? t.labelled({ label: name, value: reason })
+          : s.notAdded({ name, reason }),
+      );
       if (!this.isShown) toast.fail(this.problems.join(' '));
     }
     this.pending.shift();

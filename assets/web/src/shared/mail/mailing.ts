@@ -1,5 +1,4 @@
 // Emails a position's candidates, or marks them as told, in batches that are safe to repeat.
-import { freshId } from '../../api/id.ts';
 import { http } from '../../lib/api/http.ts';
 import type { Schemas } from '../../lib/api/schemas.ts';
 import { explainStale } from '../api/expectation.ts';
@@ -31,8 +30,7 @@ export class Mailing {
   private readonly path: { id: string };
   private readonly loaded = new Map<string, Recipient>();
   // A request without a response, which the server may have applied.
-  private unconfirmed: { key: string; body: string; people: string[]; purpose: Purpose } | null =
-    null;
+  private unconfirmed: { people: string[]; purpose: Purpose } | null = null;
   private running: Promise<unknown> = Promise.resolve();
 
   constructor(position: string) {
@@ -109,10 +107,8 @@ export class Mailing {
       else emails.push({ person_id, ...message });
     }
     if (emails.length === 0) return;
-    const body = JSON.stringify([emails, purpose]);
-    const key = this.unconfirmed?.body === body ? this.unconfirmed.key : freshId();
     const people = emails.map((one) => one.person_id);
-    this.unconfirmed = { key, body, people, purpose };
+    this.unconfirmed = { people, purpose };
     // A former candidate has no stage to compare.
     const seen = current.items.flatMap(({ person_id, stage }) =>
       stage && people.includes(person_id) ? [{ person_id, stage }] : [],
@@ -120,7 +116,6 @@ export class Mailing {
     const options = {
       path: this.path,
       body: { emails, ...purpose, ...(seen.length === people.length && { expected: seen }) },
-      headers: { 'Idempotency-Key': key },
     };
     await http.post('/positions/{id}/decision-emails', options).catch(async (error: unknown) => {
       throw await explainStale(error, this.path.id, seen);

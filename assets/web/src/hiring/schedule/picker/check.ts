@@ -1,5 +1,6 @@
 // Checks for clashes again before anything is sent. A clash is overruled only after it was shown.
 import { pickerText as s } from '#messages';
+import { isLastActionUnconfirmed } from '../../../lib/api/intents.ts';
 import type { BusyTimes } from './busyTimes.svelte.ts';
 
 // The clashes of one time.
@@ -15,6 +16,9 @@ export async function confirmClashes(
   dates: readonly string[],
   clashes: () => readonly Clash[],
 ): Promise<void> {
+  // The check was made before that attempt, and would now find the attempt's own interview.
+  if (isLastActionUnconfirmed()) return;
+
   const lines = (): string[] =>
     clashes().flatMap(({ about, sentences }) => sentences.map((one) => `${about} ${one}`));
   const named = lines();

@@ -15,7 +15,7 @@
   import type { Assignment, Group } from '../api.ts';
   import { dayOf, endOf, isAhead, startOf } from '../assignment/dueDate.ts';
   import { weekday } from '../table/shortDay.ts';
-  import { editorApi, type EmailRequest, termCopier } from './api.ts';
+  import { editorApi, type EmailRequest } from './api.ts';
   import DateFields from './DateFields.svelte';
   import EmailChoice from './EmailChoice.svelte';
   import { firstDate, openedInTurn, shifted } from './termDates.ts';
@@ -31,7 +31,6 @@
   const original = untrack(() => assignment);
   const source = untrack(() => group.id);
   const form = new Form();
-  const copyTerm = termCopier(source);
   const draft = new Draft(`assignment-copy.${original?.id ?? source}`);
   const found = new Resource(() =>
     Promise.all([
@@ -90,7 +89,7 @@
       return [`/assignments/${id}`, active.find((one) => one.id === group_id)?.name ?? ''];
     }
 
-    const next = await copyTerm({
+    const next = await editorApi.copyTerm(source, {
       ...(group_id === NEW_GROUP ? { group_name: name } : { group_id }),
       assignments: (copies ?? []).map(({ id, opens_at, due_at }) => ({ id, opens_at, due_at })),
       email_at_opening: canEmail && emailsAtOpening,

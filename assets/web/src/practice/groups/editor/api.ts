@@ -1,7 +1,5 @@
 // The requests that set, change, copy and email an assignment.
 import { assignmentEditorText as s } from '#messages';
-import { ApiError } from '../../../api/client.ts';
-import { freshId } from '../../../api/id.ts';
 import { http } from '../../../lib/api/http.ts';
 import { allPages } from '../../../lib/api/pages.ts';
 import type { Schemas } from '../../../lib/api/schemas.ts';
@@ -23,6 +21,8 @@ export const editorApi = {
   copy: (id: string, body: Schemas['AssignmentCopy']) =>
     http.post('/assignments/{id}/copies', { path: { id }, body }).catch(conflict(s.cannotSet)),
   term: async (id: string) => (await groupsApi.table(id, { limit: 1 })).assignments,
+  copyTerm: (id: string, body: Schemas['TermCopy']): Promise<Group> =>
+    http.post('/groups/{id}/copies', { path: { id }, body }).catch(conflict(s.cannotCopy)),
 
   library: (q: string, cursor?: string) =>
     http.get('/me/questions', { query: { q, cursor, job: 'none', limit: LIBRARY_PAGE } }),
@@ -40,24 +40,6 @@ export const editorApi = {
       .post('/assignments/{id}/reminder', { path: { id }, body: { email_to } })
       .catch(conflict(s.cannotRemind)),
 };
-
-// A copy whose response was lost may exist, so sending it again repeats its idempotency key.
-export function termCopier(id: string): (body: Schemas['TermCopy']) => Promise<Group> {
-  const keys = new Map<string, string>();
-
-  return async (body) => {
-    const request = JSON.stringify(body);
-    const headers = { 'Idempotency-Key': keys.get(request) ?? freshId() };
-    keys.set(request, headers['Idempotency-Key']);
-
-    try {
-      return await http.post('/groups/{id}/copies', { headers, path: { id }, body });
-    } catch (error) {
-      if (error instanceof ApiError && error.code === 'conflict.state') keys.delete(request);
-      return conflict(s.cannotCopy)(error);
-    }
-  };
-}
 
 // Requests name the people that the coach was shown, so that no one else gets the email.
 export function reachedIds(shown: Recipients | null): string[] {

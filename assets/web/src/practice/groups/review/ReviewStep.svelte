@@ -1,7 +1,7 @@
 <!-- One answer of a hand-in, or the whole of it, with its comments and the comment box. -->
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { saying } from '../../../api/client.ts';
+  import { sayingFailed } from '../../../api/client.ts';
   import { register } from '../../../commands.svelte.ts';
   import { onChange } from '../../questions/onChange.svelte.ts';
   import { recentWeekday } from '../../start/recentDay.ts';
@@ -94,7 +94,7 @@
       await unsaved.save(which);
       return true;
     } catch (error) {
-      toast.fail(s.notSaved({ why: saying(error) }));
+      toast.fail(sayingFailed(error, (why) => s.notSaved({ why })));
       return false;
     }
   }
