@@ -25,6 +25,7 @@ OPERATIONS=(operation backups restore public-address tls proxy oidc ldap service
 SIDE_PATHS=(hiring.week hiring.pipeline rounds phone-round languages imports screening pad-questions
   kit-from-ad insight figures help later-changes)
 SECOND_TIER=(hiring.pseudo-language pseudo-language firefox demo call-sound pad-editor undo-pages room-again
+  lost-responses
   "${SIDE_PATHS[@]}" "${OPERATIONS[@]}" "${REALTIME[@]}")
 
 # is_among FILE NAME...
