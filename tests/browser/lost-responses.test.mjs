@@ -212,6 +212,13 @@ step('the position is copied after an outage', async () => {
   await heading(recruiter, 'Day nurse').waitFor();
 });
 
+step('a kit is duplicated after an outage', async () => {
+  await recruiter.goto(`${proxy.url}/kits/nurse-or-carer`);
+  await pressTwice(button(recruiter, 'Duplicate to edit'), /\/draft$/, 'kit');
+  await button(recruiter, 'Publish').waitFor();
+  assert.equal((await api('GET', '/kits')).drafts.length, 1);
+});
+
 step('everything happened once', async (test) => {
   test.diagnostic(`${proxy.lost.length} responses were lost`);
   const methods = new Set(proxy.lost.map((request) => request.split(' ')[0]));

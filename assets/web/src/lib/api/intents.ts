@@ -79,8 +79,8 @@ export function finish(intent: Intent, outcome: Outcome): void {
 }
 
 // Whether the person's last action has an unknown outcome, so that the page may show its effect.
-export function isLastActionUnconfirmed(): boolean {
-  return [...kept.values()].some((one) => one.action === action);
+export function isLastActionUnconfirmed(path = ''): boolean {
+  return [...kept.values()].some((one) => one.action === action && one.write.path.startsWith(path));
 }
 
 // The unconfirmed writes that were based on the same version of the same record as this one.

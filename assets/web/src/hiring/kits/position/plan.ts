@@ -7,6 +7,7 @@ import { ownDrafts } from '../../../lib/draft.svelte.ts';
 import type { Slot } from '../../../lib/storage.ts';
 import { saveDraft } from '../api.ts';
 import { suggestKit } from '../library.ts';
+import { newKitId } from '../newId.ts';
 import { kitLanguage } from './kitLanguage.ts';
 import type { Language } from '../../../shared/languages/languages.ts';
 
@@ -52,14 +53,16 @@ export function planOf(kitId: string): Slot<PositionPlan> {
 }
 
 // An id that follows a restricted title would collide with a colleague's, and so reveal it.
-async function newKitId({ title, restricted }: PositionInput): Promise<string> {
-  return restricted ? freshId() : free(slug(title) || 'kit', taken(await hiring.kits()));
+function kitIdFor({ title, restricted }: PositionInput): Promise<string> {
+  return newKitId(`position ${restricted} ${title}`, async () =>
+    restricted ? freshId() : free(slug(title) || 'kit', taken(await hiring.kits())),
+  );
 }
 
 // Saves a drafted kit for the position, and returns its id.
 export async function draftKit(input: PositionInput): Promise<string> {
   const suggestion = suggestKit(input.title, input.ad, { language: kitLanguage(input) });
-  const [{ kit }, id] = await Promise.all([suggestion, newKitId(input)]);
+  const [{ kit }, id] = await Promise.all([suggestion, kitIdFor(input)]);
   await saveDraft(closed(opened({ ...kit, id })), null, input.restricted);
   planOf(id).write({ ...input, screen: kit.competencies[0]?.id ?? '' });
   return id;
@@ -67,7 +70,7 @@ export async function draftKit(input: PositionInput): Promise<string> {
 
 // Saves an empty kit for the position, and returns its id.
 export async function emptyKit(input: PositionInput): Promise<string> {
-  const id = await newKitId(input);
+  const id = await kitIdFor(input);
   const title = input.title.trim();
   await saveDraft(closed(opened({ id, title, role: title })), null, input.restricted);
   planOf(id).write({ ...input, screen: '' });
