@@ -26,7 +26,7 @@ struct Rollback {
     blockers: &'static [Blocker],
 }
 
-/// Rows that keep data from some readers.
+/// Rows that keep data from some readers, or that are work in progress.
 struct Blocker {
     /// A query that finds them.
     rows: &'static str,
@@ -98,7 +98,10 @@ pub(crate) static RELEASE: Undo = Undo {
         Rollback {
             version: 36,
             sql: include_str!("../../../migrations/state/0036_hiring_steps.down.sql"),
-            blockers: &[],
+            blockers: &[Blocker {
+                rows: "SELECT 1 FROM list_import_part",
+                advice: "a list of candidates is still being imported; try again in a minute",
+            }],
         },
     ],
     kept: OnceLock::new(),

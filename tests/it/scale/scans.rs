@@ -32,7 +32,9 @@ const QUERIES: [Query; 14] = [
     ("calendar", |db, s| {
         query::hiring::appointment::ahead(db, s.interviewer, Time(0), ALL).is_ok()
     }),
-    ("own ratings", |db, s| query::hiring::scorecard::rated_by(db, s.interviewer, ALL).is_ok()),
+    ("own ratings", |db, s| {
+        query::hiring::scorecard::rated_by(db, s.interviewer, None, ALL).is_ok()
+    }),
     ("own interviews", |db, s| {
         query::interviews::interview::of_member(db, s.interviewer, None, 50).is_ok()
     }),
