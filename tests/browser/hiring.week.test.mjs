@@ -262,7 +262,11 @@ step('the decision is recorded, and its email is sent only when confirmed', asyn
   await dialog.getByText(/^This replaces the letter of/).waitFor();
   assert.equal(await dialog.getByLabel('Attach first.txt again').isChecked(), false);
   await attach('second.txt');
+  await dialog.locator('input[type=file]').setInputFiles({ name: 'blank.pdf', mimeType: '', buffer: Buffer.alloc(0) });
   await message.fill('Dear Cleo, the terms are corrected.');
+  await button(dialog, 'Send offer').click();
+  await dialog.getByText('blank.pdf was not added. This file is empty.').waitFor();
+  await button(dialog, 'Remove blank.pdf').click();
   await see(browser, page, 'week-new-letter');
   await button(dialog, 'Send offer').click();
   await received('<cleo@example.org>', 'terms are corrected');

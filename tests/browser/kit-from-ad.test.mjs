@@ -10,6 +10,7 @@ import { giveLegalDetails } from './pipeline-steps.mjs';
 import { Server } from './server.mjs';
 import { step } from './step.mjs';
 
+const CLOSES = new Date(Date.now() + 30 * 86_400_000).toISOString().slice(0, 10);
 const AD = `Warehouse supervisor
 
 Responsibilities
@@ -21,7 +22,9 @@ Responsibilities
 Requirements
 - Experience of leading a team
 - Confident with Excel
-- Good communication skills`;
+- Good communication skills
+
+Closing date: ${CLOSES}`;
 const LIST = 'Safety\n1. When did you last\nstop a job?\n2. Who checks you?\nCare\n3. Why nights?';
 const mail = new MailServer();
 const server = new Server();
@@ -87,6 +90,7 @@ step('an ad becomes a published position within 15 actions, and reloads lose not
   await control(/^Add:/).waitFor();
   await see(browser, page, 'kit-from-ad', { dark: true });
   await button(page, 'Publish').click();
+  await dialog.getByText(/^Applications close at the end of/).waitFor();
   await button(dialog, 'Publish position').click();
   await giveLegalDetails(page);
   await page.getByText('its application page are published').first().waitFor();
@@ -97,6 +101,7 @@ step('an ad becomes a published position within 15 actions, and reloads lose not
   const { rounds, kit_id } = await api(path);
   assert.deepEqual(rounds.map(({ format }) => format ?? 'video'), ['phone', 'video']);
   assert.deepEqual((await api(`/kits/${kit_id}`)).questions.map(({ text }) => text), chosen);
+  assert.equal((await api(`${path}/application-page`)).closing.date, CLOSES);
   const visitor = await browser.person();
   await visitor.goto(await page.getByLabel('Link to the page').inputValue());
   await visitor.getByText('Plan rotas for peak weeks').waitFor();

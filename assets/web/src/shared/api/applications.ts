@@ -73,11 +73,15 @@ export const applications = {
   savePage: (id: string, changes: PageChanges, headers: Precondition): Promise<ApplicationPage> =>
     http.put('/positions/{id}/application-page', { path: { id }, headers, body: changes }),
   // Fails if the page has changed since `seen`, which would publish a colleague's draft.
-  publish: (id: string, seen: ApplicationPage): Promise<ApplicationPage> =>
+  publish: (
+    id: string,
+    seen: ApplicationPage,
+    changes: Pick<PageChanges, 'closing'> = {},
+  ): Promise<ApplicationPage> =>
     saveUnchanged(
       seen,
       { read: () => applications.page(id), valuesOf: (page) => page.revision },
-      (headers) => applications.savePage(id, { enabled: true }, headers),
+      (headers) => applications.savePage(id, { ...changes, enabled: true }, headers),
     ),
   unpublish: (id: string): Promise<ApplicationPage> =>
     saveOnLatest(

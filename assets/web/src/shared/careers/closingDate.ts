@@ -8,7 +8,10 @@ export type ClosingDate = Schemas['ClosingDate'];
 
 export const hasPassed = ({ ends_at }: ClosingDate): boolean => Date.parse(ends_at) <= Date.now();
 
-export function describeClosing({ date, time_zone }: ClosingDate, isOver: boolean): string {
+export function describeClosing(
+  { date, time_zone }: Omit<ClosingDate, 'ends_at'>,
+  isOver: boolean,
+): string {
   const text = isOver ? applyText.closedOn : applyText.closesOn;
   return text({ date: day(date), zone: zoneName(time_zone) });
 }

@@ -4,13 +4,17 @@
   import { untrack } from 'svelte';
   import type { KitText } from '../../../api/hiring.ts';
   import { Form } from '../../../parts/form.svelte.ts';
+  import { currentName, wallOf } from '../../../positions/zone.ts';
   import { go } from '../../../router.svelte.ts';
   import { session } from '../../../session.svelte.ts';
   import { applications } from '../../../shared/api/applications.ts';
+  import { describeClosing } from '../../../shared/careers/closingDate.ts';
   import Checkbox from '../../../ui/Checkbox.svelte';
   import FormDialog from '../../../ui/FormDialog.svelte';
   import { toast } from '../../../ui/toast.svelte.ts';
   import { openingText as s } from '#messages';
+  import { ownZone } from '../../../visit/when.ts';
+  import { closingDateIn } from '../../applications/adClosingDate.ts';
   import LegalPrompt from '../../applications/LegalPrompt.svelte';
   import { createPosition } from './create.ts';
   import { planOf, type PositionPlan } from './plan.ts';
@@ -28,6 +32,11 @@
   let hasAd = $derived(plan.ad.trim() !== '');
   let isPublic = $state(untrack(() => hasAd && !plan.restricted));
   let rounds = $derived(defaultRounds(kit, plan.interviewers, plan.screen, session.me?.id));
+  let closing = $derived.by(() => {
+    const time_zone = currentName(ownZone());
+    const date = closingDateIn(plan.ad, wallOf(new Date().toISOString(), time_zone).date);
+    return date ? { date, time_zone } : null;
+  });
 
   async function run(): Promise<void> {
     const slot = planOf(kit.id);
@@ -47,7 +56,7 @@
     const seen = await applications.page(positionId);
     if (!seen.has_email) return s.needsEmail;
     if (!(await legal?.ask())) return s.pageIsOff;
-    await applications.publish(positionId, seen);
+    await applications.publish(positionId, seen, closing ? { closing } : {});
     return s.published;
   }
 </script>
@@ -73,5 +82,6 @@
   </ol>
   <p class="small soft">{s.later}</p>
   {#if hasAd}<Checkbox label={s.page} about={s.pageAbout} bind:checked={isPublic} />{/if}
+  {#if isPublic && closing}<p class="small soft">{describeClosing(closing, false)}</p>{/if}
 </FormDialog>
 <LegalPrompt bind:this={legal} />
