@@ -22,7 +22,7 @@ REALTIME=(speech coding call speech.room runner)
 # Clusters, off-site copies, certificates and other servers.
 OPERATIONS=(operation backups restore public-address tls proxy oidc ldap services)
 # Side paths of hiring, and the help. The first tier's time limit has no room for them.
-SIDE_PATHS=(hiring.week hiring.pipeline rounds phone-round languages imports screening pad-questions
+SIDE_PATHS=(later-steps hiring.week hiring.pipeline rounds phone-round languages imports screening pad-questions
   kit-from-ad insight figures help later-changes)
 SECOND_TIER=(hiring.pseudo-language pseudo-language firefox demo call-sound pad-editor undo-pages room-again
   lost-responses
