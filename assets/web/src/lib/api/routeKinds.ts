@@ -41,7 +41,8 @@ const ONLY_ONCE = [
   'POST /me/totp/confirm',
   'DELETE /me',
 ];
-const SLOW_PATHS = /^\/me\/availability\/calendar|\/answers\/[^/]+\/(ask|improved)$/;
+const SLOW_PATHS =
+  /^\/me\/availability\/calendar|\/answers\/[^/]+\/(ask|improved)$|^\/admin\/(llm|services)\/test$/;
 
 // Requests that change nothing that a person could do twice.
 export function storesNothing({ method, path }: Write): boolean {

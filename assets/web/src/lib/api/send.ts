@@ -11,7 +11,7 @@ const RETRIES = 2;
 const RETRY_FIRST_MS = 400;
 const RETRY_MAX_MS = 4000;
 const TIMEOUT_MS = 20_000;
-// The server waits up to two minutes for a calendar provider, and 25 seconds for a language model.
+// The server waits up to two minutes for a calendar provider, and 100 seconds for a language model.
 const SLOW_TIMEOUT_MS = 125_000;
 // An autosave adds one with each try during an outage, and only the first can have arrived unseen.
 const RIVALS_MAX = 4;
