@@ -117,7 +117,7 @@ async fn a_personal_link_says_why_it_waits_and_works_with_the_next_coach() {
     class.coach.api.post(&class.group_path("/invitations"), invited).await.ok(200);
     let link = token(&smtp, "ann@example.org", "/groups/join#").await;
 
-    org.admin.api.delete(&account(&class.coach)).await.ok(200);
+    org.admin.api.delete(&account(&class.coach)).await.ok(204);
     let refused = check(&org, &link).await;
     assert!(refused.text().contains("group_without_coach"), "{}", refused.text());
 

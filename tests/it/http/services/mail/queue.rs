@@ -147,7 +147,7 @@ async fn a_queued_invitation_waits_for_the_groups_next_coach() {
     employer.server.state().throttles_at = Some(0);
     let list = json!({"text": "ann@example.net"});
     class.coach.api.post(&class.group_path("/invitations"), list).await.ok(200);
-    admin.api.delete(&format!("/api/v1/people/{}", class.coach.id)).await.ok(200);
+    admin.api.delete(&format!("/api/v1/people/{}", class.coach.id)).await.ok(204);
 
     // The worker has passed the older invitation once it has sent this one.
     employer.server.state().throttles_at = None;
