@@ -4,10 +4,12 @@ use greenroom_domain::hiring::pipeline::PipelineStage;
 use serde_json::{Value, json};
 
 use super::{Life, Step};
-use crate::api::text;
+use crate::api::{Api, text};
+use crate::deadline::until;
 use crate::hiring::access::count;
 use crate::hiring::candidate_page::page;
-use crate::hiring::open_guest_session;
+use crate::hiring::invitation;
+use crate::org::Person;
 use crate::socket::Socket;
 
 /// The stages in which staff have settled the rounds, or have yet to begin them.
@@ -95,6 +97,28 @@ impl Life<'_> {
         assert!(knows || link["has_applied"] == true, "the empty form gives the stage away");
     }
 
+    /// Signs in with staff's copy of the guest link, which works until the email has gone out.
+    async fn guest(&self, interview: &str) -> Api {
+        let visitor = self.site.org.node.api();
+        let accept = async |token: String| {
+            visitor.post("/api/v1/auth/accept", json!({"token": token})).await
+        };
+        let path = format!("/api/v1/interviews/{interview}/appointment");
+        let appointment = self.staff().get(&path).await.ok(200);
+        let mut reply = accept(invitation(&appointment, &self.email)).await;
+
+        if reply.json()["key"] == "link_is_copy" {
+            let emailed = async || {
+                let emails = self.site.smtp.emails_to(&self.email);
+                let own = emails.iter().filter(|one| one.contains(&format!("UID:{interview}")));
+                let (_, rest) = own.rev().find_map(|one| one.split_once("/invite#"))?;
+                rest.split_whitespace().next().map(str::to_owned)
+            };
+            reply = accept(until("the invitation", emailed).await).await;
+        }
+        Person::of(&visitor, reply.ok(200)).api
+    }
+
     /// Both sides get into the room of every scheduled interview.
     async fn check_rooms(&mut self) {
         for one in self.interviews("scheduled") {
@@ -102,10 +126,7 @@ impl Life<'_> {
             if !self.entered.insert(id.clone()) {
                 continue;
             }
-            let path = format!("/api/v1/interviews/{id}/appointment");
-            let appointment = self.staff().get(&path).await.ok(200);
-            let guest = open_guest_session(&self.site.org, &appointment, &self.email).await;
-            for member in [self.staff(), guest] {
+            for member in [self.staff(), self.guest(&id).await] {
                 Socket::join(&member, &json!({"id": id}), None).await;
                 let room = member.get(&format!("/api/v1/interviews/{id}")).await.ok(200);
                 assert!(matches!(text(&room["state"]).as_str(), "scheduled" | "lobby"), "{room}");
