@@ -13,6 +13,7 @@ use greenroom_domain::interviews::interview::{InterviewKind, InterviewState, Mem
 use greenroom_domain::interviews::room::{self, Room};
 use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
 use greenroom_domain::refusal::Refusal;
+use greenroom_domain::schema_version::FAITHFUL_UNDO;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
@@ -216,7 +217,17 @@ fn recall(db: &Connection, envelope: &Envelope, room: &Room, person: PersonId) -
         scorecards::record_cards_open(db, interview, envelope.at)?;
     }
 
+    // The absence made this scorecard, so its author has not begun one.
+    let sql = "SELECT 1 FROM scorecard WHERE interview = ?1 AND person = ?2 AND state = 'declined'
+               AND saved_at = submitted_at AND body = ?3 AND private_note = ''";
+    let blank = serde_json::to_string(&Card::default())?;
+    let is_unwritten = db.prepare_cached(sql)?.exists(params![interview, person, blank])?;
+
     reopen_card(db, interview, person)?;
+    if is_unwritten && query::schema_version::current(db)? >= FAITHFUL_UNDO {
+        db.prepare_cached("DELETE FROM scorecard WHERE interview = ?1 AND person = ?2")?
+            .execute(params![interview, person])?;
+    }
     record(db, envelope, room, AttendanceKind::AbsentUndone, Some(person))
 }
 
