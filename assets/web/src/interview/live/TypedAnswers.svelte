@@ -46,7 +46,7 @@
 <style>
   .typed {
     flex: none;
-    max-height: 28%;
+    max-height: max(28%, 6rem);
     margin-block-start: 0.625rem;
     padding: var(--s3) 0.875rem;
     overflow-y: auto;
