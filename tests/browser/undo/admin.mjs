@@ -45,5 +45,7 @@ export const ADMIN = [
     },
     api: { act: (world) => world.admin('DELETE', LOGO), undo: setLogo },
     page: { act: (page) => button(page, 'Remove logo').click() },
+    // It ends in a number that makes browsers fetch the picture again.
+    may: ['logo_url'],
   },
 ];

@@ -26,7 +26,7 @@ async function handedIn(world) {
   await admin('POST', comments, { answer_id, text: 'Good start.' });
 
   const assignment = `/assignments/${assignment_id}`;
-  const views = [group, `${group}/table`, `${group}/members`, assignment, `${assignment}/roster`, `${practice}/hand-in`, '/me/assignments'];
+  const views = [group, `${group}/table`, `${group}/members`, assignment, `${assignment}/roster`, `${practice}/hand-in`, '/me/assignments', '/me/today'];
   const draft = { answer_id, text: 'Say why this firm.', restores };
   return { group, assignment, comments, draft, views, links: [['/groups/join/check', { token }]], path: group };
 }

@@ -5,6 +5,8 @@ import { application, interview, kit, QUESTIONS } from './records.mjs';
 import { inMinutes } from './world.mjs';
 
 const WORKFLOW = 'hiring/board/workflow.svelte.ts';
+// The page was not public meanwhile, so it counts as published anew.
+const REPUBLISHED = ['published_at'];
 const inDays = (days) => inMinutes(days * 1440).slice(0, 10);
 const status = (to, from = null) => ({ act: (_, { setStatus }) => setStatus(to), undo: (_, { setStatus }) => setStatus(from) });
 
@@ -85,6 +87,7 @@ export const HIRING = [
     name: 'Mark as hired, which unpublishes the position',
     in: ['hiring/board/StatusDialog.svelte'],
     arrange: (world) => published(world, offered),
+    may: REPUBLISHED,
     api: status('hired'),
     page: {
       async act(page, { name }) {
@@ -119,6 +122,7 @@ export const HIRING = [
     name: 'Unpublish an application page',
     in: ['hiring/applications/ApplicationPageSettings.svelte'],
     arrange: published,
+    may: REPUBLISHED,
     api: {
       act: (world, { form }) => world.admin('PUT', form, { enabled: false }),
       undo: (world, { form }) => world.admin('PUT', form, { enabled: true }),

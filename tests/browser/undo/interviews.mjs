@@ -18,19 +18,19 @@ async function held(world) {
   return record;
 }
 
-// A finished interview in which two questions were answered.
+// An interview with an imported transcript, in which two questions were answered.
 async function answered(world) {
-  const record = await interview(world, 0);
-  const { room, others } = record;
-  await world.admin('POST', `${room}/start`);
-  for (const text of QUESTIONS.slice(0, 2)) {
-    const { question_id } = await world.admin('POST', `${room}/questions`, { text });
-    await world.as(others.guest)('POST', `${room}/answers`, { question_id, text: ANSWER });
-  }
-  await world.admin('POST', `${room}/finish`);
-  await world.reported(room);
-  const { items } = await world.admin('GET', `${room}/events`);
-  return { ...record, seq: items.find(({ kind }) => kind === 'answer.analysed').seq };
+  const record = await held(world);
+  const turns = QUESTIONS.slice(0, 2).flatMap((question) => [`<v Amara>${question}`, `<v Dana>${ANSWER}`]);
+  const cues = turns.map((turn, n) => `0${n}:00.000 --> 0${n}:50.000\n${turn}</v>`);
+  const form = new FormData();
+  form.append('file', new Blob([['WEBVTT', ...cues].join('\n\n')]), 'talk.vtt');
+  form.append('speakers', JSON.stringify({ Amara: world.people.admin.id, Dana: record.person }));
+  await world.admin('POST', `${record.room}/transcript`, form);
+  await world.reported(record.room);
+
+  const { items } = await world.admin('GET', `${record.room}/events`);
+  return { ...record, seq: items.find(({ data }) => data.text === ANSWER).seq };
 }
 
 export const INTERVIEWS = [

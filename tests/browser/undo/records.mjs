@@ -18,7 +18,7 @@ export async function application(world) {
   await admin('POST', `${position}/candidates`, { candidates: [{ name, email: `${name.replaceAll(' ', '.')}@example.net` }] });
   const [{ person_id: person }] = (await admin('GET', `${position}/pipeline`)).items;
 
-  const views = [`${position}/pipeline`, `${position}/candidates/${person}`, `/candidates/${person}`];
+  const views = [`${position}/pipeline`, `${position}/candidates/${person}`, `/candidates/${person}`, '/me/today', '/me/tasks'];
   const setStatus = (status) => admin('PUT', `${position}/pipeline/status`, { people: [person], status });
   return { position, person, name, views, setStatus, path: `${position}?candidate=${person}` };
 }
@@ -29,7 +29,7 @@ export async function interview(world, minutes) {
   const when = { candidate: applied.person, round: 'first', starts_at: inMinutes(minutes), time_zone: 'UTC' };
   const { interview_id: id } = await world.admin('POST', `${applied.position}/interviews`, when);
   const room = `/interviews/${id}`;
-  const { url } = await world.admin('POST', `${room}/members/${applied.person}/link`);
+  const { invite_url: url } = await world.admin('POST', `${room}/members/${applied.person}/link`);
   const guest = { token: (await world.as(null)('POST', '/auth/accept', { token: url.split('#')[1] })).access_token };
 
   const parts = ['', '/appointment', '/absences', '/attendance', '/guide', '/scorecards', '/scorecards/me', '/report'];

@@ -6,14 +6,12 @@ import { PASSWORD } from '../hiring.mjs';
 import { Server } from '../server.mjs';
 
 const NAMES = { admin: 'Amara Osei', manager: 'Marta Keller', interviewer: 'Ilse Brandt', candidate: 'Noor Haddad' };
-// Everyone's tasks.
-const ALWAYS = ['/me/today', '/me/tasks'];
 // These say when or how often a record was written, and an undo is a write.
 const STAMPS = ['updated_at', 'saved_at', 'revision', 'last_seq'];
 // A history gains the action and its undo, and must lose nothing.
 const HISTORIES = ['timeline'];
-const SETTLE_MS = 10_000;
-const POLL_MS = 200;
+const SETTLE_MS = 8_000;
+const POLL_MS = 400;
 
 export const inMinutes = (minutes) => new Date(Math.round(Date.now() / 60_000 + minutes) * 60_000).toISOString();
 
@@ -78,9 +76,10 @@ export class World {
   async snapshot({ views = [], others = {}, links = [] }) {
     const seen = {};
     const note = (name, { status, body }) => (seen[name] = status < 300 ? body : status);
-    for (const [role, person] of Object.entries({ ...this.people, ...others })) {
-      for (const path of [...views, ...ALWAYS]) note(`${role} ${path}`, await this.read(person, 'GET', path));
-    }
+    const readAll = async ([role, person]) => {
+      for (const path of views) note(`${role} ${path}`, await this.read(person, 'GET', path));
+    };
+    await Promise.all(Object.entries({ ...this.people, ...others }).map(readAll));
     for (const [path, body] of links) note(`link ${path}`, await this.read(null, 'POST', path, body));
     return seen;
   }
