@@ -135,7 +135,7 @@ async fn rows_are_left_out_by_a_column_with_few_values() {
     let lines = "Name,Email,Section,Status,Locker\n\
                  Ida Marsh,s41@uni.example,A,Enrolled,1\n\
                  Ben Okafor,s55@uni.example,A,Dropped,2\n\
-                 Tom Vidal,s72@uni.example,B,Enrolled,3\n\
+                 Tom Vidal,s72@uni.example,B,ENROLLED,3\n\
                  Mei Lind,s80@uni.example,B,,4";
     let path = class.group_path("/invitations/preview");
     let preview = class.coach.api.post(&path, json!({"text": lines})).await.ok(200);

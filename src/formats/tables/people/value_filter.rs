@@ -3,6 +3,7 @@
 use std::collections::{HashMap, HashSet};
 
 use greenroom_domain::error_key::ErrorKey;
+use greenroom_domain::search::fold;
 use greenroom_domain::text_validation::in_one_line;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -56,7 +57,7 @@ impl PeopleList {
             column.values = few_values(&rows, index).unwrap_or_default();
 
             let own = skipped.iter().filter(|it| it.column == index + 1);
-            let own: HashSet<&str> = own.map(|it| it.value.as_str()).collect();
+            let own: HashSet<String> = own.map(|it| fold(&it.value)).collect();
             if own.is_empty() {
                 continue;
             }
@@ -66,7 +67,7 @@ impl PeopleList {
             let problem = key.explain(detail);
             for person in &mut self.rows {
                 let value = table.get(&person.line).map(|row| value_of(row, index));
-                if value.is_some_and(|value| own.contains(value.as_str())) {
+                if value.is_some_and(|value| own.contains(&fold(&value))) {
                     person.reject(problem.clone());
                 }
             }
@@ -75,11 +76,13 @@ impl PeopleList {
 }
 
 /// A column's values in the order of their first rows, if there are several and one recurs.
+/// Case and accents make no difference.
 fn few_values(rows: &[&Row], column: usize) -> Option<Vec<ColumnValue>> {
     let mut values: Vec<ColumnValue> = Vec::new();
     for row in rows {
         let value = value_of(row, column);
-        if let Some(known) = values.iter_mut().find(|it| it.value == value) {
+        let folded = fold(&value);
+        if let Some(known) = values.iter_mut().find(|it| fold(&it.value) == folded) {
             known.rows += 1;
         } else if values.len() == VALUES_MAX || value.len() > VALUE_BYTES_MAX {
             return None;
