@@ -132,8 +132,8 @@
     </section>
   {/if}
   {#if today.accountTaskCount > 0}
-    <section aria-label={s.signInHelp}>
-      <h2>{s.signInHelp}</h2>
+    <section aria-label={s.accounts}>
+      <h2>{s.accounts}</h2>
       <AccountTasks isFirst={first === 'accounts'} />
     </section>
   {/if}
