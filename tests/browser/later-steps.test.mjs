@@ -99,8 +99,9 @@ step('a candidate who skipped every round gets an offer', async () => {
   for (const round of ['first', 'final']) await skip('omar', round);
   await open('omar');
   await button(page, 'Make an offer').click();
+  await button(page, 'Send the offer').waitFor();
+  await page.getByRole('tab', { name: 'Activity' }).click();
   await page.getByText('Offer for Night baker made by Nora Adler').waitFor();
-  await page.getByRole('button', { name: /^Send.* offer/i }).waitFor();
   await screenshot(page, 'later-direct-offer');
 });
 
