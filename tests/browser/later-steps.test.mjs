@@ -140,6 +140,6 @@ step('a second form shows no rejection, and is a task once the candidate was tol
   await task('reapplied').waitFor();
   await screenshot(page, 'later-today');
   await task('reapplied').getByRole('link').last().click();
-  await page.getByText('Earlier CV').first().waitFor();
+  await button(page, 'Show the earlier CV').waitFor();
   await screenshot(page, 'later-reapplied');
 });

@@ -91,6 +91,7 @@
     if (kind === 'calendar') return [s.calendarAbout];
     if (kind === 'unstaffed') return [alert.title, alert.round_title];
     if (kind === 'hours') return [s.hoursAbout];
+    if (kind === 'reapplied') return [alert.title, s.reappliedAbout];
     const advice = action ? '' : s.askAdmin;
     return [alert.title, alert.event && emailName(alert.event), advice];
   });
