@@ -4,10 +4,10 @@
 //! is measured only up to its refusal. `--nocapture` prints each.
 
 use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
 use std::sync::atomic::Ordering;
 
 use greenroom_domain::command::{Command, CommandOutcome, Envelope};
-use greenroom_domain::hiring::intake::IntakeCommand;
 use greenroom_store::state::{StateDb, StateEntry, StatePayload, step_count};
 use rusqlite::Connection;
 use serde_json::{Value, json};
@@ -25,18 +25,18 @@ const NOT_RUN: [&str; 5] = [
 ];
 
 /// The commands whose work grows, and why.
-const GROWS: &[(&str, &str)] = &[];
-
-/// Commands with these words run last, because they take away what others need.
-const ENDINGS: [&str; 8] =
-    ["cancel", "close", "finish", "update", "remove", "delete", "expire", "erase"];
+const GROWS: &[(&str, &str)] = &[
+    ("key.rotate_all", "it ends every link and session at once, after a restore or a leak"),
+    ("list_import.queue", "it counts the position's candidates"),
+    ("position.add_candidates", "it counts the position's candidates"),
+];
 
 /// The newest example of each command, by its name.
-fn examples() -> Vec<(String, Value)> {
+fn examples() -> BTreeMap<String, Value> {
     let path = format!("{}/tests/golden/commands.json", env!("CARGO_WORKSPACE_DIR"));
     let stored: Vec<Value> = serde_json::from_slice(&std::fs::read(path).unwrap()).unwrap();
 
-    let mut newest = BTreeMap::new();
+    let mut newest: BTreeMap<String, Value> = BTreeMap::new();
     for example in stored {
         let command = Envelope::from_json(&example.to_string()).unwrap().command;
         let in_code = Command::serialize(&command, serde_json::value::Serializer).unwrap();
@@ -46,10 +46,8 @@ fn examples() -> Vec<(String, Value)> {
         newest.insert(name.join("."), example);
     }
 
-    let mut all = Vec::from_iter(newest);
-    all.retain(|(name, _)| !NOT_RUN.contains(&name.as_str()));
-    all.sort_by_key(|(name, _)| ENDINGS.iter().rposition(|word| name.contains(word)));
-    all
+    newest.retain(|name, _| !NOT_RUN.contains(&name.as_str()));
+    newest
 }
 
 /// Replaces the ids in the fields with these names.
@@ -69,11 +67,27 @@ fn use_ids(value: &mut Value, ids: &[(&str, &str)]) {
     }
 }
 
-/// Whether the command took effect.
-fn try_apply(state: &StateDb, envelope: &Envelope) -> bool {
+/// The steps of a command in a copy of this state, and whether it took effect.
+fn measure(state: &Path, envelope: &Envelope) -> (u64, bool) {
+    let folder = tempfile::tempdir().unwrap();
+    let copy = folder.path().join("state.db");
+    std::fs::copy(state, &copy).unwrap();
+    let state = StateDb::open(&copy).unwrap();
+
+    let steps = step_count::start(&state).unwrap();
     let entry = StateEntry { log_id: vec![1], what: StatePayload::Command(envelope) };
     let outcome = state.apply_entries(&[entry]).map(|mut all| all.remove(0).outcome);
-    outcome.is_ok_and(|outcome| !matches!(outcome, Some(CommandOutcome::Refused { .. })))
+    let is_applied = outcome.is_ok_and(|it| !matches!(it, Some(CommandOutcome::Refused { .. })));
+    (steps.load(Ordering::Relaxed), is_applied)
+}
+
+/// An enlarged state as one file, with nothing left to index.
+fn prepared(original: &Path, size: usize, shared: &[&str], room: &str) -> PathBuf {
+    let _open = enlarged(original, size, shared, room);
+    let path = original.with_extension(format!("{size}.prepared"));
+    let db = Connection::open(original.with_extension(size.to_string())).unwrap();
+    db.execute("VACUUM INTO ?1", [path.to_str()]).unwrap();
+    path
 }
 
 #[tokio::test]
@@ -93,7 +107,7 @@ async fn only_the_listed_commands_grow_with_the_data() {
     drop((state, org));
     let shared = [&admin, &team.manager.id, &team.interviewer.id, &team.position];
     let shared = shared.map(String::as_str);
-    let states = [USUAL_SIZE, 10 * USUAL_SIZE].map(|size| enlarged(&original, size, &shared, room));
+    let states = [USUAL_SIZE, 10 * USUAL_SIZE].map(|size| prepared(&original, size, &shared, room));
 
     let ids: [(&str, &str); 5] = [
         ("position", &team.position),
@@ -110,17 +124,8 @@ async fn only_the_listed_commands_grow_with_the_data() {
         let mut envelope = Envelope::from_json(&example.to_string()).unwrap();
         envelope.once = None;
 
-        let [(usual, is_applied), (large, _)] = states.each_ref().map(|state| {
-            let steps = step_count::start(state).unwrap();
-            let is_applied = try_apply(state, &envelope);
-            let steps = steps.load(Ordering::Relaxed);
-            // What it left for later must not count for the next one.
-            try_apply(
-                state,
-                &Envelope::own(envelope.at, IntakeCommand::ContinueIndexing {}.into()),
-            );
-            (steps, is_applied)
-        });
+        let [(usual, is_applied), (large, _)] =
+            states.each_ref().map(|state| measure(state, &envelope));
 
         let line = format!("{name}: {usual} steps, then {large}; applied: {is_applied}");
         eprintln!("{line}");
