@@ -149,3 +149,18 @@ step('the end keeps the last typing, and the scorecard shows code that never ran
   await review.getByText('text.count').first().waitFor();
   assert.deepEqual(browser.trouble, []);
 });
+
+step('the debrief says which questions were answered in code, and links to it', async () => {
+  const { kit } = await api('GET', `${path}/kit`);
+  const ratings = kit.competencies.map(({ id }) => ({ competency: id, rating: 4, evidence: 'Seen in the pad.' }));
+  await ilse.goto(server.url);
+  await api('PUT', `${path}/scorecards/me`, { ratings, recommendation: 'yes', summary: 'Sound code.' });
+  await api('POST', `${path}/scorecards/me/submit`, {});
+  await ilse.goto(server.url + path.replace('interviews', 'debriefs'));
+
+  const { competency } = kit.questions.find(({ text }) => text === firstQuestion);
+  const { name } = kit.competencies.find(({ id }) => id === competency);
+  await ilse.getByRole('table').getByRole('button', { name }).click();
+  await ilse.getByRole('link', { name: 'Answered in code' }).first().click();
+  await ilse.getByRole('region', { name: 'Code', exact: true }).getByText('# unsent!').waitFor();
+});
