@@ -231,6 +231,13 @@ async fn added_and_removed_questions_outlast_every_change_of_role() {
 }
 
 #[tokio::test]
+async fn an_ad_that_names_only_its_trade_gets_that_trades_questions() {
+    let api = shared().await.person("candidate").await.api;
+    let ad = save(&api, "Line cook\n\nWe offer 30 days of holiday. Apply today.").await;
+    assert_eq!(api.get(&format!("{ad}/questions")).await.ok(200)["role"]["id"], "cook");
+}
+
+#[tokio::test]
 async fn an_unknown_occupation_takes_its_title_from_the_heading_and_gets_no_role() {
     let api = shared().await.person("candidate").await.api;
     for (heading, title) in [

@@ -26,7 +26,7 @@ use greenroom_http::extract::id::Id;
 use greenroom_http::router::reply::{Created, NoContent, Reply};
 use greenroom_http::write::{EmptyBody, WriteRequest};
 use greenroom_insight::coach::job_questions::{first_needs, is_ad};
-use greenroom_insight::coach::nearest_kit::{heading, title_in};
+use greenroom_insight::coach::nearest_kit::{Job, NO_ROLE, heading, title_in};
 use greenroom_insight::{StopSignal, is_foreign};
 use greenroom_services::app::SharedApp;
 use greenroom_store::query;
@@ -214,7 +214,9 @@ async fn read_ad(
     let engine = app.engine.clone();
     let work = move |stop: &StopSignal| {
         let engine = engine.until(stop);
-        if !is_ad(&engine, &ad) && !is_foreign(&engine, &ad) {
+        // A short ad may name only the job. Its trade's questions make the plan.
+        let has_role = || Job::default().nearest(&engine, &ad) != NO_ROLE;
+        if !is_ad(&engine, &ad) && !is_foreign(&engine, &ad) && !has_role() {
             return None;
         }
 
