@@ -6,6 +6,7 @@ use greenroom_domain::practice::job_ad::Reason;
 use super::employer::Employer;
 use super::sentences::Sentences;
 use super::small_print::{is_about_applying, is_condition};
+use super::structure::is_demand;
 use super::{NEED_BYTES_MAX, OFFERED_MAX, layout};
 use crate::coach::job_questions::LINE_BYTES_MAX;
 use crate::coach::nearest_kit::title_in;
@@ -109,7 +110,7 @@ impl AdLines {
         let mut found: Vec<(String, Reason)> = Vec::new();
         for text in self.job.requirements.iter().map(|line| plain(&line.text)) {
             let is_new = found.iter().all(|(old, _)| !old.eq_ignore_ascii_case(&text));
-            if is_new && text.len() <= NEED_BYTES_MAX && !is_about_applying(&text) {
+            if is_new && text.len() <= NEED_BYTES_MAX && is_demand(&text) {
                 found.push((text, Reason::Requirement));
             }
         }

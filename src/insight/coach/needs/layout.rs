@@ -23,6 +23,9 @@ const WORD_BYTES_MIN: usize = 3;
 /// Two longer words without a space are no name such as "BuilderTrend".
 const NAME_BYTES_MAX: usize = 14;
 
+/// A longer word in capitals is a heading, and no start of a name such as "HTMLElement".
+const ACRONYM_BYTES_MAX: usize = 6;
+
 /// Words that begin a sentence or a heading, and no part of a name.
 const STARTS: WordList = WordList::of(
     "about as at benefits duties education job our qualifications requirements responsibilities \
@@ -128,7 +131,11 @@ fn is_seam(left: &str, right: &str) -> bool {
         Some(_) => false,
         // "InDesign" is a name, and "GEDAbility" is none.
         None if is_heading && next.len() > 2 => true,
-        None if !ends_word => is_start && next.len() > 2 && !last.contains(char::is_lowercase),
+        None if !ends_word => {
+            (is_start || last.len() > ACRONYM_BYTES_MAX)
+                && next.len() > 2
+                && !last.contains(char::is_lowercase)
+        }
         None if last.starts_with(char::is_lowercase) => is_start || last.len() > WORD_BYTES_MIN,
         None => is_heading || is_start || last.len() + next.len() > NAME_BYTES_MAX,
     }

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use super::ad_lines::AdLine;
+use super::ad_lines::{AdLine, is_waived};
 use super::small_print::is_about_applying;
 use super::vocabulary::{HEADING_ENDS, LINKS, bare};
 use crate::cv::profile::job_description::{HEADING_WORDS, is_about_terms};
@@ -71,6 +71,16 @@ fn closing(lines: &Lines<'_>) -> Option<u32> {
 fn is_notice(text: &str) -> bool {
     let words = Words::of(text);
     is_about_terms(&words) || is_about_applying(text) || words.starts_with("we|we're|we've|our")
+}
+
+/// Whether a whole line asks something of the applicant, if only a condition.
+pub(super) fn is_demand(text: &str) -> bool {
+    let words = Words::of(text);
+    !is_notice(text)
+        && !is_waived(text)
+        && !names_sections(text)
+        && !words.starts_with("there|this|it")
+        && words.each().any(|word| word.len() > 2 && word.starts_with(char::is_alphabetic))
 }
 
 /// Whether a text names sections, and so only sounds like a requirement: "Essential skills",

@@ -106,6 +106,8 @@ fn terms_conditions_headings_and_repeats_are_no_needs() {
         "Requirements\n- Used to manual labour in all weathers\n- A current police check",
         "Requirements\n- Attractive remuneration\n- Above award wages\n- Great work/life balance",
         "Requirements\n- Elmfield Council also offer excellent staff benefits to the candidate",
+        "\nThis job is not for someone who:\n- Needs close supervision at the counter",
+        "\nWORK ENVIRONMENTPrivate office beside the archive",
         "Benefits\n- Dental insurance\n- Generous parental leave",
         "Norvale is an equal opportunity employer. Visit our website for details.",
         "Requirements\n- Must be 25+\n- Able to reach the top shelf\n- A degree in history",
@@ -163,7 +165,8 @@ fn a_duty_may_have_the_words_of_small_print() {
 #[test]
 fn conditions_are_offered_if_the_ad_has_nothing_else() {
     let conditions = ["A valid driving licence", "Able to lift 50 lbs"];
-    let ad = format!("Helper\n\nRequirements\n- {}", conditions.join("\n- "));
+    let others = "We are seeking a qualified helper.\n- There is no night duty required";
+    let ad = format!("Helper\n\nRequirements\n- {}\n- {others}", conditions.join("\n- "));
     assert_eq!((needs(&ad), offered(&ad)), (set(&[]), set(&conditions)));
 }
 

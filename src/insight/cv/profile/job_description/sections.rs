@@ -60,7 +60,8 @@ const SECTIONS: [(Section, &str); 7] = [
 ];
 
 /// What a heading in plain words opens. The first match counts.
-const PHRASES: [(Section, &str); 5] = [
+const PHRASES: [(Section, &str); 6] = [
+    (Section::Ignored, "not for you|not for someone|isn't for you|not a fit|not a good fit"),
     (
         Section::Requirements(RequirementWeight::Nice),
         "bonus points|extra points|extra credit|even better|may also have|might also have|\
