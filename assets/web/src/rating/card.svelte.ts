@@ -136,7 +136,7 @@ export class Sheet {
     try {
       await this.withQuotes(() => removeQuote(this.id, id));
       const body = { competency, text: text ?? '', parts, restores: id };
-      const undo = () => this.withQuotes(() => addQuote(this.id, body));
+      const undo = async () => void (await this.withQuotes(() => addQuote(this.id, body)));
       toast.show(scorecardText.quoteRemoved, status === 'current' ? undo : undefined);
     } catch (error) {
       toast.fail(sayingFailed(error, (cause) => scorecardText.notRemoved({ cause })));
