@@ -37,7 +37,7 @@ async function inReview(world) {
 }
 
 async function openReview(page) {
-  await page.getByRole('link', { name: MEMBER }).first().click();
+  await page.getByRole('button', { name: /^Review/ }).first().click();
   await page.getByText('Say why this firm.').waitFor();
 }
 

@@ -100,7 +100,10 @@ export const HIRING = [
   {
     name: 'Record that an offer was declined',
     in: ['shared/offer/OfferStatus.svelte'],
-    arrange: offered,
+    async arrange(world) {
+      const record = await offered(world);
+      return { ...record, path: `/candidates/${record.person}` };
+    },
     api: status('offer_declined'),
     page: { act: (page) => chooseAction(page, 'Mark offer as declined'), undo: (page) => button(page, 'Undo the answer').click() },
   },

@@ -117,6 +117,8 @@ export const INTERVIEWS = [
       const outline = `${record.room}/outline`;
       const [{ seqs, question_id }] = (await world.admin('GET', outline)).sections;
       const change = (topic) => world.admin('POST', `${outline}/corrections`, { action: 'change', seq: seqs[0], ...topic });
+      // The undo of a first correction restores the topic, but it then counts as set by hand.
+      await change({ question_id });
       return { ...record, views: [...record.views, outline], question_id, change };
     },
     api: {
@@ -129,8 +131,6 @@ export const INTERVIEWS = [
         await page.getByRole('dialog').getByRole('button', { name: /^Not in the guide/ }).click();
       },
     },
-    // The section has its topic again, now on a person's word.
-    may: ['source'],
   },
   { name: 'Reset to the starter code', in: ['realtime/pad/CodePad.svelte'], page: 'pad-questions.test.mjs' },
 ];
