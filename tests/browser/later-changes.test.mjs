@@ -79,6 +79,7 @@ after(async () => {
 
 step('the result of earlier code is not shown as that of the final code', async () => {
   await button(page, 'Code, notes and chat').click();
+  await page.getByRole('radio', { name: 'Code', exact: true }).check();
   await page.getByText('return max(prices)').waitFor();
   const result = page.getByText('3 of 3 example tests passed');
   assert.equal(await result.isVisible(), false);
@@ -92,7 +93,7 @@ step('a note that is too long is named when it holds up the scorecard', async ()
   await page.getByRole('radio', { name: /^4/ }).check();
   await page.getByLabel(/^Evidence for/).fill(EVIDENCE);
   await page.getByLabel('Yes', { exact: true }).check();
-  const note = page.getByRole('textbox', { name: 'On the whole interview' });
+  const note = page.getByRole('textbox', { name: 'Other notes' });
   await note.fill('Pasted from the call. '.repeat(800));
   await button(page, 'Submit scorecard').click();
   const dialog = page.getByRole('dialog');
