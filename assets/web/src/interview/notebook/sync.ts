@@ -25,6 +25,7 @@ export interface Environment {
 interface Failure {
   status?: number;
   message?: string;
+  fields?: readonly { detail: string }[];
   retryAfterMs?: number;
 }
 
@@ -152,7 +153,7 @@ export class NotebookSync {
       const { local } = this.page(key);
       this.update(key, { ...page, local, sent: undefined });
       if (!isSame(local, sent)) return this.save(key);
-      this.refusals.set(key, failure.message ?? '');
+      this.refusals.set(key, failure.fields?.[0]?.detail ?? failure.message ?? '');
     }
   }
 
