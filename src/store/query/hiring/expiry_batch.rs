@@ -12,7 +12,10 @@ use crate::query::operations::privacy;
 use crate::query::{Fault, schema_version};
 
 /// The applications in a batch. Each can erase a person, and other writes wait meanwhile.
-const APPLICATIONS_MAX: usize = 10;
+const APPLICATIONS_MAX: usize = 3;
+
+/// The applications that are left to the sweep's own command. A small position thus goes at once.
+const REST_MAX: usize = 10;
 
 /// Without a batch for this long, the series has stopped, for example at a legal hold.
 const PAUSE_MAX_MS: i64 = 10_000;
@@ -38,7 +41,8 @@ pub fn next(db: &Connection, position: PositionId, now: Time) -> Result<Vec<Pers
         if hires.get(&person).is_some_and(|hire| hire.postpone(now) != Some(now)) {
             continue;
         }
-        if batch.len() == APPLICATIONS_MAX {
+        if batch.len() == REST_MAX {
+            batch.truncate(APPLICATIONS_MAX);
             let is_held = application_retention::is_held(db, position)?;
             return Ok(if is_held { Vec::new() } else { batch });
         }

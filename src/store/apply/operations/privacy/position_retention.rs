@@ -356,7 +356,7 @@ mod tests {
 
     #[test]
     fn a_large_position_expires_in_batches_that_a_hold_stops_and_a_restart_continues() {
-        let (dir, state) = opened(35);
+        let (dir, state) = opened(19);
         hire(&state, DAY_MS, PositionCommand::Close { position: POSITION });
         let receipt = ReceiptId(Uuid::from_u128(99));
         let left_after_batch = |state: &StateDb, at| {
@@ -364,22 +364,22 @@ mod tests {
             state.read(|db| query::hiring::position::applicant_count(db, POSITION)).unwrap()
         };
         let now = 10 * DAY_MS;
-        assert_eq!(left_after_batch(&state, now - 1), 35);
-        assert_eq!(left_after_batch(&state, now), 25);
+        assert_eq!(left_after_batch(&state, now - 1), 19);
+        assert_eq!(left_after_batch(&state, now), 16);
         let defers_scrub = |state: &StateDb, at| {
             state.read(|db| query::hiring::expiry_batch::defers_scrub(db, 0, Time(at))).unwrap()
         };
         assert!(defers_scrub(&state, now) && !defers_scrub(&state, now + 60_000));
 
         let hold = HoldId(Uuid::from_u128(7));
-        let (subject, reason) = (HoldSubject::Person(id(44)), "A claim".to_owned());
+        let (subject, reason) = (HoldSubject::Person(id(28)), "A claim".to_owned());
         hire(&state, now, PrivacyCommand::PlaceHold { hold, subject, reason });
-        assert_eq!(left_after_batch(&state, now), 25);
+        assert_eq!(left_after_batch(&state, now), 16);
         hire(&state, now, PrivacyCommand::ReleaseHold { hold });
 
         drop(state);
         let state = StateDb::open(&dir.path().join("state.db")).unwrap();
-        assert_eq!([(); 3].map(|()| left_after_batch(&state, now)), [15, 5, 5]);
+        assert_eq!([(); 3].map(|()| left_after_batch(&state, now)), [13, 10, 10]);
         let (interviews, contexts) = (Vec::new(), Vec::new());
         let expired = ExpiredData { receipt, interviews, contexts, positions: vec![POSITION] };
         hire(&state, now + 1, PrivacyCommand::Expire(expired));
@@ -388,12 +388,12 @@ mod tests {
         let read = |db: &Connection| {
             assert_eq!(query::accounts::person::count(db)?, 1);
             let total = query::hiring::position::total(db, POSITION)?;
-            assert_eq!(total.unwrap(), r#"{"candidates":35,"outcomes":{}}"#);
+            assert_eq!(total.unwrap(), r#"{"candidates":19,"outcomes":{}}"#);
             assert!(query::operations::privacy::erased_on_request(db)?.is_empty());
             query::operations::privacy::receipts(db, None, 1)
         };
         let newest = state.read(read).unwrap().remove(0);
-        assert_eq!((newest.receipt, newest.counts["applicant"]), (receipt, 35));
+        assert_eq!((newest.receipt, newest.counts["applicant"]), (receipt, 19));
     }
 
     #[test]
