@@ -76,8 +76,9 @@ pub(in crate::apply) fn follow(
     for part in envelope.command.parts() {
         if let Command::Position(PositionCommand::AddCandidates { people, .. }) = part
             && applicant_record::known(db)?
+            && separate_each(db, envelope.at, people)?
         {
-            separate_each(db, envelope.at, people)?;
+            rooms.clear();
         }
     }
     Ok(())
@@ -120,15 +121,18 @@ pub(in crate::apply) fn separate_all(db: &Connection, at: Time) -> Result<(), Fa
     Ok(())
 }
 
-fn separate_each(db: &Connection, at: Time, applicants: &[PersonId]) -> Result<(), Fault> {
+/// Returns whether it has moved anything.
+fn separate_each(db: &Connection, at: Time, applicants: &[PersonId]) -> Result<bool, Fault> {
+    let mut has_moved = false;
     for id in applicants {
         if let Some(account) = account(db, *id)?
             && applicant_record::has_applications(db, *id)?
         {
             separate(db, at, &account, &account.display_name)?;
+            has_moved = true;
         }
     }
-    Ok(())
+    Ok(has_moved)
 }
 
 /// The row with this id, unless it is a record.
