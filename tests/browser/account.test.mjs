@@ -97,7 +97,7 @@ test('another password, a second factor, and the other browser is signed out', a
   await dialog.getByLabel('Code', { exact: true }).fill(codeOf(secret));
   await dialog.getByRole('button', { name: 'Turn on' }).click();
   await dialog.getByText('They will not be shown again').waitFor();
-  const codes = await dialog.getByRole('textbox', { name: 'Recovery codes' }).inputValue();
+  const codes = await dialog.getByRole('textbox', { name: 'Your codes' }).inputValue();
   assert.equal(codes.split('\n').length, 10);
   const saved = page.waitForEvent('download');
   await dialog.getByRole('link', { name: 'Download' }).click();

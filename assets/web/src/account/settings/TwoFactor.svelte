@@ -48,11 +48,17 @@
 {#if recoveryCodes.length > 0}
   <Modal open firm title={s.recoveryTitle} {onclose}>
     <p class="soft">{s.recoveryAbout}</p>
-    <CopyText label={s.recoveryTitle} value={recoveryCodes.join('\n')} rows={recoveryCodes.length}>
-      <Button href={fileOf(recoveryCodes)} download="greenroom-recovery-codes.txt">
-        <Download />{s.recoveryDownload}
-      </Button>
-    </CopyText>
+    <div>
+      <CopyText
+        label={s.recoveryCodes}
+        value={recoveryCodes.join('\n')}
+        rows={recoveryCodes.length}
+      >
+        <Button href={fileOf(recoveryCodes)} download="greenroom-recovery-codes.txt">
+          <Download />{s.recoveryDownload}
+        </Button>
+      </CopyText>
+    </div>
     {#snippet acts()}<Button variant="primary" onclick={onclose}>{s.kept}</Button>{/snippet}
   </Modal>
 {:else if factor}
@@ -85,3 +91,9 @@
     <Password error={form.errors['password']} bind:value={password} />
   </FormDialog>
 {/if}
+
+<style>
+  div :global(textarea) {
+    font-family: var(--mono);
+  }
+</style>

@@ -44,6 +44,8 @@
     const changed = onchanged();
     onclose();
     await changed;
+    // The button that opened it is gone.
+    document.querySelector('h1')?.focus();
   }
 </script>
 
@@ -76,7 +78,7 @@
       </fieldset>
       {#if others.length > 0}
         <Disclosure title={s.others({ count: others.length })}>
-          {@render choices(others)}
+          <div class="stack tight">{@render choices(others)}</div>
         </Disclosure>
       {/if}
     {:else if others.length > 0}
