@@ -154,8 +154,8 @@ step('a comment and an interview are sent again after an outage', async () => {
   await pipeline.panel(recruiter).getByRole('listitem').getByText('Prefers nights.').waitFor();
 
   await pipeline.chooseAction(recruiter, 'Schedule interview');
-  const inTwoWeeks = new Date(Date.now() + 14 * 86_400_000);
-  await typeTime(dialog(), inTwoWeeks.toISOString().slice(0, 10), '10:00');
+  const tuesday = new Date(Date.now() + (16 - new Date().getUTCDay()) * 86_400_000);
+  await typeTime(dialog(), tuesday.toISOString().slice(0, 10), '10:00');
   await pressTwice(dialog().locator('button[type="submit"]'), /\/interviews$/, 'schedule');
   await pipeline.candidateRow(recruiter, NAME, 'scheduled').waitFor();
 });
