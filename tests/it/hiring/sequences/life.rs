@@ -150,7 +150,8 @@ async fn play(site: &mut Site, seed: u64) -> BTreeSet<Step> {
     let mut succeeded = BTreeSet::new();
     // A step that has no subject yet costs no request.
     for _ in 0..10 * STEPS {
-        let step = life.pick(&deck).unwrap();
+        // Every life begins with a link, which all later steps then meet.
+        let step = if life.now == 0 { Step::SendLink } else { life.pick(&deck).unwrap() };
         let Some(is_done) = life.take(step).await else { continue };
         let row = life.read_row().await;
         let before = std::mem::replace(&mut life.row, row);
@@ -178,15 +179,15 @@ async fn play_all(seeds: Range<u64>) -> BTreeSet<Step> {
 }
 
 #[tokio::test]
-async fn no_earlier_step_outlives_a_later_one_in_two_lives() {
-    let succeeded = play_all(1..3).await;
-    assert!(succeeded.contains(&Step::SendLink) && succeeded.contains(&Step::Decide));
+async fn no_earlier_step_outlives_a_later_one_in_three_lives() {
+    let succeeded = play_all(1..4).await;
+    assert!(succeeded.contains(&Step::Decide), "{succeeded:?}");
 }
 
 #[tokio::test]
 async fn no_earlier_step_outlives_a_later_one_in_many_lives() {
     let chosen = std::env::var("LIFE_SEEDS").ok();
-    let (from, until) = chosen.as_deref().unwrap_or("3..27").split_once("..").expect("FROM..UNTIL");
+    let (from, until) = chosen.as_deref().unwrap_or("4..28").split_once("..").expect("FROM..UNTIL");
     let succeeded = play_all(from.parse().unwrap()..until.parse().unwrap()).await;
     let missed: Vec<_> = WEIGHTS.iter().filter(|(step, _)| !succeeded.contains(step)).collect();
     assert!(chosen.is_some() || missed.is_empty(), "never succeeded: {missed:?}");
