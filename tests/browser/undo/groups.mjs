@@ -37,7 +37,7 @@ async function inReview(world) {
 }
 
 async function openReview(page) {
-  await page.getByRole('button', { name: /^Review/ }).first().click();
+  await button(page, MEMBER).click();
   await page.getByText('Say why this firm.').waitFor();
 }
 

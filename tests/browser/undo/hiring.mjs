@@ -102,6 +102,10 @@ export const HIRING = [
     in: ['shared/offer/OfferStatus.svelte'],
     async arrange(world) {
       const record = await offered(world);
+      const letter = new FormData();
+      letter.append('options', JSON.stringify({ answer_by: inDays(7) }));
+      letter.append('file', new Blob(['We would like you to join us.']), 'Offer.txt');
+      await world.admin('POST', `${record.position}/candidates/${record.person}/offer/letters`, letter);
       return { ...record, path: `/candidates/${record.person}` };
     },
     api: status('offer_declined'),
