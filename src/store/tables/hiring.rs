@@ -137,7 +137,7 @@ pub(super) const CANDIDATES: &[Table] = &[
     table("pipeline_missing_total", &[Via("pipeline_missing_cards")]).export(Derived),
     table("list_import_part", &[Position, PERSON])
         .retention(Temporary)
-        .texts(&[Own("body")])
+        .texts(&[Own("body"), Structured("list")])
         .export(Internal),
     table("pipeline_stale", &[Via("person")]).retention(Temporary).export(Derived),
     table("pipeline_backlog", &[Via("person")]).retention(Temporary).export(Derived),
