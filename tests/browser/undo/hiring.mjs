@@ -103,7 +103,7 @@ export const HIRING = [
     async arrange(world) {
       const record = await offered(world);
       const letter = new FormData();
-      letter.append('options', JSON.stringify({ answer_by: inDays(7) }));
+      letter.append('options', JSON.stringify({ email: null, answer_by: inDays(7) }));
       letter.append('file', new Blob(['We would like you to join us.']), 'Offer.txt');
       await world.admin('POST', `${record.position}/candidates/${record.person}/offer/letters`, letter);
       return { ...record, path: `/candidates/${record.person}` };
