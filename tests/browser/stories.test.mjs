@@ -210,11 +210,13 @@ step('a story is chosen for another question, and a second job starts with both'
   await choice.waitFor();
   await browser.look(page, 'story-choice');
   await choice.click();
-  await page.getByText(/^2 of \d+ have a story$/).waitFor();
+  // The next question has the same theme.
+  await page.getByText('You chose it for “Two urgent tasks”').waitFor();
+  await page.getByText(/^3 of \d+ have a story$/).waitFor();
 
   const second = await call('POST', '/me/job-ads', { text: `${AD}\n- Greet visitors` });
   await page.goto(`${server.url}/jobs/${second.id}`);
-  await page.getByText(/^2 of \d+ have a story$/).waitFor();
+  await page.getByText(/^3 of \d+ have a story$/).waitFor();
   await button('Tell it').first().click();
   await page.getByText('Tell it with your cue words').waitFor();
 });

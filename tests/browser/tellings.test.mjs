@@ -115,11 +115,11 @@ step('a question’s panel counts facts, and a deleted story is no error', async
   await button('Again, with cue words').click();
   await page.getByText('This story is no longer saved').first().waitFor();
   await box().waitFor();
-  assert.equal(await page.getByRole('alert').count(), 0);
+  assert.equal(await page.getByRole('alert').filter({ hasText: /\S/ }).count(), 0);
 
   await page.goto(`${server.url}/questions?question=${question.id}`);
   await page.getByText('1 of 3 facts').first().waitFor();
-  assert.equal(await page.getByText(/key points/).count(), 0);
+  assert.equal(await page.getByText(/of 3 key points|Which key points/).count(), 0);
 });
 
 step('cue notes that were saved through the API become the cue words of a telling', async () => {

@@ -25,6 +25,7 @@
   const { loader } = untrack(() => flow);
 
   let stories = $state.raw<Schemas['Story'][]>([]);
+  let isListed = $state(false);
   let isLoaded = $state(!loader.review?.can_tell);
   let isChoosing = $state(false);
   let busy = $state(false);
@@ -33,6 +34,7 @@
   let telling = $derived(flow.tellingFor(question.question_id));
   let isBegun = $derived(answering.text !== '' || answering.listening.phase !== 'off');
   let isOnRequest = $derived(loader.review?.tells_on_request);
+  let isDeleted = $derived(isListed && stories.every(({ id }) => id !== telling?.story_id));
   let others = $derived(stories.filter(({ id }) => id !== telling?.story_id));
   let options = $derived([
     { value: '', label: s.choose },
@@ -57,6 +59,7 @@
     try {
       const [all] = await Promise.all([storiesApi.all(), loader.refresh()]);
       stories = all.filter(({ facts }) => facts.length > 0);
+      isListed = true;
     } catch (error) {
       problem = saying(error);
     }
@@ -98,7 +101,7 @@
     {/if}
     <div class="row">
       <!-- Hiding them half-way would not make it a telling from memory. -->
-      {#if from_memory || !isBegun}
+      {#if !isDeleted && (from_memory || !isBegun)}
         <Button {busy} onclick={() => tell(story_id, !from_memory)}>
           {from_memory ? s.showCues : s.hideCues}
         </Button>

@@ -158,7 +158,7 @@ export class Flow {
 
       const choice = { story_id: recall.story_id, from_memory };
       const told = this.loader.change((id) => recallApi.tell(id, question_id, choice));
-      // Without its story, the question is answered like any other.
+      // A deleted story is told from the copy that its last telling has.
       if ((await unlessMissing(told)) === false) toast.show(storiesText.gone);
       return question_id;
     });
