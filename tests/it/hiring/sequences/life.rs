@@ -179,15 +179,15 @@ async fn play_all(seeds: Range<u64>) -> BTreeSet<Step> {
 }
 
 #[tokio::test]
-async fn no_earlier_step_outlives_a_later_one_in_three_lives() {
-    let succeeded = play_all(1..4).await;
+async fn no_earlier_step_outlives_a_later_one_in_two_lives() {
+    let succeeded = play_all(1..3).await;
     assert!(succeeded.contains(&Step::Decide), "{succeeded:?}");
 }
 
 #[tokio::test]
 async fn no_earlier_step_outlives_a_later_one_in_many_lives() {
     let chosen = std::env::var("LIFE_SEEDS").ok();
-    let (from, until) = chosen.as_deref().unwrap_or("4..28").split_once("..").expect("FROM..UNTIL");
+    let (from, until) = chosen.as_deref().unwrap_or("3..28").split_once("..").expect("FROM..UNTIL");
     let succeeded = play_all(from.parse().unwrap()..until.parse().unwrap()).await;
     let missed: Vec<_> = WEIGHTS.iter().filter(|(step, _)| !succeeded.contains(step)).collect();
     assert!(chosen.is_some() || missed.is_empty(), "never succeeded: {missed:?}");
