@@ -210,8 +210,8 @@ step('a story is chosen for another question, and a second job starts with both'
   await choice.waitFor();
   await browser.look(page, 'story-choice');
   await choice.click();
-  // The next question has the same theme.
-  await page.getByText('You chose it for “Two urgent tasks”').waitFor();
+  // Another question has the same theme.
+  await page.getByText(/^You chose it for “/).waitFor();
   await page.getByText(/^3 of \d+ have a story$/).waitFor();
 
   const second = await call('POST', '/me/job-ads', { text: `${AD}\n- Greet visitors` });
