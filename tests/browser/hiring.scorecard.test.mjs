@@ -132,7 +132,7 @@ step('a note that cannot be saved says so, and holds back the scorecard', async 
   await button(ilse, 'Submit').click();
   await ilse.getByRole('alert').getByText('have not been saved yet').waitFor();
   await button(ilse, 'Continue editing').click();
-  await ilse.getByText('Not saved, retrying').waitFor();
+  await ilse.getByText('Still trying to save').waitFor();
   await ilse.unrouteAll();
 });
 

@@ -96,7 +96,7 @@ step('code typed while the server is down shows as unsaved, and survives a reloa
   await server.kill();
   await code.editor(ada).press('ControlOrMeta+End');
   await ada.keyboard.type(' // offline');
-  await code.pad(ada).getByText('Not saved, retrying').waitFor();
+  await code.pad(ada).getByText('Still trying to save').waitFor();
   const address = ada.url();
   ada.once('dialog', (dialog) => dialog.accept());
   await ada.goto('about:blank');
