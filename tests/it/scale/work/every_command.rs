@@ -26,6 +26,8 @@ const NOT_RUN: [&str; 5] = [
 
 /// The commands whose work grows, and why.
 const GROWS: &[(&str, &str)] = &[
+    ("attendance.set_missed", "it passes once over the events of its own room"),
+    ("room.undo_start", "it passes once over the events of its own room"),
     ("key.rotate_all", "it ends every link and session at once, after a restore or a leak"),
     ("list_import.queue", "it counts the position's candidates"),
     ("position.add_candidates", "it counts the position's candidates"),
@@ -135,5 +137,5 @@ async fn only_the_listed_commands_grow_with_the_data() {
         }
     }
     assert!(grown.is_empty(), "{grown:#?}");
-    assert!(applied > 60, "only {applied} examples took effect");
+    assert!(applied > 150, "only {applied} examples took effect");
 }
