@@ -283,6 +283,12 @@ async fn a_check_takes_no_row_from_a_member_who_has_joined_meanwhile() {
     list.join("Kara Berg", "kb@uni.example").await;
     assert_eq!(list.check(answer).await.status, 409);
     assert_eq!(list.numbers().await, json!(["1", "2"]));
+
+    // Once all have joined, a late student does not bring the task back.
+    list.join("Li Wei", "lw@uni.example").await;
+    let late = json!({"text": "Eli Fox, ef@uni.example"});
+    org.admin.api.post(&format!("{}/invitations", list.path), late).await.ok(200);
+    assert!(!list.has_task().await);
 }
 
 #[tokio::test]

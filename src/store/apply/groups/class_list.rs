@@ -56,6 +56,7 @@ pub(in crate::apply) fn apply(
 
     match command {
         Import { people, send, .. } => {
+            list.end_settled_check()?;
             list.import(coach.id, people, *send)?;
             audit::record(db, envelope, "group.invite", group)?;
         }

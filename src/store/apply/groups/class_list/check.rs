@@ -72,6 +72,14 @@ impl Leaver {
 }
 
 impl List<'_> {
+    /// Ends the task once every row has a member, so that a later import does not bring it back.
+    pub(super) fn end_settled_check(&self) -> Result<(), Fault> {
+        if self.students.iter().all(|it| it.row.person.is_some()) && has(self.db, "list_check")? {
+            self.db.execute("DELETE FROM list_check WHERE group_id = ?1", [self.group])?;
+        }
+        Ok(())
+    }
+
     /// Erases the rows that a coach chose, and ends the task. A row that is already gone is skipped.
     pub(super) fn check(
         &self,
