@@ -68,6 +68,11 @@ impl Entry {
         self.relations().find_map(|relation| relation.asks_for)
     }
 
+    /// Whether the person chose no story for it, although its theme had one.
+    pub fn wants_no_story(&self) -> bool {
+        self.saved.as_ref().is_some_and(|saved| saved.wants_no_story)
+    }
+
     fn relations(&self) -> impl Iterator<Item = &'static Relation> {
         let built_in = self.kits.iter().filter(|kit| kit.is_built_in);
         built_in.filter_map(|kit| theme::of_question(&kit.kit_id, &kit.question.id))
@@ -89,12 +94,11 @@ impl Library {
     /// chosen for. A story that is still being learned takes no answer's readiness away.
     pub fn shared_story(&self, entry: &Entry) -> Option<(&Story, &Entry)> {
         let choice = self.shared.0.get(&entry.id)?;
-        let wants_none = entry.saved.as_ref().is_some_and(|saved| saved.wants_no_story);
         let is_answered =
             entry.has_ready_attempt() && entry.attempts().iter().all(|it| it.told.is_none());
 
         let stays_ready = !is_answered || self.recall(choice.story).ready;
-        if wants_none || !stays_ready || self.own_story(entry, None).is_some() {
+        if entry.wants_no_story() || !stays_ready || self.own_story(entry, None).is_some() {
             return None;
         }
         self.story(choice.story).zip(self.current(choice.question))

@@ -184,6 +184,25 @@ async fn a_job_in_another_role_shares_the_story_of_a_theme_until_the_person_decl
 }
 
 #[tokio::test]
+async fn a_declined_story_does_not_come_back_as_a_suggestion() {
+    let api = &shared().await.person("candidate").await.api;
+    let accounts = listed(api, "kit=customer-success-manager&q=actively").await.remove(0);
+    let facts = json!([{"text": "More customers needed help than I could handle."}]);
+    let body = json!({"title": "A long queue", "facts": facts, "question_id": accounts["id"]});
+    let story = api.post(STORIES, body).await.ok(201);
+
+    let job = save(api, AD).await;
+    api.put(&format!("{job}/role"), json!({"role_id": "customer-support"})).await.ok(204);
+    let queue = in_job(api, &job, "more customers needed help").await;
+    assert_eq!(queue["story"]["id"], story["id"]);
+
+    let choice = format!("{LIST}/{}/story", text(&queue["question_id"]));
+    api.put(&choice, json!({"story_id": null})).await.ok(204);
+    let queue = in_job(api, &job, "more customers needed help").await;
+    assert_eq!((&queue["story"], &queue["suggestion"]), (&Value::Null, &Value::Null));
+}
+
+#[tokio::test]
 async fn a_story_for_a_line_of_an_ad_belongs_to_no_job() {
     let api = &shared().await.person("candidate").await.api;
     let job = save(api, AD).await;

@@ -61,6 +61,8 @@ pub(crate) struct JobStoryItem {
     suggestion: Option<StoryName>,
     /// Whether it asks for knowledge or code, which no story answers.
     is_factual: bool,
+    #[serde(skip)]
+    wants_no_story: bool,
 }
 
 /// How likely an interviewer is to ask a question.
@@ -135,6 +137,8 @@ pub(crate) async fn show(
         let questions: Vec<&str> = open.iter().map(|item| item.text.as_str()).collect();
         let suggested = candidates.suggested(&questions, &vectors);
         for (item, story) in open.into_iter().zip(suggested) {
+            // It would offer the story that the person has just declined.
+            let story = story.filter(|_| !item.wants_no_story);
             item.suggestion = story.and_then(|id| library.story(id)).map(StoryName::of);
         }
         JobStories { items }
@@ -191,6 +195,7 @@ impl Sources<'_> {
             chosen_for: self.library.shared_story(entry).and_then(|(_, other)| name_of(other)),
             suggestion: None,
             is_factual: entry.kits.first().is_some_and(|kit| kit.asks_for_knowledge()),
+            wants_no_story: entry.wants_no_story(),
         }
     }
 
