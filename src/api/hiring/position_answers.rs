@@ -80,6 +80,8 @@ pub(crate) struct CandidateAnswer {
     pending: bool,
     /// Whether anything was transcribed. False while the answers are hidden.
     has_transcript: bool,
+    /// Whether the candidate wrote code for this question. False while the answers are hidden.
+    in_code: bool,
     /// Certain matches first. Empty if the question was not found in the transcript.
     passages: Vec<AnswerPassage>,
     /// The weak matches for this question, which wait for confirmation.
@@ -168,6 +170,7 @@ fn answer(
         cards_missing: progress.missing(&room).len(),
         pending: false,
         has_transcript: false,
+        in_code: false,
         passages: Vec::new(),
         suggested: Vec::new(),
         truncated: false,
@@ -179,8 +182,10 @@ fn answer(
         view.passages = passages::of(db, &room, &outline, used.person, question)?;
         view.truncated = passages::shorten(&mut view.passages);
         view.suggested = speech::suggestions(&room, &outline);
-        view.suggested
-            .retain(|one| room.question(one.question_id).is_some_and(|it| it.text == question));
+        let is_wanted = |id: QuestionId| room.question(id).is_some_and(|it| it.text == question);
+        view.suggested.retain(|one| is_wanted(one.question_id));
+        let coded = query::interviews::pad_authors::answered_questions(db, &room)?;
+        view.in_code = coded.into_iter().any(is_wanted);
     }
     Ok(Some(view))
 }

@@ -106,6 +106,9 @@ async fn open(
     let read = move |db: &query::Connection| {
         let outline = outline::read(&shared_app, db, &access.room)?;
         spoken::add(&mut report, &speech::answers(&access.room, &outline), access.competencies());
+        let in_code = query::interviews::pad_authors::answered_questions(db, &access.room)?;
+        let coded: Vec<_> = in_code.iter().filter_map(|id| access.room.question(*id)).collect();
+        spoken::add_coded(&mut report, &coded, access.competencies());
         Ok((serde_json::to_string(&report)?, speech::exported(&access.room, &outline)))
     };
     Ok(app.replica.read(read).await?)

@@ -5,8 +5,10 @@ use serde_json::{Value, json};
 use super::spoken::{ANSWER, import_transcript};
 use super::{COMPETENCIES, at, card, kit, position, publish, schedule, submit};
 use crate::api::{items, text};
+use crate::deadline::until;
 use crate::fixtures::{self, path};
 use crate::org::{Person, shared};
+use crate::rooms::code_pad::edit;
 use crate::socket::Socket;
 
 /// The item of one interview among the answers to one of its questions.
@@ -48,6 +50,36 @@ async fn spoken_answers_open_with_the_scorecards_and_follow_the_outline() {
     assert_eq!(answer_in(&manager, &job, &live, 1).await["passages"][0]["turns"], passage["turns"]);
     let feedback = ann.api.get(&path(&live, "/interviewer")).await.ok(200);
     assert!(feedback["kit"]["asked"].to_string().contains(&other), "{feedback}");
+}
+
+#[tokio::test]
+async fn code_is_an_answer_in_the_comparison_and_the_report() {
+    let org = shared().await;
+    let (manager, ann) = (org.person("manager").await, org.person("interviewer").await);
+    let guest = org.person("candidate").await;
+    let kit = publish(&ann.api, kit(&COMPETENCIES)).await;
+    let job = position(&manager, Some(&kit), &[&ann]).await;
+    let live = schedule(&manager, &job, &guest).await;
+    ann.api.post(&path(&live, "/start"), json!({})).await.ok(200);
+    let ask = json!({"text": "When was craft needed?"});
+    let asked = ann.api.post(&path(&live, "/questions"), ask).await.ok(201);
+    let mut code = edit("typed", 0, (0, 0, "def f(): pass"));
+    code["question_id"] = asked["question_id"].clone();
+    Socket::join(&guest.api, &live, None).await.act(code).await;
+    ann.api.post(&path(&live, "/finish"), json!({})).await.ok(200);
+    assert_eq!(answer_in(&manager, &job, &live, 0).await["in_code"], false);
+
+    submit(&ann, &live, card(&COMPETENCIES, 4)).await;
+    assert_eq!(answer_in(&manager, &job, &live, 0).await["in_code"], true);
+    assert_eq!(answer_in(&manager, &job, &live, 1).await["in_code"], false);
+
+    let ready = async || {
+        let reply = ann.api.get(&path(&live, "/report")).await;
+        (reply.status == 200).then(|| reply.json())
+    };
+    let report = until("the report", ready).await;
+    let timeline = report["timeline"].as_array().unwrap();
+    assert!(timeline.iter().all(|entry| entry["question_id"] != asked["question_id"]), "{report}");
 }
 
 #[tokio::test]

@@ -1,10 +1,11 @@
-//! Adds spoken answers to a live interview's report.
+//! Adds spoken answers and those in code to a live interview's report.
 //!
 //! They are added when it is read, because imports and corrections come after it is stored.
 
 use std::collections::BTreeMap;
 
 use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interviews::interview::Question;
 use greenroom_domain::interviews::kit::Competency;
 use greenroom_insight::reports::competency_coverage::CoverageStatus;
 use greenroom_insight::reports::report::{Report, TimelineEntry};
@@ -35,9 +36,25 @@ pub(super) fn add(report: &mut Report, spoken: &[SpokenAnswer], competencies: &[
         };
         report.timeline.insert(later.unwrap_or(report.timeline.len()), entry);
     }
-    let is_spoken = |id| spoken.iter().any(|answer| answer.competency.as_ref() == Some(id));
+    cover(report, competencies, |id| {
+        spoken.iter().any(|answer| answer.competency.as_deref() == Some(id))
+    });
+}
+
+/// Counts the questions that were answered in the code pad, and their competencies, as answered.
+pub(super) fn add_coded(report: &mut Report, coded: &[&Question], competencies: &[Competency]) {
+    for question in coded {
+        let question_id = question.id.to_string();
+        report.timeline.retain(|entry| entry.seq.is_some() || entry.question_id != question_id);
+    }
+    cover(report, competencies, |id| {
+        coded.iter().any(|question| question.competency.as_deref() == Some(id))
+    });
+}
+
+fn cover(report: &mut Report, competencies: &[Competency], has_answer: impl Fn(&str) -> bool) {
     for row in report.coverage.iter_mut().filter(|row| row.of == "kit") {
-        let is_answered = competencies.iter().any(|it| it.name == row.name && is_spoken(&it.id));
+        let is_answered = competencies.iter().any(|it| it.name == row.name && has_answer(&it.id));
         if is_answered && row.status == CoverageStatus::None {
             row.status = CoverageStatus::Thin;
         }

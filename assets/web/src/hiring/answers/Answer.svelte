@@ -34,6 +34,7 @@
     {#if showsRound}<span class="small soft">{answer.round}</span>{/if}
   </header>
   {#if answer.pending}<p class="small soft">{s.pending}</p>{/if}
+  {#if answer.in_code}<p><a href="{debrief}?tab=code">{s.inCode}</a></p>{/if}
   {#each passages as { link, offset_ms, typed, disputes, turns } (link)}
     <p class="place small">
       <a href={link}>{quoteText.inTranscript({ time: elapsed(offset_ms) })}</a>
@@ -58,10 +59,10 @@
         {s.hidden}. {n > 0 ? hiddenCardsText.missing({ n }) : hiddenCardsText.none}
       </p>
       <p class="small"><a href={debrief}>{s.debrief}</a></p>
-    {:else if !answer.has_transcript}
+    {:else if !answer.in_code && !answer.has_transcript}
       <p class="soft">{s.noTranscript}</p>
       <p class="small"><a href={debrief}>{s.debrief}</a></p>
-    {:else if answer.suggested.length === 0}
+    {:else if !answer.in_code && answer.suggested.length === 0}
       {#if !answer.pending}<p class="soft">{s.notFound}</p>{/if}
       <p class="small"><a href="{debrief}?tab=transcript">{s.transcript}</a></p>
     {/if}
