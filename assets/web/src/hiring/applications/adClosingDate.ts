@@ -17,6 +17,11 @@ const LABELS = [
   'date (?:limite|de cloture)|candidat[^.\\n]{0,60}? (?:avant le|jusqu.au)',
 ];
 const LABEL = new RegExp(`\\b(?:${LABELS.join('|')})`, 'g');
+// A date after one of these is about something else, as in "Closing date: open, start 1 March".
+const OTHER_SUBJECT =
+  /\b(?:interview|start|begin|vorstellung|eintritt|entrevista|inicio|entretien|debut)/;
+// Text from a PDF or an email has line breaks within its sentences.
+const WRAPPED = /\b(is|on|by|am|zum|el|le) *\r?\n\s*/g;
 
 const NUMBERS = /\b(\d{4}|\d\d?)([-./])(\d\d?)\2(\d{4}|\d\d?)\b/;
 const DAY_FIRST = /\b(\d\d?)(?:st|nd|rd|th|er|\.)? (?:of |de )?([a-z]+)\.?,?(?: (?:de )?(\d{4}))?/g;
@@ -80,7 +85,7 @@ function dateOf(year: number, { month, day }: Reading): string | null {
 
 // Empty unless the ad states one date, which is still to come. "03/04/2027" states two.
 export function closingDateIn(ad: string, today: string): string {
-  const text = plain(ad).replace(/[*#_]/g, '');
+  const text = plain(ad).replace(/[*#_]/g, '').replace(WRAPPED, '$1 ');
   const thisYear = Number(today.slice(0, 4));
   const isWithin = (date: string | null, days: number): boolean =>
     !!date && date >= today && Date.parse(date) - Date.parse(today) <= days * DAY_MS;
@@ -95,7 +100,8 @@ export function closingDateIn(ad: string, today: string): string {
     const after = text.slice(label.index + label[0].length).replace(/^[\s:]+/, '');
     const sentences = after.slice(0, CHARS_AFTER_LABEL).replace(/([a-z]{5})\. /g, '$1\n');
     const [statement = ''] = sentences.split(/[\n;|]/);
-    return readingsOf(statement).map(resolve);
+    const [own = ''] = statement.split(OTHER_SUBJECT);
+    return readingsOf(own).map(resolve);
   });
   const [date = '', other] = new Set(dates.filter((one) => one !== null));
   return !other && isWithin(date, DAYS_AHEAD_MAX) ? date : '';
