@@ -4,6 +4,7 @@ import { after, before } from 'node:test';
 import { Browser, screenshot } from './browser.mjs';
 import { button, link, PASSWORD } from './hiring.mjs';
 import { MailServer } from './mail-server.mjs';
+import { chooseAction } from './pipeline-steps.mjs';
 import { Server } from './server.mjs';
 import { step } from './step.mjs';
 
@@ -103,6 +104,9 @@ step('a candidate who skipped every round gets an offer', async () => {
   await page.getByRole('tab', { name: 'Activity' }).click();
   await page.getByText('Offer for Night baker made by Nora Adler').waitFor();
   await screenshot(page, 'later-direct-offer');
+
+  await chooseAction(page, 'Move to round');
+  await page.getByRole('dialog').getByText(/^This retracts the offer to .*Omar Haddad/).waitFor();
 });
 
 step('one who skipped the last round gets it as the decision on their interview', async () => {

@@ -1,4 +1,4 @@
-<!-- Moves candidates to a round or past one, and says which interviews and links that ends. -->
+<!-- Moves candidates to a round or past one, and says what that ends. -->
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { Position } from '../../api/hiring.ts';
@@ -41,6 +41,7 @@
   let effects = $derived(rows.map((row) => outdated(rounds, row, change, round)));
   let interviews = $derived(effects.reduce((sum, one) => sum + one.interviews, 0));
   let links = $derived(effects.reduce((sum, one) => sum + one.links, 0));
+  let offered = $derived(rows.filter(({ stage }) => stage === 'offer'));
   let repeating = $derived(
     rows.filter((row) =>
       row.interviews.some((one) => one.round === round && one.state === 'finished'),
@@ -65,7 +66,7 @@
   title={text.title({ count: names.length, names })}
   action={text.action}
   focus="select"
-  danger={interviews > 0}
+  danger={interviews > 0 || offered.length > 0}
   {form}
   checks={{}}
   {run}
@@ -90,6 +91,9 @@
   {#if change === 'move' && repeating.length > 0}<Notice
       text={s.repeats({ count: repeating.length, names: namesOf(repeating) })}
     />{/if}
+  {#if offered.length > 0}
+    <Notice kind="warn" text={s.retracts({ count: offered.length, names: namesOf(offered) })} />
+  {/if}
   {#if interviews + links > 0}
     <Notice
       kind="warn"
