@@ -149,12 +149,13 @@ impl RoundProgress {
         let of = |round: &'a str| interviews.iter().filter(move |one| one.1.round == Some(round));
         let Some(target) = ids().find(|id| *id == target) else { return Vec::new() };
         self.moved_at = Some(at);
-        self.offered_at = None;
         if change == RoundChange::Skip {
             self.skipped.insert(target.to_owned(), Basis::Everyone);
             self.outdated.extend(of(target).map(|(id, _)| *id));
             return vec![target];
         }
+
+        self.offered_at = None;
         let earlier = ids().take_while(|id| *id != target);
         let held = ids().filter(|id| *id != target && of(id).any(|one| one.1.state == Finished));
         self.skipped = earlier.chain(held).map(|id| (id.to_owned(), Basis::Everyone)).collect();

@@ -110,6 +110,9 @@ async fn a_candidate_who_skipped_every_round_gets_an_offer_that_a_move_retracts(
         assert_eq!(state().await, expected);
     }
 
+    max.api.post(&at(&job, "/pipeline/skip"), round.clone()).await.ok(200);
+    assert_eq!(state().await, "open");
+
     max.api.post(&at(&job, "/pipeline/move"), round).await.ok(200);
     assert_eq!(state().await, Value::Null);
     assert_eq!(stage(&max, &job).await, "to_schedule");
