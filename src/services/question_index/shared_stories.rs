@@ -85,6 +85,11 @@ impl Library {
         self.own_story(entry, job).or_else(|| Some(self.shared_story(entry)?.0))
     }
 
+    /// Whether the person has made no choice for a question, not even that of no story.
+    pub fn follows_theme(&self, entry: &Entry, job: Option<JobAdId>) -> bool {
+        !entry.wants_no_story() && self.own_story(entry, job).is_none()
+    }
+
     /// Whether another question of this one's theme has a story.
     pub fn has_story_of_theme(&self, entry: &Entry) -> bool {
         self.shared.0.contains_key(&entry.id)

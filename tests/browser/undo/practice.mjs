@@ -48,6 +48,11 @@ const fromRow = (action) => async (page) => {
   await button(page, action).click();
 };
 
+async function useNoStory(page) {
+  await page.getByRole('button', { name: /^Choose another/ }).click();
+  await button(page, 'Use no story').click();
+}
+
 export const PRACTICE = [
   { name: 'Remove a question from a job’s plan', in: [PLAN], arrange: job, api: removal, page: { act: fromRow('Remove') } },
   {
@@ -144,12 +149,25 @@ export const PRACTICE = [
     in: ['practice/stories/StoryPicker.svelte'],
     arrange: atQuestion,
     api: { act: (_, { choose }) => choose(null), undo: (_, { choose, story_id }) => choose(story_id) },
-    page: {
-      async act(page) {
-        await page.getByRole('button', { name: /^Choose another/ }).click();
-        await button(page, 'Use no story').click();
-      },
+    page: { act: useNoStory },
+  },
+  {
+    name: 'Decline a story that a question shares with its theme',
+    in: ['practice/stories/StoryPicker.svelte'],
+    async arrange(world) {
+      const { admin } = world;
+      const [caller] = (await admin('GET', '/me/questions?kit=office-administration&q=annoyed')).items;
+      await admin('POST', '/me/stories', { title: 'The late vet', facts: FACTS, question_id: caller.id });
+      const { id, ad } = await saved(world, AD);
+      await admin('PUT', `${ad}/role`, { role_id: 'medical-office' });
+      const { question_id } = (await admin('GET', `${ad}/stories`)).items.find((one) => one.chosen_for);
+
+      const question = `/me/questions/${question_id}`;
+      const clear = (follow_theme) => admin('PUT', `${question}/story`, { story_id: null, job_id: id, follow_theme });
+      return { clear, views: [`${ad}/stories`, `${question}/stories`], path: `/questions?job=${id}&question=${question_id}` };
     },
+    api: { act: (_, { clear }) => clear(false), undo: (_, { clear }) => clear(true) },
+    page: { act: useNoStory },
   },
   {
     name: 'Use a suggested story',

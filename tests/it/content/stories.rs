@@ -181,6 +181,18 @@ async fn a_job_in_another_role_shares_the_story_of_a_theme_until_the_person_decl
     api.put(&choice, json!({"story_id": own["id"]})).await.ok(204);
     let upset = in_job(api, &job, "no appointments left").await;
     assert_eq!((&upset["story"]["id"], &upset["chosen_for"]), (&own["id"], &Value::Null));
+
+    let question = json!({"id": upset["question_id"]});
+    for story_id in [own["id"].clone(), Value::Null] {
+        api.put(&choice, json!({"story_id": story_id})).await.ok(204);
+        assert_eq!(offered(api, &question).await["follows_theme"], false);
+
+        api.put(&choice, json!({"story_id": null, "follow_theme": true})).await.ok(204);
+        assert_eq!(offered(api, &question).await["follows_theme"], true);
+        let undone = in_job(api, &job, "no appointments left").await;
+        assert_eq!(undone["story"]["id"], story["id"]);
+        assert_eq!(undone["chosen_for"], draft["question_name"]);
+    }
 }
 
 #[tokio::test]

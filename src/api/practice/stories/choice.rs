@@ -36,6 +36,8 @@ pub(crate) struct QuestionStories {
     /// The one that you chose for it, or else for another question of its theme.
     #[schema(required)]
     chosen: Option<StoryView>,
+    /// Whether you have chosen neither a story for it nor none.
+    follows_theme: bool,
     /// Up to three others, the closest first. They need not fit.
     closest: Vec<StoryName>,
 }
@@ -50,6 +52,9 @@ pub(crate) struct StoryChoice {
     /// The job that you are preparing for. A question about the employer has one story per job.
     #[serde(default)]
     job_id: Option<String>,
+    /// With a null `story_id`: takes your choice back, so that the story of its theme counts again.
+    #[serde(default)]
+    follow_theme: bool,
 }
 
 /// What a story is chosen for.
@@ -123,6 +128,7 @@ pub(crate) async fn show(
     let closest = ranked.iter().take(CLOSEST).filter_map(|near| library.story(near.story));
     Ok(Json(QuestionStories {
         chosen: chosen.map(|story| StoryView::of(story, library)),
+        follows_theme: library.follows_theme(entry, job),
         closest: closest.map(StoryName::of).collect(),
     }))
 }
@@ -143,7 +149,8 @@ pub(crate) async fn choose(
             for job in &library.jobs {
                 write.staged.after(without_evidence(job, question).map(|it| it.by(person.id)));
             }
-            if library.has_story_of_theme(question_by_id(&library, id)?) {
+            let entry = question_by_id(&library, id)?;
+            if !write.body.follow_theme && library.has_story_of_theme(entry) {
                 return Ok(place.keeping(KeptAnswer::NoStory).by(person.id));
             }
             return Ok(StoryChange::Unchoose { question, job_ad }.by(person.id));

@@ -31,6 +31,13 @@ export const storiesApi = {
     http.get('/me/questions/{id}/stories', { path: { id }, query: { job } }),
   choose: (id: string, story_id: string | null, job_id: string | null) =>
     http.put('/me/questions/{id}/story', { path: { id }, body: { story_id, job_id } }),
+  // Undoes a choice. A story that the question only shared does not become its own.
+  chooseAsBefore: (id: string, before: Schemas['QuestionStories'], job_id: string | null) => {
+    const follow_theme = before.follows_theme;
+    const story_id = follow_theme ? null : (before.chosen?.id ?? null);
+    const body = { story_id, job_id, follow_theme };
+    return http.put('/me/questions/{id}/story', { path: { id }, body });
+  },
   ofJob: (id: string) => http.get('/me/job-ads/{id}/stories', { path: { id } }),
   // By the story's id. One that was never told is missing.
   recall: async (): Promise<Map<string, StoryRecall>> => {

@@ -55,14 +55,15 @@
   async function accept({ id: story_id, title }: StoryName): Promise<void> {
     // The row may show another question by the time of an undo.
     const question = id;
-    const set = (chosen: string | null) => storiesApi.choose(question, chosen, job).then(onchosen);
 
     try {
-      await set(story_id);
+      const before = await storiesApi.ofQuestion(question, job);
+      await storiesApi.choose(question, story_id, job).then(onchosen);
+      const undo = () => storiesApi.chooseAsBefore(question, before, job).then(onchosen);
+      toast.show(storiesText.picker.chosen({ title }), undo);
     } catch (error) {
-      return toast.fail(saying(error));
+      toast.fail(saying(error));
     }
-    toast.show(storiesText.picker.chosen({ title }), () => set(null));
   }
 
   async function answer(): Promise<void> {

@@ -37,32 +37,35 @@
   let problem = $state('');
 
   async function load() {
-    const [{ chosen, closest }, all] = await Promise.all([
+    const [offered, all] = await Promise.all([
       storiesApi.ofQuestion(question, job ?? NO_JOB),
       storiesApi.all(),
     ]);
 
+    const { chosen, closest } = offered;
     const nearIds = [chosen?.id, ...closest.map(({ id }) => id)];
     const near = nearIds.flatMap((id) => all.filter((story) => story.id === id));
     const isUsable = ({ job_id }: Story): boolean => job_id === null || job_id === job;
-    return { chosen, near, others: all.filter((one) => isUsable(one) && !near.includes(one)) };
+    const others = all.filter((one) => isUsable(one) && !near.includes(one));
+    return { offered, chosen, near, others };
   }
 
   async function choose(story: Story | null): Promise<void> {
     // The dialog's props are gone by the time of an undo.
     const asked = { question, job: jobIdOf(job), onchosen };
-    const before = resource.value?.chosen?.id ?? null;
-    const set = (id: string | null) =>
-      storiesApi.choose(asked.question, id, asked.job).then(asked.onchosen);
+    const before = resource.value?.offered;
+    if (!before) return;
+    const undo = () =>
+      storiesApi.chooseAsBefore(asked.question, before, asked.job).then(asked.onchosen);
 
     try {
-      await set(story?.id ?? null);
+      await storiesApi.choose(asked.question, story?.id ?? null, asked.job).then(asked.onchosen);
     } catch (error) {
       problem = saying(error);
       return;
     }
     onclose();
-    toast.show(story ? s.chosen({ title: story.title }) : s.cleared, () => set(before));
+    toast.show(story ? s.chosen({ title: story.title }) : s.cleared, undo);
   }
 
   function wordsOf({ title, facts }: Story): string {
