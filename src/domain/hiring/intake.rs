@@ -254,8 +254,8 @@ impl IntakeCommand {
     }
 }
 
-/// What an applicant's link says about their application. A rejection does not change it, because
-/// staff choose when to tell.
+/// What an applicant's link says about their application. A rejection does not change it until
+/// they were told, because staff choose when to tell.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, utoipa::ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum OwnApplicationState {
@@ -263,7 +263,7 @@ pub enum OwnApplicationState {
     Open,
     /// It was withdrawn.
     Withdrawn,
-    /// The position is closed, or they have answered an offer.
+    /// The position is closed, they have answered an offer, or they know of their rejection.
     Closed,
 }
 

@@ -4,13 +4,13 @@ use greenroom_domain::hiring::application::ProfileScope;
 use greenroom_domain::hiring::intake::OwnApplicationState;
 use greenroom_domain::hiring::pipeline::CandidateStatus;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
-use greenroom_domain::schema_version::{APPLICATION_FILES, EARLIER_CVS};
+use greenroom_domain::schema_version::{APPLICATION_FILES, EARLIER_CVS, LATER_STEPS};
 use greenroom_domain::text_coverage::TextCoverage;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use super::candidate_profile::{self, StoredCv};
-use super::{applicant_status, position};
+use super::{applicant_status, pipeline, position};
 use crate::query::uploaded_file::{self, StoredFile};
 use crate::query::{Fault, optional_time, schema_version};
 
@@ -127,7 +127,10 @@ pub fn own_state(
     position: PositionId,
     person: PersonId,
 ) -> Result<OwnApplicationState, Fault> {
-    let is_open = position::has_applicant(db, position, person)?
+    let is_told = schema_version::current(db)? >= LATER_STEPS
+        && pipeline::knows_of_rejection(db, position, person)?;
+    let is_open = !is_told
+        && position::has_applicant(db, position, person)?
         && position::by_id(db, position)?.is_some_and(|found| found.closed_at.is_none());
     Ok(match applicant_status::of(db, position, person)?.map(|stored| stored.status) {
         Some(CandidateStatus::Withdrawn) => OwnApplicationState::Withdrawn,

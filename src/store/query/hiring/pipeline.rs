@@ -332,6 +332,19 @@ pub fn is_left_behind(db: &Connection, interview: InterviewId) -> Result<bool, F
     Ok(db.prepare_cached(sql)?.query_row([interview], |row| row.get(0))?)
 }
 
+/// Whether a candidate is rejected, and was marked as told or has been sent the email.
+pub(super) fn knows_of_rejection(
+    db: &Connection,
+    position: PositionId,
+    person: PersonId,
+) -> Result<bool, Fault> {
+    let Some(found) = application(db, position, person)? else { return Ok(false) };
+    let placement = found.placement(&position::rounds(db, position)?);
+    Ok(placement.stage == PipelineStage::Rejected
+        && !found.awaits_notice(&placement)
+        && super::rejection_emails::waiting(db, person, Some(position))?.is_empty())
+}
+
 /// Whether a candidate's application is over, so that they can start a new one.
 pub fn may_apply_again(
     db: &Connection,
@@ -345,8 +358,7 @@ pub fn may_apply_again(
     let restarts = match Row::of(placement.stage).new_form {
         NewForm::Ignored => false,
         NewForm::RestartsOnceTold if schema_version::current(db)? >= LATER_STEPS => {
-            !found.awaits_notice(&placement)
-                && super::rejection_emails::waiting(db, person, Some(position))?.is_empty()
+            knows_of_rejection(db, position, person)?
         }
         NewForm::Restarts | NewForm::RestartsOnceTold => true,
     };

@@ -146,7 +146,7 @@ async fn own_export_does_not_change_while_staff_screen_and_reject() {
     settle(&case.org).await;
     assert!(case.smtp.emails_to(&cleo.email).iter().any(|one| one.contains("Quxrejection")));
 
-    let told = case.compared("open").await;
+    let told = case.compared("closed").await;
     assert_eq!(told["emails.json"].matches("Quxrejection").count(), 1);
     assert!(told.values().all(|file| !file.contains("No night shifts")), "the internal reason");
 }

@@ -140,6 +140,9 @@ async fn an_applicant_sends_and_corrects_files_and_withdraws() {
 
     site.set_status(&id, Some("rejected")).await;
     assert_eq!(post("", json!({})).send().await.ok(200), before, "staff choose when to tell");
+    site.reject_and_tell(&id).await;
+    assert_eq!(post("", json!({})).send().await.ok(200)["state"], "closed");
+    post("/withdraw", json!({})).send().await.refused(409, "conflict.state");
     site.set_status(&id, None).await;
     appoint(&site.org.admin, &site.position, &id).await;
     assert_eq!(twice("end", || post("/withdraw", json!({}))).await["state"], "withdrawn");
