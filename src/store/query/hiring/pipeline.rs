@@ -415,7 +415,7 @@ fn booking_link(
     position: PositionId,
     application: &Application,
 ) -> Result<Option<(String, Time)>, Fault> {
-    let mut links: Vec<(String, Time)> = db
+    let links: Vec<(String, Time)> = db
         .prepare_cached(
             "SELECT round, sent_at FROM open_booking_link WHERE person = ?1 AND position = ?2
              ORDER BY sent_at DESC, round",
@@ -424,11 +424,17 @@ fn booking_link(
             Ok((row.get(0)?, Time(row.get(1)?)))
         })?
         .collect::<Result<_, _>>()?;
-    if !links.is_empty() && schema_version::current(db)? >= LATER_STEPS {
-        let rounds = position::rounds(db, position)?;
-        links.retain(|(round, sent_at)| !application.overtakes_link(&rounds, round, *sent_at));
+    if links.is_empty() || schema_version::current(db)? < LATER_STEPS {
+        return Ok(links.into_iter().next());
     }
-    Ok(links.into_iter().next())
+
+    let rounds = position::rounds(db, position)?;
+    for (round, sent_at) in links {
+        if !application.overtakes_link(db, &rounds, (&round, sent_at))? {
+            return Ok(Some((round, sent_at)));
+        }
+    }
+    Ok(None)
 }
 
 fn applied_at(db: &Connection, key: &[String; 2]) -> Result<Option<Time>, Fault> {

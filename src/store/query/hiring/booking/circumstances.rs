@@ -113,7 +113,7 @@ impl BookingLink {
         let is_unused = self.interview.is_none();
         Ok((
             application.pauses_link(&rounds, self.sent_at, is_unused),
-            is_unused && application.overtakes_link(&rounds, &self.round, self.sent_at),
+            is_unused && application.overtakes_link(db, &rounds, (&self.round, self.sent_at))?,
         ))
     }
 

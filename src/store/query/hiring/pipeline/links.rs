@@ -4,8 +4,11 @@ use greenroom_domain::hiring::application_table::Row;
 use greenroom_domain::hiring::position::Round;
 use greenroom_domain::interviews::interview::InterviewState::{Finished, Live};
 use greenroom_domain::time::Time;
+use rusqlite::Connection;
 
 use super::Application;
+use crate::Fault;
+use crate::query::hiring::appointment;
 
 impl Application {
     /// Whether a status, or a decision since a link was sent, stops that link.
@@ -17,17 +20,28 @@ impl Application {
         }
     }
 
-    /// Whether a later round has begun since the link for `round` was sent. One that is only
-    /// scheduled does not count, because the rounds of one day are booked in any order.
-    pub(crate) fn overtakes_link(&self, rounds: &[Round], round: &str, sent_at: Time) -> bool {
+    /// Whether a later round has begun, or was logged with any date, since the link for `round` was
+    /// sent. One that is only scheduled does not count: the rounds of a day are booked in any order.
+    pub(crate) fn overtakes_link(
+        &self,
+        db: &Connection,
+        rounds: &[Round],
+        (round, sent_at): (&str, Time),
+    ) -> Result<bool, Fault> {
         let is_later = |other: &str| {
             rounds.iter().skip_while(|one| one.id != round).skip(1).any(|one| one.id == other)
         };
-        self.interviews.iter().enumerate().any(|(n, item)| {
-            matches!(self.effective_state(n), Live | Finished)
+        for (n, item) in self.interviews.iter().enumerate() {
+            if matches!(self.effective_state(n), Live | Finished)
                 && !self.outdates(item.sitting.interview)
                 && item.sitting.round.as_deref().is_some_and(is_later)
-                && item.sitting.starts_at.max(Some(self.changed_at[n])) >= Some(sent_at)
-        })
+            {
+                let entered = appointment::of(db, item.sitting.interview)?.map(|one| one.changed_at);
+                if item.sitting.starts_at.max(Some(self.changed_at[n])).max(entered) >= Some(sent_at) {
+                    return Ok(true);
+                }
+            }
+        }
+        Ok(false)
     }
 }
