@@ -118,6 +118,11 @@ step('one who skipped the last round gets it as the decision on their interview'
   await screenshot(page, 'later-offer-decision');
   await button(page, 'Record decision').click();
   await page.locator('[data-outcome="offer"]').getByText('No trial is needed.').waitFor();
+
+  await button(page, 'Change decision').click();
+  await page.getByLabel('Outcome').selectOption('Put on hold');
+  await page.getByText('This retracts the offer to Priya Raman.').waitFor();
+  await button(page, 'Cancel').click();
 });
 
 step('a hold waits for a scorecard, and then asks for the decision', async () => {

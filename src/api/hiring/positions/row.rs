@@ -4,6 +4,7 @@ use greenroom_domain::hiring::application::ProfileScope;
 use greenroom_domain::hiring::appointment::format::InterviewFormat;
 use greenroom_domain::hiring::candidate_requests::AdjustmentState;
 use greenroom_domain::hiring::intake::ApplicationAnswer;
+use greenroom_domain::hiring::offer::OfferState;
 use greenroom_domain::hiring::pipeline::{CandidateStatus, PipelineStage};
 use greenroom_domain::hiring::position::{Position, Round};
 use greenroom_domain::hiring::screening::Opinion;
@@ -43,6 +44,9 @@ pub(crate) struct PipelineCandidate {
     /// After that time a move does not cancel them, nor does any status but `no_show`.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     begun_when_due: Vec<InterviewId>,
+    /// Whether they have an offer without an answer, also during a further interview. Else absent.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    has_open_offer: bool,
     /// Whether the stage is `no_show` because they did not answer a call.
     no_answer: bool,
     added_at: Time,
@@ -169,6 +173,8 @@ pub(crate) fn candidate(
         needed_rounds: found.needed_rounds(rounds),
         interview_id: current.map(|item| item.sitting.interview),
         begun_when_due: begun_when_due(db, &found)?,
+        has_open_offer: query::hiring::offer::of(db, (position, person))?
+            .is_some_and(|offer| offer.state == OfferState::Open),
         no_answer,
         added_at: found.added_at,
         status,

@@ -41,7 +41,10 @@
   let effects = $derived(rows.map((row) => outdated(rounds, row, change, round)));
   let interviews = $derived(effects.reduce((sum, one) => sum + one.interviews, 0));
   let links = $derived(effects.reduce((sum, one) => sum + one.links, 0));
-  let offered = $derived(rows.filter(({ stage }) => stage === 'offer'));
+  // A skip retracts only the offer that was decided in that round.
+  const retracts = ({ interviews: all }: PipelineRow): boolean =>
+    change === 'move' || all.some((one) => one.round === round && one.decision === 'offer');
+  let offered = $derived(rows.filter((row) => row.has_open_offer && retracts(row)));
   let repeating = $derived(
     rows.filter((row) =>
       row.interviews.some((one) => one.round === round && one.state === 'finished'),

@@ -11,7 +11,7 @@
   import Notice from '../../parts/Notice.svelte';
   import { queryParam } from '../../router.svelte.ts';
   import { session } from '../../session.svelte.ts';
-  import { debrief as text, roundsText, t, accessText } from '#messages';
+  import { debrief as text, roundsText, roundText, t, accessText } from '#messages';
   import { refreshToday } from '../../shared/today/today.svelte.ts';
   import { stepUrl } from '../../shared/schedule/stepUrl.ts';
   import Button from '../../ui/Button.svelte';
@@ -19,6 +19,7 @@
   import Select from '../../ui/Select.svelte';
   import TextField from '../../ui/TextField.svelte';
   import type { Debrief } from './load.ts';
+  import { offers } from '../../shared/api/offers.ts';
   import { concerns } from '../../shared/api/applications.ts';
 
   const EMPTY_DRAFT = { outcome: '' as Outcome | '', reason: '', anyway: '' };
@@ -60,6 +61,23 @@
   ]);
 
   let needsReason = $derived(!decisions.without_reason.some((one) => one === draft.outcome));
+
+  // Whether a candidate has an open offer. It is read again whenever the decision may change it.
+  let hasOffer = $state(false);
+  $effect(() => {
+    const id = position?.id;
+    if (!id || !draft.outcome) return;
+    void Promise.allSettled(candidates.map((person) => offers.show({ id, person }))).then((all) => {
+      hasOffer = all.some((one) => one.status === 'fulfilled' && one.value.state === 'open');
+    });
+  });
+  let retractsOffer = $derived.by(() => {
+    if (!hasOffer || draft.outcome === '' || draft.outcome === 'offer') return false;
+    // Advancing from an earlier round leaves a later round's offer as it is.
+    const own = debrief.rounds.findIndex(({ id }) => id === debrief.id);
+    const isLater = debrief.rounds.slice(0, own).some(({ outcome }) => outcome === 'offer');
+    return draft.outcome !== 'advance' || !isLater;
+  });
 
   $effect(() => void slot.write(isBegun(draft) ? draft : null));
   onMount(async () => {
@@ -157,6 +175,9 @@
         error={form.errors['outcome']}
         bind:value={draft.outcome}
       />
+      {#if retractsOffer}
+        <Notice kind="warn" text={roundText.retracts({ count: 1, names: [debrief.name] })} />
+      {/if}
       <TextField
         name="reason"
         label={s.reason}
