@@ -59,7 +59,7 @@ template-offer-text =
 
     herzlichen Glückwunsch! Wir möchten Ihnen die Stelle „{ $position }“ anbieten.
 
-    Es war uns eine Freude, Sie kennenzulernen, und wir hoffen, Sie bald in unserem Team zu begrüßen. Bitte antworten Sie auf diese E-Mail, wenn Sie sich entschieden oder noch Fragen haben.
+    Wir hoffen, Sie bald in unserem Team zu begrüßen. Bitte antworten Sie auf diese E-Mail, wenn Sie sich entschieden oder noch Fragen haben.
 
     Mit freundlichen Grüßen
     { $sender }

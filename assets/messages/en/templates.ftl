@@ -59,7 +59,7 @@ template-offer-text =
 
     Congratulations! We would like to offer you the position of { $position } at { $organisation }.
 
-    We enjoyed meeting you, and hope that you will join us. Please reply to this email with your answer, or with any questions.
+    We hope that you will join us. Please reply to this email with your answer, or with any questions.
 
     Kind regards,
     { $sender }

@@ -59,7 +59,7 @@ template-offer-text =
 
     ¡Enhorabuena! Nos gustaría ofrecerle el puesto de { $position }.
 
-    Ha sido un placer conversar con usted y esperamos que se incorpore a nuestro equipo. Responda a este correo con su decisión o con cualquier pregunta.
+    Esperamos que se incorpore a nuestro equipo. Responda a este correo con su decisión o con cualquier pregunta.
 
     Un cordial saludo,
     { $sender }

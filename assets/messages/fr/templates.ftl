@@ -59,7 +59,7 @@ template-offer-text =
 
     Félicitations ! Nous souhaitons vous proposer le poste « { $position } ».
 
-    Nous avons beaucoup apprécié nos échanges et espérons vous compter bientôt parmi nous. Merci de répondre à cet e-mail pour nous faire part de votre décision ou de vos questions.
+    Nous espérons vous compter bientôt parmi nous. Merci de répondre à cet e-mail pour nous faire part de votre décision ou de vos questions.
 
     Bien cordialement,
     { $sender }

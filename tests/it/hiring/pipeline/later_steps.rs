@@ -66,7 +66,8 @@ async fn an_unused_link_stops_at_a_later_round_or_an_offer_and_returns_with_the_
     let token = send("phone").await;
     let past = json!({"candidate": ada, "round": "final", "starts_at": in_days(-3),
         "time_zone": "Etc/UTC"});
-    let past = json!({"id": max.api.post(&at(&job, "/interviews"), past).await.ok(201)["interview_id"]});
+    let past =
+        json!({"id": max.api.post(&at(&job, "/interviews"), past).await.ok(201)["interview_id"]});
     let reason = async || {
         let page = org.node.api().post("/api/v1/booking/slots", json!({"token": token})).await;
         page.ok(200)["ended_reason"].take()

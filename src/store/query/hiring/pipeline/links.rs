@@ -36,8 +36,11 @@ impl Application {
                 && !self.outdates(item.sitting.interview)
                 && item.sitting.round.as_deref().is_some_and(is_later)
             {
-                let entered = appointment::of(db, item.sitting.interview)?.map(|one| one.changed_at);
-                if item.sitting.starts_at.max(Some(self.changed_at[n])).max(entered) >= Some(sent_at) {
+                let entered =
+                    appointment::of(db, item.sitting.interview)?.map(|one| one.changed_at);
+                if item.sitting.starts_at.max(Some(self.changed_at[n])).max(entered)
+                    >= Some(sent_at)
+                {
                     return Ok(true);
                 }
             }
