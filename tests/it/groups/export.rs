@@ -227,6 +227,16 @@ async fn table_member_reminder_and_exports_agree_on_incomplete_work() {
 }
 
 #[tokio::test]
+async fn an_accepted_part_keeps_its_status_when_an_answer_changes() {
+    let (class, member, _) = with_hand_in(shared().await).await;
+    class.decide(&member, "accepted").await.ok(204);
+    class.round(&member, &[(0, "I asked the chef.")]).await;
+
+    let rows = records(&class, &class.assignment_path("/export"), ',').await;
+    assert_eq!(rows[0]["Status"], "Partly handed in, accepted");
+}
+
+#[tokio::test]
 async fn canvas_gets_no_title_that_ends_like_an_id() {
     let class = Class::new(shared().await).await;
     for title in ["Week 1", "Pitch (2027)", "Pitch (short)"] {

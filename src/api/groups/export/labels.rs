@@ -33,12 +33,10 @@ pub(super) fn status(language: Language, work: &WorkStatus, membership: Membersh
             message!(language, "completion-not-handed-in")
         }
         _ if is_taken_back(work) => message!(language, "completion-taken-back"),
+        _ if work.counts && !work.complete => message!(language, "completion-partly-accepted"),
         HandedIn if !work.complete => message!(language, "completion-partly-handed-in"),
         HandedIn if work.waiting > 0 => message!(language, "completion-to-review"),
         HandedIn => message!(language, "completion-never-reviewed"),
-        Reviewed if work.counts && !work.complete => {
-            message!(language, "completion-partly-accepted")
-        }
         Reviewed if !work.complete => message!(language, "completion-partly-reviewed"),
         other => state(language, other),
     }
