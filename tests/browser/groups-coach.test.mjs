@@ -542,5 +542,16 @@ step('disabling the only coach warns before, and leaves a task until there is an
   await button('Hand over').click();
   await heading('Groups without a coach').waitFor({ state: 'detached' });
   assert.equal((await read(`/groups/${group.id}`)).role, 'coach');
+});
+
+step('the role Coach carries over to a list of people', async () => {
+  await button('Add person').click();
+  await dialog().getByLabel('Role').selectOption({ label: 'Coach' });
+  await button('Add multiple').click();
+  await dialog().getByRole('textbox').fill('Una Lind, una@example.org');
+  await button('Preview').click();
+  await button('Add people', dialog()).click();
+  await dialog().getByRole('heading', { name: 'Preview' }).waitFor({ state: 'detached' });
+  assert.equal((await read('/people?q=una')).items[0].is_coach, true);
   assert.deepEqual(browser.trouble, []);
 });

@@ -2,20 +2,27 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
   import { ApiError } from '../../api/client.ts';
-  import type { Person, Role } from '../../api/types.ts';
+  import type { Person } from '../../api/types.ts';
   import { Form } from '../../parts/form.svelte.ts';
   import { api } from '../../shared/api/admin.ts';
   import { type ListedPerson, readList } from '../../shared/imports/api.ts';
   import { ListImport, type Outcome } from '../../shared/imports/list.svelte.ts';
   import ListDialog from '../../shared/imports/ListDialog.svelte';
-  import { offeredRoles, roleDescription, roleName } from '../../shared/people/roleNames.ts';
+  import {
+    offeredRoles,
+    type RoleChoice,
+    roleDescription,
+    roleOptions,
+    storedRole,
+  } from '../../shared/people/roleNames.ts';
   import { addListText, admin } from '#messages';
   import Select from '../../ui/Select.svelte';
+  import { allowCoaching } from './coaching.ts';
 
   interface Props {
     // What was typed for one person already.
     text: string;
-    defaultRole: Role;
+    defaultRole: RoleChoice;
     onadded: (person: Person) => void;
     onclose: () => void;
   }
@@ -26,9 +33,7 @@
     { read: readList, invites: true },
   );
   // A service account has no invitation, so it is added alone.
-  const options = offeredRoles()
-    .filter((value) => value !== 'service')
-    .map((value) => ({ value, label: roleName(value) }));
+  const options = roleOptions(offeredRoles().filter((value) => value !== 'service'));
   let role = $state(untrack(() => defaultRole));
   let progress = $state('');
   let added = 0;
@@ -40,7 +45,15 @@
   async function addRow({ name, email }: ListedPerson): Promise<string | null> {
     const display_name = name || email.replace(/@.*/, '');
     try {
-      onadded(await api.addPerson({ display_name, email, role }));
+      const person = await api.addPerson({ display_name, email, role: storedRole(role) });
+      let is_coach = false;
+      try {
+        if (role === 'coach') await allowCoaching(person.id, true);
+        is_coach = role === 'coach';
+      } finally {
+        // The account and its invitation exist either way.
+        onadded({ ...person, is_coach });
+      }
       added += 1;
       return null;
     } catch (error) {
@@ -86,7 +99,7 @@
     <Select
       name="role"
       label={admin.people.roleOfAll}
-      about={roleDescription(role)}
+      about={roleDescription(storedRole(role), role === 'coach')}
       {options}
       disabled={form.busy}
       bind:value={role}

@@ -1,10 +1,11 @@
 <!-- The dialogs of the People page, and which of them follows which. -->
 <script lang="ts" module>
   import type { Person, Role } from '../../api/types.ts';
+  import type { RoleChoice } from '../../shared/people/roleNames.ts';
 
   export type Dialog =
     | { kind: 'add'; role: Role }
-    | { kind: 'add-list'; role: Role; text: string }
+    | { kind: 'add-list'; role: RoleChoice; text: string }
     | { kind: 'factor' | 'methods'; person: Person }
     | { kind: 'last-coach'; person: Person; proceed: () => Promise<void> }
     | { kind: 'links'; people: Person[] }
@@ -48,7 +49,7 @@
     dialog = addedFromList.length > 0 ? { kind: 'links', people: addedFromList } : null;
     addedFromList = [];
   }
-  function onlist(role: Role, text: string): void {
+  function onlist(role: RoleChoice, text: string): void {
     dialog = { kind: 'add-list', role: role === 'service' ? 'candidate' : role, text };
   }
   function onadded(person: Person): void {

@@ -7,7 +7,14 @@
   import Notice from '../../parts/Notice.svelte';
   import { isPlaceholder } from '../../lib/address.ts';
   import LastCoachNotice from '../../shared/people/LastCoachNotice.svelte';
-  import { offeredRoles, roleDescription, roleName } from '../../shared/people/roleNames.ts';
+  import {
+    offeredRoles,
+    type RoleChoice,
+    roleDescription,
+    roleName,
+    roleOptions,
+    storedRole,
+  } from '../../shared/people/roleNames.ts';
   import { addressChangeText, admin, choiceText, methodsText, peopleText } from '#messages';
   import Button from '../../ui/Button.svelte';
   import Checkbox from '../../ui/Checkbox.svelte';
@@ -29,7 +36,7 @@
     defaultRole?: Role;
     ondone: (person: Person, hasNewAddress: boolean) => void;
     // Switches to adding a list, which starts with what was typed.
-    onlist?: (role: Role, text: string) => void;
+    onlist?: (role: RoleChoice, text: string) => void;
     // A disabled account has given up the address.
     onrelease: () => void;
     onclose: () => void;
@@ -42,12 +49,7 @@
   const roles = offeredRoles(before?.role).filter(
     (value) => !before || (value === 'service') === (before.role === 'service'),
   );
-  // A coach without another role is stored as a candidate who may coach.
-  type Choice = Role | 'coach';
-  const options = roles.flatMap((value): { value: Choice; label: string }[] => {
-    const option = { value, label: roleName(value) };
-    return value === 'candidate' ? [option, { value: 'coach', label: peopleText.coach }] : [option];
-  });
+  const options = roleOptions(roles);
   const path = { id: before?.id ?? '' };
   type Account = Pick<Person, 'display_name' | 'email' | 'role'>;
   const blank = { display_name: '', email: '', role: untrack(() => defaultRole) };
@@ -68,7 +70,7 @@
   let { display_name: name, email, role } = $derived(editor.values);
   const wasCoach = !!before?.is_coach;
   let isCoach = $state(wasCoach);
-  let choice = $derived<Choice>(role === 'candidate' && isCoach ? 'coach' : role);
+  let choice = $derived<RoleChoice>(role === 'candidate' && isCoach ? 'coach' : role);
   // An admin needs no permission, and a service account gets none.
   let offersCoaching = $derived(role !== 'admin' && role !== 'service');
   // Their groups may have changed since the list was read.
@@ -101,9 +103,9 @@
     return before?.former_email ? methodsText.formerly({ email: before.former_email }) : '';
   });
 
-  function choose(chosen: Choice): void {
+  function choose(chosen: RoleChoice): void {
     if (chosen === 'coach' || chosen === 'candidate') isCoach = chosen === 'coach';
-    editor.values.role = chosen === 'coach' ? 'candidate' : chosen;
+    editor.values.role = storedRole(chosen);
   }
 
   async function run(): Promise<void> {
@@ -216,7 +218,7 @@
   {#snippet secondary()}
     {#if onlist}
       {const text = $derived([name, email].filter((part) => part.trim()).join(', '))}
-      <Button variant="quiet" onclick={() => onlist(role, text)}>{s.addMany}</Button>
+      <Button variant="quiet" onclick={() => onlist(choice, text)}>{s.addMany}</Button>
     {/if}
   {/snippet}
 </FormDialog>

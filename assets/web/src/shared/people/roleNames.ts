@@ -26,3 +26,17 @@ export function offeredRoles(current?: Role): readonly Role[] {
   if (serverHires(session.me)) return ROLES;
   return ROLES.filter((role) => role === current || !HIRING_ROLES.includes(role));
 }
+
+// A coach without another role is stored as a candidate who may coach.
+export type RoleChoice = Role | 'coach';
+
+export function storedRole(choice: RoleChoice): Role {
+  return choice === 'coach' ? 'candidate' : choice;
+}
+
+export function roleOptions(roles: readonly Role[]): { value: RoleChoice; label: string }[] {
+  const choices = roles.flatMap((role): RoleChoice[] =>
+    role === 'candidate' ? [role, 'coach'] : [role],
+  );
+  return choices.map((value) => ({ value, label: roleName(storedRole(value), value === 'coach') }));
+}
