@@ -79,15 +79,22 @@ impl PeopleList {
 /// Case and accents make no difference.
 fn few_values(rows: &[&Row], column: usize) -> Option<Vec<ColumnValue>> {
     let mut values: Vec<ColumnValue> = Vec::new();
+    // Folding every cell of a wide list would exceed the parser's time limit.
+    let mut by_spelling: HashMap<&str, usize> = HashMap::new();
     for row in rows {
+        if let Some(&known) = by_spelling.get(row.cell(column)) {
+            values[known].rows += 1;
+            continue;
+        }
+
         let value = value_of(row, column);
         let folded = fold(&value);
-        if let Some(known) = values.iter_mut().find(|it| fold(&it.value) == folded) {
-            known.rows += 1;
-        } else if values.len() == VALUES_MAX || value.len() > VALUE_BYTES_MAX {
-            return None;
-        } else {
-            values.push(ColumnValue { value, rows: 1 });
+        let known = values.iter().position(|it| fold(&it.value) == folded);
+        by_spelling.insert(row.cell(column), known.unwrap_or(values.len()));
+        match known {
+            Some(known) => values[known].rows += 1,
+            None if values.len() == VALUES_MAX || value.len() > VALUE_BYTES_MAX => return None,
+            None => values.push(ColumnValue { value, rows: 1 }),
         }
     }
     (2..rows.len()).contains(&values.len()).then_some(values)
