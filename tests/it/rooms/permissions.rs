@@ -74,7 +74,8 @@ impl Cast {
             "listen" => json!({"type": "listen", "id": id, "sample_rate": 16_000}),
             "hush" => bare("hush", &id),
             "note" => json!({"type": "note", "id": id, "text": "A shelf."}),
-            "ask" | "chat" => json!({"type": frame, "id": id, "text": "Which shelf?"}),
+            // A colleague's open question is not asked again, so each has its own words.
+            "ask" | "chat" => json!({"type": frame, "id": id, "text": format!("Shelf {id}?")}),
             "edit" => super::code_pad::edit(&id, self.pad_version, (0, 0, "shelf")),
             "cursor" => json!({"type": "cursor", "version": 0, "anchor": 0, "head": 0}),
             "skip" => json!({"type": "skip", "id": id, "question_id": open}),
