@@ -10,7 +10,7 @@
   import PageHead from '../parts/PageHead.svelte';
   import Lazy from '../ui/Lazy.svelte';
   import Banner from '../room/Banner.svelte';
-  import { watchReopening } from '../room/reopening.ts';
+  import { watchReopening } from '../realtime/room/reopening.ts';
   import { reportReady } from '../room/report.ts';
   import { Room } from '../room/room.svelte.ts';
   import { decides } from '../lib/roles.ts';

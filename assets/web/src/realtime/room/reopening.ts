@@ -1,6 +1,6 @@
 // Notices that a finished interview was reopened. Its socket is closed, so the page has to ask.
-import { api } from '../api/routes.ts';
-import type { Id } from '../api/types.ts';
+import { api } from '../../api/routes.ts';
+import type { Id } from '../../api/types.ts';
 
 const POLL_MS = 10_000;
 // Half an hour. After that, the page asks only when the person returns to it.
