@@ -5,7 +5,7 @@
   import { session } from '../session.svelte.ts';
   import { t, visit } from '#messages';
   import Kept from './Kept.svelte';
-  import UnsentAnswers from '../candidate/UnsentAnswers.svelte';
+  import UnsentAnswers from '../interview/live/UnsentAnswers.svelte';
 
   let { id, room }: { id: string; room: Room } = $props();
   const s = visit.after;

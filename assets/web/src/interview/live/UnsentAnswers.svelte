@@ -1,8 +1,8 @@
 <!-- What a candidate had typed and not sent when the interview ended. -->
 <script lang="ts">
-  import CopyText from '../parts/CopyText.svelte';
-  import Notice from '../parts/Notice.svelte';
-  import type { Room } from '../room/room.svelte.ts';
+  import CopyText from '../../parts/CopyText.svelte';
+  import Notice from '../../parts/Notice.svelte';
+  import type { Room } from '../../room/room.svelte.ts';
   import { visit } from '#messages';
 
   let { room }: { room: Room } = $props();
