@@ -163,7 +163,7 @@ step('an admin resolves a duplicate and moves the issuer, and the owner is told'
   await ben.getByLabel('Keep me signed in').check();
   await ben.route('**/me/remember', (route) => route.abort());
   await signOn(ben, 'Ben');
-  await ben.getByText('Closing the browser will sign you out.').first().waitFor();
+  await ben.getByText('Closing the browser may sign you out.').first().waitFor();
   await ben.getByRole('link', { name: 'Review sign-in methods' }).click();
   await ben.getByText('Moved here from another account: Acme ID').waitFor();
   await browser.look(ben, 'sign-in-methods');

@@ -131,7 +131,7 @@ test('an autosave that was confirmed late does not swallow the next click', asyn
   assert.equal(applied.filter((one) => one.endsWith('/next')).length, 2);
 });
 
-test('what was reversed in between is done anew', async () => {
+test('what was reversed in between is done again', async () => {
   await clickInOutage(post('/positions/1/close'));
   await click(post('/positions/1/reopen'));
   await click(post('/positions/1/close'));
@@ -204,7 +204,7 @@ test('the routes that are taken for reads are those that the API describes as su
   const document = JSON.parse(readFileSync('../../tests/golden/openapi.json', 'utf8')) as {
     paths: Record<string, Record<string, Operation>>;
   };
-  // A ticket is used up by one socket, and a call is joined anew with each offer.
+  // A ticket is used up by one socket, and a call is joined again with each offer.
   const transient = ['/interviews/{id}/ticket', '/interviews/{id}/call/me'];
   for (const [full, operations] of Object.entries(document.paths)) {
     const path = full.replace('/api/v1', '');
