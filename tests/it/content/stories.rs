@@ -92,7 +92,8 @@ async fn undo_restores_the_same_story_with_its_questions() {
 
     api.delete(&route).await.ok(204);
     api.get(&route).await.refused(404, "not_found");
-    assert_eq!(offered(api, &question).await, json!({"chosen": null, "closest": []}));
+    let nothing = json!({"chosen": null, "closest": [], "follows_theme": true});
+    assert_eq!(offered(api, &question).await, nothing);
 
     assert_eq!(api.post(&format!("{route}/restore"), json!({})).await.ok(200), story);
     assert_eq!(offered(api, &question).await["chosen"], story);
