@@ -123,7 +123,9 @@ pub(crate) async fn erase_class_row(org: &Org, mark: &str) -> Vec<String> {
     let traces = vec![surname.clone(), number, email.clone()];
 
     let name = format!("Ivo {surname}");
-    for (name, email) in [(name.as_str(), "private@example.net"), ("Kai Berg", email.as_str())] {
+    // Several callers share one node, and each erases the account with this address.
+    let private = format!("private.{}@example.net", mark.to_lowercase());
+    for (name, email) in [(name.as_str(), private.as_str()), ("Kai Berg", email.as_str())] {
         erase(list.join(name, email).await).await;
         let shown = list.shown().await;
         assert!(traces.iter().all(|it| shown.contains(it)), "{name} took the row: {shown}");
