@@ -175,6 +175,7 @@ pub(super) fn without_score(report: &Report, kind: &str) -> &'static str {
     let has_speech = || report.timeline.iter().any(|entry| entry.kind == "spoken");
     match kind {
         "spoken" => "spoken answer",
+        "code" => "answer in code",
         "unanswered" if is_live(report) && has_speech() => "Not found in the transcript",
         "unanswered" if is_live(report) => "no score",
         "unanswered" => "not answered",

@@ -81,13 +81,13 @@ pub struct ReportAnswer {
 /// A point on the timeline.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct TimelineEntry {
-    /// The event's sequence number; null for an unanswered question.
+    /// The event's sequence number; null for `code` and `unanswered`.
     #[schema(required)]
     pub seq: Option<u64>,
-    /// The time; null for an unanswered question.
+    /// The time; null for `code` and `unanswered`.
     #[schema(required)]
     pub at: Option<String>,
-    /// `answer`, `spoken` or `unanswered`.
+    /// `answer`, `spoken`, `code` (answered in the code pad) or `unanswered`.
     pub kind: String,
     /// The question's id.
     pub question_id: String,

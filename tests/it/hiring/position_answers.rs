@@ -79,7 +79,8 @@ async fn code_is_an_answer_in_the_comparison_and_the_report() {
     };
     let report = until("the report", ready).await;
     let timeline = report["timeline"].as_array().unwrap();
-    assert!(timeline.iter().all(|entry| entry["question_id"] != asked["question_id"]), "{report}");
+    let entry = timeline.iter().find(|entry| entry["question_id"] == asked["question_id"]);
+    assert_eq!(entry.unwrap()["kind"], "code", "{report}");
 }
 
 #[tokio::test]

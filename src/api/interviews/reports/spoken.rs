@@ -45,7 +45,10 @@ pub(super) fn add(report: &mut Report, spoken: &[SpokenAnswer], competencies: &[
 pub(super) fn add_coded(report: &mut Report, coded: &[&Question], competencies: &[Competency]) {
     for question in coded {
         let question_id = question.id.to_string();
-        report.timeline.retain(|entry| entry.seq.is_some() || entry.question_id != question_id);
+        let mut open = report.timeline.iter_mut().filter(|entry| entry.seq.is_none());
+        if let Some(entry) = open.find(|entry| entry.question_id == question_id) {
+            "code".clone_into(&mut entry.kind);
+        }
     }
     cover(report, competencies, |id| {
         coded.iter().any(|question| question.competency.as_deref() == Some(id))
