@@ -101,7 +101,7 @@ async fn send(
 ) -> Result<Option<EmailState>, Fault> {
     let (group, by, to) = (invitation.group, invitation.by, &invitation.to);
     let read = move |db: &Connection| {
-        // Another coach stands in for one who has gone.
+        // If the inviting coach has left the group, the email names another.
         let coaches = query::groups::coaches::of_group(db, group)?;
         let coach = coaches.into_iter().min_by_key(|coach| Some(coach.id) != by);
         Ok((query::groups::by_id(db, group)?, coach, organisation(db)?))

@@ -11,7 +11,7 @@ use rusqlite::Connection;
 use super::{may_coach, people, read, rows};
 use crate::Fault;
 
-/// The rest of a query for the active groups `g` in which nobody may coach, as in [`may_coach`].
+/// The rest of a query for the active groups `g` in which no member may coach, as in [`may_coach`].
 pub(super) const WITHOUT_COACH: &str = "FROM coaching_group AS g WHERE g.archived_at IS NULL
     AND NOT EXISTS (SELECT 1 FROM group_member AS m CROSS JOIN person AS p ON p.id = m.person
         WHERE m.group_id = g.id AND m.is_coach = 1

@@ -51,8 +51,8 @@ pub fn next(db: &Connection, position: PositionId, now: Time) -> Result<Vec<Pers
     Ok(Vec::new())
 }
 
-/// Whether the cleaning of files can wait, because more batches are about to follow and nobody has
-/// requested an erasure since the receipt `scrubbed`.
+/// Whether the cleaning of files can wait, because more batches are about to follow and no erasure
+/// has been requested since the receipt `scrubbed`.
 pub fn defers_scrub(db: &Connection, scrubbed: u64, now: Time) -> Result<bool, Fault> {
     // A batch stores its time in both, and the command that ends the series only in the receipt.
     let sql = "SELECT 1 FROM erasure AS r, early_deletion AS d

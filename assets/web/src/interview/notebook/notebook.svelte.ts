@@ -96,7 +96,7 @@ export class Notebook {
     return this.sync.flush();
   }
 
-  // Saves everything now, or rejects with what stands in the way.
+  // Saves everything now, or rejects with the reason why it cannot.
   async save(): Promise<void> {
     if (await this.flush()) return;
 

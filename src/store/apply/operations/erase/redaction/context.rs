@@ -1,4 +1,4 @@
-//! Collects what shows whether a name in a text means the erased person or somebody else.
+//! Collects what shows whether a name in a text means the erased person or another person.
 
 use greenroom_domain::schema_version::{DELETION_DATES, GROUPS};
 use greenroom_domain::search::fold;
