@@ -23,6 +23,8 @@ DROP TRIGGER person_phone_added;
 DROP TRIGGER person_entry_deleted;
 DROP TRIGGER person_entry_changed;
 DROP TRIGGER person_entry_added;
+DROP INDEX interview_live;
+DROP TABLE person_name;
 DROP TABLE person_key;
 DROP TABLE person_entry;
 

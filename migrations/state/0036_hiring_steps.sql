@@ -21,7 +21,7 @@ UNION SELECT c.person FROM decision AS d CROSS JOIN interview_candidate AS c
 WHERE d.outcome = 'hold' AND c.interview = d.interview ORDER BY 1;
 
 -- The index of the search for people, derived by `store/apply/accounts/person_index.rs`. `keys` is
--- a JSON array, or NULL from a change of the name, an address or a phone number until the row is
+-- a JSON object, or NULL from a change of the name, an address or a phone number until the row is
 -- indexed again.
 CREATE TABLE person_entry (
     id     INTEGER PRIMARY KEY,
@@ -38,15 +38,29 @@ CREATE TABLE person_key (
     PRIMARY KEY (key, block)
 ) STRICT, WITHOUT ROWID;
 
+-- The people in order of their folded names, under each start of each word of the name.
+CREATE TABLE person_name (
+    start  TEXT NOT NULL,
+    name   TEXT NOT NULL,
+    person TEXT NOT NULL,
+    entry  INTEGER NOT NULL,
+    PRIMARY KEY (start, name, person)
+) STRICT, WITHOUT ROWID;
+
+-- Only a query with this very condition uses it, so other queries keep their plans.
+CREATE INDEX interview_live ON interview (id) WHERE kind <> 'practice';
+
 INSERT INTO person_entry (person) SELECT id FROM person ORDER BY id;
 
 -- Triggers remove keys, because erasure also runs on backups, where no command follows.
 CREATE TRIGGER person_keys_removed AFTER UPDATE OF keys ON person_entry
 WHEN old.keys IS NOT NULL BEGIN
-    DELETE FROM person_key WHERE key IN (SELECT value FROM json_each(old.keys))
+    DELETE FROM person_key WHERE key IN (SELECT value FROM json_each(old.keys, '$.parts'))
     AND block = old.id / 64 AND bits = 1 << (old.id % 64);
     UPDATE person_key SET bits = bits & ~(1 << (old.id % 64))
-    WHERE key IN (SELECT value FROM json_each(old.keys)) AND block = old.id / 64;
+    WHERE key IN (SELECT value FROM json_each(old.keys, '$.parts')) AND block = old.id / 64;
+    DELETE FROM person_name WHERE start IN (SELECT value FROM json_each(old.keys, '$.starts'))
+    AND name = old.keys ->> 'name' AND person = old.person;
 END;
 CREATE TRIGGER person_entry_added AFTER INSERT ON person BEGIN
     INSERT INTO person_entry (person) VALUES (new.id);

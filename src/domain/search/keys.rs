@@ -5,10 +5,10 @@
 
 use std::collections::BTreeSet;
 
-use super::{SearchQuery, fold};
+use super::{MatchRank, SearchQuery, fold};
 use crate::hiring::phone;
 
-/// The characters of a key.
+/// The most characters of a key.
 const KEY_CHARS: usize = 3;
 
 /// The words of a query that are looked up. Further ones hardly narrow the result.
@@ -17,8 +17,35 @@ const WORDS_MAX: usize = 4;
 /// The keys of one spelling that are looked up, for the same reason.
 const KEYS_MAX: usize = 8;
 
-/// The keys of a person's names, addresses and phone numbers, one on each line: the characters from
-/// each position of each word. They are shorter at a word's end.
+/// The most characters of a word's start. Few names differ only after them.
+const START_CHARS: usize = 10;
+
+/// The characters of a name that decide its place. Each of its starts stores them again.
+const ORDER_CHARS: usize = 64;
+
+/// The start under which everybody is listed.
+pub const EVERYBODY: &str = "";
+
+/// What matches of the same rank are sorted by.
+pub fn order_of_name(name: &str) -> String {
+    fold(name).chars().take(ORDER_CHARS).collect()
+}
+
+/// The starts of each word of a name. A space ends the whole word.
+pub fn starts_of_name(name: &str) -> BTreeSet<String> {
+    let mut starts = BTreeSet::from([EVERYBODY.to_owned()]);
+    for word in fold(name).split(' ') {
+        let mut start = String::new();
+        for c in word.chars().chain([' ']).take(START_CHARS) {
+            start.push(c);
+            starts.insert(start.clone());
+        }
+    }
+    starts
+}
+
+/// The keys of a person's names, addresses and phone numbers, one on each line: each run of up to
+/// three characters in a word.
 pub fn of_record(text: &str, phones: &str) -> BTreeSet<String> {
     let mut keys = BTreeSet::new();
     let mut all = text.to_owned();
@@ -29,21 +56,35 @@ pub fn of_record(text: &str, phones: &str) -> BTreeSet<String> {
     }
 
     for word in fold(&all).split(' ') {
-        let starts = word.char_indices().map(|(at, _)| &word[at..]);
-        keys.extend(starts.map(|rest| rest.chars().take(KEY_CHARS).collect::<String>()));
+        let chars: Vec<char> = word.chars().collect();
+        let runs = (1..=KEY_CHARS).flat_map(|length| chars.windows(length));
+        keys.extend(runs.map(|run| run.iter().collect::<String>()).filter(|key| is_telling(key)));
     }
     keys
 }
 
+/// Most records have a single ASCII character, so it is no key.
+fn is_telling(text: &str) -> bool {
+    text.len() > 1
+}
+
 impl SearchQuery {
-    /// For each word, for each of its spellings, the starts of keys that a match has all of. A word
-    /// of one ASCII character is left out, because most records have it.
+    /// For each word, for each of its spellings, the keys that a match has all of.
     pub fn word_keys(&self) -> Vec<Vec<Vec<String>>> {
-        let telling = self.words.iter().filter(|all| all.iter().all(|word| word.len() > 1));
-        telling
-            .take(WORDS_MAX)
-            .map(|all| all.iter().map(|word| of_spelling(word)).collect())
-            .collect()
+        let keys = |all: &Vec<String>| all.iter().map(|word| of_spelling(word)).collect::<Vec<_>>();
+        let telling = self.words.iter().map(keys).filter(|all| !all.iter().any(Vec::is_empty));
+        telling.take(WORDS_MAX).collect()
+    }
+
+    /// For each word, the starts of which a name has one if it matches with this rank.
+    pub fn name_starts(&self, rank: MatchRank) -> Vec<Vec<String>> {
+        let end = match rank {
+            MatchRank::Word => Some(' '),
+            MatchRank::Prefix => None,
+            MatchRank::Anywhere => return vec![vec![EVERYBODY.to_owned()]],
+        };
+        let start = |word: &String| word.chars().chain(end).take(START_CHARS).collect::<String>();
+        self.words.iter().take(WORDS_MAX).map(|all| all.iter().map(start).collect()).collect()
     }
 
     /// The keys of which a record has one if the query is its phone number.
@@ -62,6 +103,7 @@ fn of_spelling(spelling: &str) -> Vec<String> {
             keys.push(chars[end.saturating_sub(KEY_CHARS)..end].iter().collect::<String>());
         }
     }
+    keys.retain(|key| is_telling(key));
     keys.truncate(KEYS_MAX);
     keys
 }
@@ -75,7 +117,7 @@ fn phone_keys(text: &str) -> Vec<String> {
 mod tests {
     use proptest::prelude::*;
 
-    use super::{SearchQuery, of_record};
+    use super::{SearchQuery, of_record, starts_of_name};
 
     proptest! {
         #[test]
@@ -84,12 +126,18 @@ mod tests {
             typed in "[aeuüs李明 ]{1,5}",
         ) {
             let keys = of_record(&name, "");
-            let has = |start: &String| keys.iter().any(|key| key.starts_with(start.as_str()));
+            let starts = starts_of_name(&name);
+            let has = |key: &String| keys.contains(key);
             for text in [typed.as_str(), name.as_str()] {
                 let query = SearchQuery::new("q", text).unwrap();
                 let words = query.word_keys();
                 let is_found = words.iter().all(|all| all.iter().any(|one| one.iter().all(has)));
                 prop_assert!(is_found || query.rank(&name, "").is_none());
+
+                if let Some(rank) = query.rank(&name, "") {
+                    let words = query.name_starts(rank);
+                    prop_assert!(words.iter().all(|all| all.iter().any(|one| starts.contains(one))));
+                }
             }
         }
     }

@@ -154,6 +154,9 @@ pub(super) const CANDIDATES: &[Table] = &[
     table("search_infix", &[Via("search_term")]).texts(&[Own("gram"), Own("term")]).export(Derived),
     table("person_entry", &[Via("person")]).texts(&[Own("keys")]).export(Derived),
     table("person_key", &[Via("person_entry")]).texts(&[Own("key")]).export(Derived),
+    table("person_name", &[Via("person_entry")])
+        .texts(&[Own("start"), Own("name")])
+        .export(Derived),
 ];
 
 pub(super) const SCHEDULING: &[Table] = &[

@@ -32,7 +32,7 @@ const PLAIN: &str = "
     session sha256 shared sign_in_email_confirmed signing_key skipped_seq span_from span_to
     spoken_language stage stage_order state status step style tier time_zone timed token
     token_hash told_by topic unassigned unchecked unread uploader used version viewer
-    window_seconds owner_account legacy_key source";
+    window_seconds owner_account legacy_key source entry";
 
 #[test]
 fn every_time_and_text_column_is_declared() {

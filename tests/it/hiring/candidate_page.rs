@@ -226,4 +226,6 @@ async fn the_search_follows_a_new_name_and_an_erasure_leaves_no_key() {
     crate::deadline::until("the new keys", async || (keys("zqw") == 1).then_some(())).await;
     org.admin.api.delete(&account).await.ok(204);
     assert_eq!([keys("qxj"), keys("zqw")], [0, 0]);
+    let names = "SELECT count(*) FROM person_name WHERE name IN ('qxjorn vale', 'zqwen vale')";
+    assert_eq!(super::access::count(&org.node, names), 0);
 }

@@ -1,11 +1,12 @@
 //! Search across candidates, positions and people.
 
-use greenroom_domain::search::fold;
+use greenroom_domain::search::{SearchQuery, fold};
 use serde_json::{Value, json};
 
 use super::candidate_page::{column, enter, page};
-use super::{appoint, position};
+use super::{appoint, at, position};
 use crate::api::{Api, items, text};
+use crate::deadline::until;
 use crate::org::{Org, fresh_email};
 
 async fn find(api: &Api, path: &str, words: &str) -> Value {
@@ -109,4 +110,54 @@ async fn search_ignores_accents_respects_roles_and_says_when_there_is_more() {
     let rest = find(admin, &format!("people?cursor={}&", text(&first["next"])), "ÉMIL").await;
     let all = json!([items(&first), items(&rest)].concat());
     assert_eq!(column(&all, "display_name"), "Émile Roux Emil Weiß Demil");
+}
+
+/// The `items` of every page of People.
+async fn all_people(api: &Api, filter: &str, words: &str) -> Vec<Value> {
+    let mut people = Vec::new();
+    let mut cursor = String::new();
+    loop {
+        let page = find(api, &format!("people?limit=200&{filter}{cursor}"), words).await;
+        people.extend(page["items"].as_array().unwrap().iter().cloned());
+        let Some(next) = page["next"].as_str() else { return people };
+        cursor = format!("cursor={next}&");
+    }
+}
+
+#[tokio::test]
+async fn a_broad_search_gives_what_comparing_everybody_gives() {
+    const FIRST: [&str; 7] = ["Maria", "Marian", "Daria", "Jörg", "Joerg", "Ma", "Anna Maria"];
+    const LAST: [&str; 5] = ["Mann", "Müller", "Hartmannsberger", "Hartmannsbach", "李明"];
+    let org = crate::scale::seed::organisation(&[]).await;
+    let admin = &org.admin.api;
+    let opening = position(&org.admin, None, &[]).await;
+    let row = |n: usize| {
+        let name = format!("{} {}", FIRST[n % FIRST.len()], LAST[n % LAST.len()]);
+        json!({"name": name, "email": format!("p{n}@{}.example", ["mail", "post"][n % 2])})
+    };
+    for first in [0, 100, 200] {
+        let list = json!({"candidates": (first..first + 100).map(row).collect::<Vec<_>>()});
+        admin.post(&at(&opening, "/candidates"), list).await.ok(200);
+    }
+    let pending = "SELECT count(*) FROM person_entry WHERE keys IS NULL";
+    until("the index", async || (super::access::count(&org.node, pending) == 0).then_some(()))
+        .await;
+    let everybody = all_people(admin, "staff=false&", "").await;
+    assert_eq!(everybody.len(), 300);
+
+    let ids = |list: &[Value]| list.iter().map(|one| text(&one["id"])).collect::<Vec<_>>();
+    let queries = "m,ma,maria,ari,jorg,mueller,hartmannsberger,李,明,ma m,maria post,m a,a example,\
+                   @mail,.example,p1,q";
+    for words in queries.split(',') {
+        let query = SearchQuery::new("q", words).unwrap();
+        let rank = |one: &Value| query.rank(&text(&one["display_name"]), &text(&one["email"]));
+        let mut expected = everybody.clone();
+        expected.retain(|one| rank(one).is_some());
+        assert_eq!(ids(&all_people(admin, "staff=false&", words).await), ids(&expected), "{words}");
+
+        expected.sort_by_key(|one| (rank(one), fold(&text(&one["display_name"]))));
+        expected.truncate(200);
+        let found = find(admin, "search?limit=200&", words).await;
+        assert_eq!(ids(found["candidates"].as_array().unwrap()), ids(&expected), "{words}");
+    }
 }

@@ -101,12 +101,10 @@ pub(crate) async fn list(
     let (limit, after) = (paging.limit()?, paging.cursor::<PersonId>()?);
     let (staff, viewer) = (params.staff, caller.person_id());
     let read = move |db: &query::Connection, limit: usize| {
-        if let Some(is_staff) = staff {
-            query::accounts::person::list_by_kind(db, is_staff, &words, after, limit)
-        } else if words.is_empty() {
+        if staff.is_none() && words.is_empty() {
             query::accounts::person::list(db, after, limit)
         } else {
-            query::hiring::search::account_page(db, &words, after, limit)
+            query::accounts::person_search::page(db, staff, &words, after, limit)
         }
     };
     let shared = app.clone();

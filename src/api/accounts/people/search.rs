@@ -116,32 +116,34 @@ fn find(
     }
     if may(caller, AccessRequest::In(Permission::ManagePeople)).is_ok() {
         let hidden = query::accounts::applicant_record::hidden_from(db, Some(caller.id))?;
-        let all = query::hiring::search::accounts(db, words)?.into_iter();
-        for id in all.filter(|id| !hidden.contains(id)) {
-            if found.people.len() > limit {
-                break;
-            }
-            let Some(person) = query::accounts::person::by_id(db, id)? else { continue };
-            let email = person.shown_email().clone();
-            let email_unconfirmed = person.is_unconfirmed();
-            let Person { display_name, role, .. } = person;
-            let is_coach = query::groups::access(db, id, None)?.is_allowed;
+        let pick = |id: PersonId| -> Result<Option<PersonMatch>, Fault> {
             let is_listed = found.candidates.iter().any(|item| item.id == id);
-            if role != Role::Candidate || is_coach || !is_listed {
-                found.people.push(PersonMatch {
-                    id,
-                    display_name,
-                    email,
-                    email_unconfirmed,
-                    role,
-                    is_coach,
-                });
-            }
-        }
+            if hidden.contains(&id) { Ok(None) } else { account(db, id, is_listed) }
+        };
+        let people = query::hiring::search::accounts(db, words, limit + 1, pick)?;
+        found.people = people;
     }
     found.more = found.candidates.len().max(found.positions.len()).max(found.people.len()) > limit;
     found.candidates.truncate(limit);
     found.positions.truncate(limit);
     found.people.truncate(limit);
     Ok(found)
+}
+
+/// An account as a match, unless it is only a candidate who is listed already.
+fn account(db: &Connection, id: PersonId, is_listed: bool) -> Result<Option<PersonMatch>, Fault> {
+    let Some(person) = query::accounts::person::by_id(db, id)? else { return Ok(None) };
+    let is_coach = query::groups::access(db, id, None)?.is_allowed;
+    if is_listed && person.role == Role::Candidate && !is_coach {
+        return Ok(None);
+    }
+
+    Ok(Some(PersonMatch {
+        id,
+        email: person.shown_email().clone(),
+        email_unconfirmed: person.is_unconfirmed(),
+        role: person.role,
+        display_name: person.display_name,
+        is_coach,
+    }))
 }

@@ -9,7 +9,6 @@ use greenroom_domain::id::{InterviewId, PersonId, SessionId};
 use greenroom_domain::interviews::interview::MemberRole;
 use greenroom_domain::practice::career::Career;
 use greenroom_domain::schema_version::{APPLICANT_RECORDS, DELETION_DATES, GROUPS, LOCKS};
-use greenroom_domain::search::SearchQuery;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row, params};
 
@@ -109,41 +108,6 @@ pub fn list(
         .prepare_cached(&sql)?
         .query_map(params![after, items_max as i64], person)?
         .collect::<Result<_, _>>()?;
-    Ok(people)
-}
-
-/// The accounts of staff and coaches, or else all others, that match a search, in order of creation.
-pub fn list_by_kind(
-    db: &Connection,
-    is_staff: bool,
-    search: &SearchQuery,
-    after: Option<PersonId>,
-    items_max: usize,
-) -> Result<Vec<Person>, Fault> {
-    let kind = if is_staff {
-        "id IN (SELECT id FROM person INDEXED BY person_staff WHERE role <> 'candidate'
-                UNION ALL SELECT person FROM coach)"
-    } else {
-        "+role = 'candidate' AND id NOT IN coach"
-    };
-    let shortlist = super::person_index::Shortlist::of(db, search)?;
-    let sql = format!(
-        "SELECT *, {ADDRESS} AS address FROM person WHERE id > ?1 AND {kind} AND {IS_ACCOUNT}
-         AND {IS_LISTED} AND {} ORDER BY id",
-        shortlist.condition(2)
-    );
-    let after = after.map(|id| id.to_string()).unwrap_or_default();
-    let mut statement = db.prepare_cached(&sql)?;
-    let mut rows = statement.query(params![after, shortlist.entries])?;
-    let mut people = Vec::new();
-    while people.len() < items_max
-        && let Some(row) = rows.next()?
-    {
-        let name: String = row.get("display_name")?;
-        if search.is_empty() || search.rank(&name, &row.get::<_, String>("address")?).is_some() {
-            people.push(person(row)?);
-        }
-    }
     Ok(people)
 }
 
