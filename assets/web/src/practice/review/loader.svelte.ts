@@ -3,7 +3,10 @@ import { ApiError, saying } from '../../api/client.ts';
 import type { PracticeReview } from '../api/review.ts';
 import type { Id } from '../../api/types.ts';
 
-const POLL_MS = 1_000;
+// A result is shown at most a fifth later than it is ready, within these limits.
+const POLL_SHARE = 0.2;
+const POLL_MIN_MS = 100;
+const POLL_MAX_MS = 1_000;
 const RETRY_MS = 3_000;
 
 interface Source {
@@ -19,6 +22,8 @@ export class ReviewLoader {
   private timer: ReturnType<typeof setTimeout> | undefined;
   // A response is dropped if a later request has been made or a change has arrived.
   private version = 0;
+  // When the person began to wait.
+  private since = 0;
   private changes: Promise<unknown> = Promise.resolve();
 
   // For `onMount`: the returned function stops the polling.
@@ -34,7 +39,12 @@ export class ReviewLoader {
     };
   }
 
-  async refresh(): Promise<void> {
+  refresh(): Promise<void> {
+    this.since = performance.now();
+    return this.poll();
+  }
+
+  private async poll(): Promise<void> {
     if (!this.source) return;
     clearTimeout(this.timer);
     const version = (this.version += 1);
@@ -53,6 +63,7 @@ export class ReviewLoader {
   // the request fails.
   change(request: (interview: Id) => Promise<PracticeReview>): Promise<void> {
     const send = async (): Promise<void> => {
+      this.since = performance.now();
       if (this.review) this.show(await request(this.review.interview_id));
     };
     const sent = this.changes.then(send, send);
@@ -64,11 +75,18 @@ export class ReviewLoader {
     this.version += 1;
     this.review = review;
     this.problem = '';
-    if (this.source && !this.source.isComplete(review)) this.refreshIn(POLL_MS);
+    if (this.source && !this.source.isComplete(review)) this.refreshIn(this.pause(review));
+  }
+
+  private pause(review: PracticeReview): number {
+    // Frequent requests from a whole class would slow its checks down.
+    if (review.answers.some(({ wait }) => wait)) return POLL_MAX_MS;
+    const pause = (performance.now() - this.since) * POLL_SHARE;
+    return Math.min(Math.max(pause, POLL_MIN_MS), POLL_MAX_MS);
   }
 
   private refreshIn(ms: number): void {
     clearTimeout(this.timer);
-    this.timer = setTimeout(() => void this.refresh(), ms);
+    this.timer = setTimeout(() => void this.poll(), ms);
   }
 }
