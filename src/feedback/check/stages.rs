@@ -1,7 +1,7 @@
 //! A check in two stages, so that other answers can get their verdicts in between.
 //!
 //! **Invariant:** the two stages give the same result as [`super::check`], and repeat no run of a
-//! model.
+//! model. That also holds when key points were read ahead, from a draft with the same text.
 
 use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::interviews::content_check::PointStatus;
@@ -27,7 +27,11 @@ pub enum CheckStage {
 
 /// What the reader found for each key point. It holds none of the answer's words.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct PausedCheck(Vec<PointResult>);
+pub struct PausedCheck {
+    points: Vec<PointResult>,
+    /// False if they were read ahead. The first stage then reports them, and reads the rest.
+    has_first_stage: bool,
+}
 
 /// An [`Inference`] with its verdict. The log-odds are in thousandths.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -39,7 +43,7 @@ struct PointResult {
     attended: Vec<Span>,
 }
 
-/// Runs the first stage, or with `paused` the second, which needs the same input and models.
+/// Runs the next stage. `paused` must come from the same input and models.
 /// The reply to a follow-up is also read as the continuation of its first answer. A check does
 /// not pause if the search for quotes or word overlap may still confirm a point.
 pub fn check_stage(
@@ -54,11 +58,19 @@ pub fn check_stage(
         return Ok(CheckStage::Done(None));
     };
     let points = &checker.task.without_model().points;
-    if let Some(paused) = paused.filter(|paused| paused.0.len() == points.len()) {
-        let found = Vec::from_iter(paused.0.into_iter().map(PointResult::into_inference));
+    let paused = paused.filter(|paused| paused.points.len() <= points.len()).unwrap_or_default();
+    let mut found = Vec::from_iter(paused.points.into_iter().map(PointResult::into_inference));
+    if paused.has_first_stage && found.len() == points.len() {
         return Ok(CheckStage::Done(Some(checker.conclude(&found)?)));
     }
-    let found = checker.read_points(progress)?;
+
+    for at in 0..points.len() {
+        if at == found.len() {
+            found.push(checker.read_point(at)?);
+        }
+        progress(at, checker.verdict_before_quotes(&found[at]));
+    }
+
     let may_rise = |at: usize| {
         checker.verdict(&found[at]) != Verdict::Confirmed
             && (checker.has_second_try(at) || points[at].status == PointStatus::Covered)
@@ -68,13 +80,39 @@ pub fn check_stage(
     }
     let results =
         found.into_iter().map(|one| PointResult::new(checker.verdict_before_quotes(&one), one));
-    Ok(CheckStage::Paused(PausedCheck(results.collect())))
+    Ok(CheckStage::Paused(PausedCheck { points: results.collect(), has_first_stage: true }))
 }
 
 impl PausedCheck {
     /// The verdict on each key point.
     pub fn verdicts(&self) -> Vec<Verdict> {
-        self.0.iter().map(|point| point.verdict).collect()
+        self.points.iter().map(|point| point.verdict).collect()
+    }
+
+    /// Reads a draft for the key points that have no verdict yet, while `may_go_on`. Calls `keep`
+    /// after each of them. Returns false if it was stopped.
+    pub fn read_ahead(
+        &mut self,
+        models: &ContentModels,
+        engine: &Engine,
+        input: &AnswerInput,
+        setting: AnswerSetting<'_>,
+        may_go_on: &dyn Fn() -> bool,
+        keep: &dyn Fn(&PausedCheck),
+    ) -> Result<bool, ModelError> {
+        let Some(checker) = Checker::for_practice(models, engine, input, setting)? else {
+            return Ok(true);
+        };
+
+        for at in self.points.len()..checker.task.without_model().points.len() {
+            if !may_go_on() {
+                return Ok(false);
+            }
+            let found = checker.read_point(at)?;
+            self.points.push(PointResult::new(checker.verdict_before_quotes(&found), found));
+            keep(self);
+        }
+        Ok(true)
     }
 }
 
