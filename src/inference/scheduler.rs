@@ -3,7 +3,7 @@
 //! A preview of unfinished speech runs only on a free slot, and is cancelled as soon as another
 //! requester waits for that slot.
 //!
-//! Recordings have their own slots and the lowest CPU priority, so live speech never waits for one.
+//! Recordings have their own slots and a lower [`CpuPriority`], so live speech never waits for one.
 //! The interviewer's voice has its own slots too ([`VoiceScheduler`]).
 //!
 //! **Invariant:** each requester holds one slot of a kind at a time, so a long backlog delays only
@@ -11,6 +11,7 @@
 
 mod early;
 mod model_cache;
+mod priority;
 mod spoken_cache;
 mod voice;
 mod workers;
@@ -31,9 +32,10 @@ use greenroom_domain::limit::{self, PoolLimits, pools};
 use greenroom_insight::StopSignal;
 use greenroom_runtime::pool::{Pool, PoolPermit, Requester};
 use model_cache::ModelCache;
+pub use priority::CpuPriority;
 use tokio::sync::Notify;
 pub use voice::{SynthesisError, VoiceScheduler};
-use workers::{CpuPriority, SpeechWorkers};
+use workers::SpeechWorkers;
 
 use crate::models::{LoadGuard, speech};
 use crate::speech::marks::Recognition;
@@ -48,11 +50,14 @@ pub struct TranscriptionScheduler {
     remote: Option<RemoteTranscriber>,
     places: Pool,
     recording_places: Pool,
+    awaited_places: Pool,
     priority: CpuPriority,
     workers: SpeechWorkers<ModelCache>,
     /// Cancels running previews when a finished passage is waiting.
     waits: Arc<Notify>,
     backlog: BacklogMap,
+    /// The part of the backlog that is live speech.
+    live_backlog: BacklogMap,
     figures: Arc<SpeechMetrics>,
 }
 
@@ -128,10 +133,12 @@ impl TranscriptionScheduler {
             remote: None,
             places: Pool::new(PoolLimits { units, ..pools::SPEECH }),
             recording_places: Pool::new(PoolLimits { units, ..pools::SPEECH }),
-            priority: CpuPriority::Normal,
+            awaited_places: Pool::new(PoolLimits { units: units.div_ceil(2), ..pools::SPEECH }),
+            priority: CpuPriority::Live,
             workers: SpeechWorkers::new(MODEL_IDLE_TIMEOUT, figures.clone()),
             waits: Arc::default(),
             backlog: BacklogMap::default(),
+            live_backlog: BacklogMap::default(),
             figures,
         }
     }
@@ -143,7 +150,9 @@ impl TranscriptionScheduler {
             Some(remote) => {
                 let places = Pool::new(pools::SPEECH_OUTSIDE);
                 let recording_places = Pool::new(pools::SPEECH_OUTSIDE);
-                TranscriptionScheduler { remote: Some(remote), places, recording_places, ..self }
+                let awaited_places = recording_places.clone();
+                let remote = Some(remote);
+                TranscriptionScheduler { remote, places, recording_places, awaited_places, ..self }
             }
             None => self,
         }
@@ -153,9 +162,18 @@ impl TranscriptionScheduler {
     pub fn for_recordings(&self) -> TranscriptionScheduler {
         TranscriptionScheduler {
             places: self.recording_places.clone(),
-            priority: CpuPriority::Lowest,
+            priority: CpuPriority::Background,
             waits: Arc::default(),
             ..self.clone()
+        }
+    }
+
+    /// The same for a recording whose sender waits for the text. It does not queue behind imports.
+    pub fn for_awaited_recordings(&self) -> TranscriptionScheduler {
+        TranscriptionScheduler {
+            places: self.awaited_places.clone(),
+            priority: CpuPriority::Awaited,
+            ..self.for_recordings()
         }
     }
 
@@ -258,7 +276,11 @@ impl TranscriptionScheduler {
         options: TranscriptionOptions,
         terms: &str,
     ) -> Result<Recognition, TranscriptionError> {
-        let backlog = BacklogGuard::new(&self.backlog, requester, passage.samples.len());
+        let samples = passage.samples.len();
+        let backlog = BacklogGuard::new(&self.backlog, requester, samples);
+        let is_live = self.priority == CpuPriority::Live;
+        let _live = is_live.then(|| BacklogGuard::new(&self.live_backlog, requester, samples));
+
         let place = self.turn(requester, backlog.alone).await?;
         self.transcribe(place, passage, options, terms).await
     }
@@ -307,6 +329,11 @@ impl TranscriptionScheduler {
         let backlog = open(&self.backlog);
         let samples: usize = backlog.values().sum();
         (backlog.len(), samples as f64 / f64::from(RATE))
+    }
+
+    /// Whether a passage of live speech is queued or being transcribed. Previews do not count.
+    pub fn has_live_speech(&self) -> bool {
+        !open(&self.live_backlog).is_empty()
     }
 
     /// Waits for a slot. Cancels running previews, unless the requester is only waiting behind

@@ -15,13 +15,13 @@ use greenroom_domain::id::{ConnectionId, InterviewId, PersonId};
 use greenroom_domain::limit;
 use greenroom_runtime::pool::{Requester, RequesterId};
 use greenroom_runtime::telemetry::metrics::Metrics;
-use tokio::sync::{mpsc, oneshot, watch};
+use tokio::sync::{Notify, mpsc, oneshot, watch};
 
 use super::build_command::AnswerAnalyser;
 use super::disconnect::{close_frame, reconnect_delay_ms};
 use super::frame_rate_limit::{FrameLimiter, PersonFrameRate};
 use super::protocol::{ClientFrame, CloseReason};
-pub use super::registry::RoomSettings;
+pub use super::registry::{Draft, OnDraft, RoomSettings};
 use super::registry::{Registry, RoomHandle};
 use super::send_queue::{OutgoingFrame, SendQueue};
 use super::speech_channel::SpeechHandle;
@@ -48,6 +48,7 @@ struct HubInner {
     registry: Arc<Registry>,
     on_finished: OnceLock<OnFinished>,
     session_terms: watch::Sender<()>,
+    answers: Notify,
 }
 
 /// Called for each finished interview; it must not block.
@@ -67,6 +68,7 @@ impl Hub {
                 registry: Arc::new(Registry::new(analyser, rules)),
                 on_finished: OnceLock::new(),
                 session_terms: watch::Sender::new(()),
+                answers: Notify::new(),
             }),
         };
         let rooms = Arc::downgrade(&hub.inner);
@@ -119,6 +121,16 @@ impl Hub {
     /// Registers the callback for finished interviews. Only the first call has an effect.
     pub fn on_finished(&self, callback: OnFinished) {
         let _ = self.inner.on_finished.set(callback);
+    }
+
+    /// Registers the callback for drafts in practices. Only the first call has an effect.
+    pub fn on_draft(&self, callback: OnDraft) {
+        let _ = self.inner.registry.on_draft.set(callback);
+    }
+
+    /// Waits until an answer has been applied since the last call. It serves one caller.
+    pub async fn answered(&self) {
+        self.inner.answers.notified().await;
     }
 
     /// Disconnects all members, because the node is stopping.

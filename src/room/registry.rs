@@ -1,10 +1,10 @@
 //! The rooms in memory and what they share. The hub adds rooms; a room's loop removes its own.
 
 use std::collections::HashMap;
-use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
 
 use greenroom_cluster::Replica;
-use greenroom_domain::id::InterviewId;
+use greenroom_domain::id::{InterviewId, PersonId, QuestionId};
 use greenroom_runtime::telemetry::metrics::Metrics;
 use tokio::sync::mpsc;
 
@@ -18,6 +18,22 @@ pub struct RoomSettings {
     pub frames_per_second: u32,
 }
 
+/// What the owner of a practice has typed or said so far. It has no `Debug`, so it cannot be logged.
+#[derive(PartialEq, Eq)]
+pub struct Draft {
+    /// The owner.
+    pub person: PersonId,
+    /// The practice.
+    pub interview: InterviewId,
+    /// The question that it answers.
+    pub question: QuestionId,
+    /// The whole text, trimmed as the page would submit it.
+    pub text: String,
+}
+
+/// Called for each change of a draft; it must not block.
+pub type OnDraft = Box<dyn Fn(Draft) + Send + Sync>;
+
 /// The channels to one room's loop.
 #[derive(Clone)]
 pub(super) struct RoomHandle {
@@ -29,11 +45,12 @@ pub(super) struct Registry {
     rules: RoomSettings,
     analyser: AnswerAnalyser,
     rooms: Mutex<HashMap<InterviewId, RoomHandle>>,
+    pub(super) on_draft: OnceLock<OnDraft>,
 }
 
 impl Registry {
     pub(super) fn new(analyser: AnswerAnalyser, rules: RoomSettings) -> Registry {
-        Registry { rules, analyser, rooms: Mutex::default() }
+        Registry { rules, analyser, rooms: Mutex::default(), on_draft: OnceLock::new() }
     }
 
     pub(super) fn rules(&self) -> RoomSettings {

@@ -8,7 +8,9 @@ pub mod llm_trial;
 pub mod local_model;
 mod outage;
 mod peers;
+mod read_ahead;
 mod schedule;
+mod subject;
 pub mod worker;
 
 use greenroom_domain::time::Time;

@@ -1,5 +1,7 @@
 //! What the content worker shares with request handlers, in the leader's memory.
 
+pub(crate) mod drafts;
+
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -17,6 +19,7 @@ use greenroom_inference::models::content::InstalledContentModel;
 use greenroom_runtime::pool::Pool;
 use serde::{Deserialize, Serialize};
 
+use self::drafts::Drafts;
 use crate::llm::StoredLlm;
 
 /// The progress of each answer in the queue.
@@ -47,11 +50,12 @@ pub(crate) struct Outage {
 pub struct ContentState {
     /// Turns at the models.
     pub(crate) turns: Pool,
-    /// Locked for a whole run, so that there is never a second copy.
+    /// Locked for a whole turn, so that they are loaded only once.
     pub(crate) loaded: Mutex<Option<LoadedModels>>,
     /// The encoder with its folder, for as long as the content models or outlines use it.
     encoder: Mutex<(PathBuf, Weak<SentenceEncoder>)>,
     pub(crate) stored_llm: StoredLlm,
+    pub(crate) drafts: Drafts,
     is_expected: AtomicBool,
     is_stalled: AtomicBool,
     outage: Mutex<Option<Outage>>,
@@ -60,7 +64,7 @@ pub struct ContentState {
 
 pub(crate) struct LoadedModels {
     pub(crate) installed: InstalledContentModel,
-    pub(crate) models: ContentModels,
+    pub(crate) models: Arc<ContentModels>,
     pub(crate) used_at: Instant,
 }
 
@@ -71,6 +75,7 @@ impl Default for ContentState {
             loaded: Mutex::default(),
             encoder: Mutex::default(),
             stored_llm: StoredLlm::default(),
+            drafts: Drafts::default(),
             is_expected: AtomicBool::default(),
             is_stalled: AtomicBool::default(),
             outage: Mutex::default(),
@@ -88,6 +93,11 @@ impl ContentState {
     /// Whether a model is installed, and no node can load it.
     pub fn is_stalled(&self) -> bool {
         self.is_stalled.load(Ordering::Relaxed)
+    }
+
+    /// Whether the models are in use, or answers are queued for them.
+    pub(crate) fn is_busy(&self) -> bool {
+        self.turns.taken() > 0 || self.lock_progress().values().any(|check| check.wait.is_some())
     }
 
     pub(crate) fn set_stalled(&self, is_stalled: bool) {

@@ -111,7 +111,7 @@ pub(crate) async fn read(
     let audio_s = samples.len() as f64 / f64::from(RATE);
     let parts = app
         .speech
-        .for_recordings()
+        .for_awaited_recordings()
         .read_all(requester, samples, TranscriptionOptions::default())
         .await
         .map_err(refusal)?;
@@ -131,7 +131,7 @@ async fn read_compressed(
     let decoder = DecoderProcess::from_bytes(file).await.map_err(decode_error)?;
     let mut decoder = decoder.with_length(app.speech.passage_length());
     let (mut parts, mut options) = (Vec::new(), TranscriptionOptions::default());
-    let scheduler = app.speech.for_recordings();
+    let scheduler = app.speech.for_awaited_recordings();
     while let Some(passage) = decoder.read_passage().await.map_err(decode_error)? {
         let times = passage.without_samples();
         let result = scheduler.read(requester, passage, options.clone()).await.map_err(refusal)?;

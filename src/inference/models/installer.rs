@@ -55,6 +55,7 @@ impl ModelInstaller {
                     .map(|path| format!("{} is missing", path.display()))
                     .or_else(|| LoadGuard::content(&folder, &model).problem())
                     .or_else(|| LoadGuard::encoder(&folder, &model).problem())
+                    .or_else(|| LoadGuard::outlines(&folder, &model).problem())
             }
             ModelKind::Speech => {
                 LoadGuard::speech(&folder, &speech::current(&folder).ok()??).problem()

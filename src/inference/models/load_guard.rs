@@ -74,6 +74,12 @@ impl LoadGuard {
         LoadGuard { model, counter: folder.with_extension("encoder.attempts") }
     }
 
+    /// For that encoder while it reads transcripts in the background, beside people's requests.
+    pub fn outlines(folder: &Path, model: &InstalledContentModel) -> LoadGuard {
+        let counter = folder.with_extension("outlines.attempts");
+        LoadGuard { counter, ..LoadGuard::encoder(folder, model) }
+    }
+
     /// For the speech model in this folder.
     pub fn speech(folder: &Path, model: &InstalledSpeechModel) -> LoadGuard {
         LoadGuard { model: model.path(folder), counter: folder.with_extension("attempts") }

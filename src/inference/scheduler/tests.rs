@@ -190,3 +190,21 @@ async fn live_speech_does_not_wait_for_a_recording() {
     importing.reply.send("later").unwrap();
     assert_eq!(import.await.unwrap().unwrap().text, "later");
 }
+
+#[tokio::test]
+async fn other_models_pause_for_live_speech_and_not_for_a_recording() {
+    let (scheduler, mut begun) = mock_scheduler();
+    for (handle, is_live) in [
+        (scheduler.for_recordings(), false),
+        (scheduler.for_awaited_recordings(), false),
+        (scheduler.clone(), true),
+    ] {
+        let result = read(&handle, person(1), false, "passage");
+        let running = begun.recv().await.unwrap();
+        assert_eq!(scheduler.has_live_speech(), is_live);
+
+        running.reply.send("text").unwrap();
+        result.await.unwrap().unwrap();
+        assert!(!scheduler.has_live_speech());
+    }
+}

@@ -1,5 +1,5 @@
 //! Worker pool for transcription and for the voice. Workers have the node's own priority, so that
-//! other programs cannot starve live speech. Work on a recording moves to a thread at nice 19.
+//! other programs cannot starve live speech. Work on a recording moves to a thread with a lower one.
 //!
 //! **Invariant:** every job holds a pool slot, so the pool limits the number of busy threads and no
 //! job waits for a thread.
@@ -12,11 +12,10 @@ use std::time::Duration;
 
 use greenroom_insight::StopSignal;
 use greenroom_runtime::pool::PoolPermit;
-use rustix::process::setpriority_process;
 use rustix::time::{ClockId, clock_gettime};
 use tokio::sync::oneshot;
 
-use super::{SpeechMetrics, TranscriptionError};
+use super::{CpuPriority, SpeechMetrics, TranscriptionError};
 
 type WorkerJob<C> = Box<dyn FnOnce(&C) + Send>;
 
@@ -44,33 +43,19 @@ struct WorkerQueue<C> {
 /// Cancels the job when the caller's future is dropped.
 struct StopOnDrop(StopSignal);
 
-/// The lowest priority on Linux: about 1% of a contended CPU.
-const NICE: i32 = 19;
-
-/// How work competes for the CPU.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum CpuPriority {
-    Normal,
-    Lowest,
-}
-
 impl CpuPriority {
-    /// Runs part of a worker's job at this priority. An unprivileged thread cannot raise its
-    /// priority again, so the lowest one needs a thread of its own.
+    /// Runs part of a worker's job at this priority.
     pub(super) fn run<T: Send>(
         self,
         figures: &SpeechMetrics,
         work: impl FnOnce() -> T + Send,
     ) -> Result<T, TranscriptionError> {
-        if self == CpuPriority::Normal {
+        if self == CpuPriority::Live {
             return Ok(work());
         }
 
         let lowered = || {
-            // On Linux this affects only the calling thread.
-            if let Err(error) = setpriority_process(None, NICE) {
-                tracing::warn!(%error, "a recording is transcribed at normal priority");
-            }
+            self.lower_thread();
             timed(figures, work)
         };
         thread::scope(|scope| {
@@ -205,7 +190,7 @@ mod tests {
     async fn live_speech_has_normal_priority_even_after_a_recording() {
         let (workers, pool) = test_workers(Duration::from_secs(60));
         let own = getpriority_process(None).unwrap();
-        for (priority, nice) in [(CpuPriority::Lowest, NICE), (CpuPriority::Normal, own)] {
+        for (priority, nice) in [(CpuPriority::Background, 19), (CpuPriority::Live, own)] {
             let place = pool.take(Requester::NODE, 1).unwrap();
             let found = workers.run(place, move |_, _| {
                 priority.run(&SpeechMetrics::default(), || getpriority_process(None).unwrap())

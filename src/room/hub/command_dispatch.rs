@@ -41,6 +41,9 @@ impl Hub {
         if let Some((interview, events)) = &applied.events {
             for event in events {
                 self.metrics().event(event.what.kind());
+                if matches!(event.what, EventKind::Answered { .. }) {
+                    self.inner.answers.notify_one();
+                }
                 if let (EventKind::Finished {}, Some(callback)) =
                     (&event.what, self.inner.on_finished.get())
                     && self.replica().leader_location() == greenroom_cluster::LeaderLocation::Here

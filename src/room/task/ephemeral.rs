@@ -16,6 +16,7 @@ use crate::build_command::AnswerAnalyser;
 use crate::connections::RosterEntry;
 use crate::live_feedback::PartialFeedback;
 use crate::protocol;
+use crate::registry::Draft;
 use crate::send_queue::FrameTopic;
 
 impl RoomLoop {
@@ -28,7 +29,22 @@ impl RoomLoop {
     ) {
         match self.speech_refusal(by) {
             Some(refusal) => self.roster.send_reply(from, protocol::refused(None, &refusal)),
-            None => self.show(from, by, on, text, text),
+            None => {
+                self.show(from, by, on, text, text);
+                self.report_draft(by, on, text);
+            }
+        }
+    }
+
+    /// Only the page's own text is reported, also for speech, because the page submits the answer.
+    fn report_draft(&self, person: PersonId, on: Option<QuestionId>, text: &str) {
+        if self.room.plan.kind == InterviewKind::Practice
+            && self.room.is_owner(person)
+            && let Some(question) = on
+            && let Some(callback) = self.registry.on_draft.get()
+        {
+            let interview = self.room.plan.id;
+            callback(Draft { person, interview, question, text: text.trim().to_owned() });
         }
     }
 

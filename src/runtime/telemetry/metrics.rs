@@ -61,6 +61,10 @@ pub struct Metrics {
     pub hints: Counter,
     /// Content checks that this node's model completed.
     pub content_checks: Counter,
+    /// Key points for which a draft was read before it was submitted.
+    pub points_read_ahead: Counter,
+    /// Those of them that a check has used.
+    pub points_reused: Counter,
     /// Call processes that ended and were replaced.
     pub call_restarts: Counter,
     /// Audio and video calls.
@@ -161,6 +165,8 @@ impl Metrics {
             backup_time: seconds(to, "backup", "Time to create and verify a backup"),
             hints: metric(to, "hints", "Hints shown in practices"),
             content_checks: metric(to, "content_checks", "Answers checked by this node's model"),
+            points_read_ahead: metric(to, "content_points_read_ahead", "Key points read in drafts"),
+            points_reused: metric(to, "content_points_reused", "Key points taken from drafts"),
             call_restarts: metric(to, "call_process_restarts", "Restarts of the call process"),
             calls: CallMetrics::new(to),
             sockets: metric(to, "sockets", "Open sockets"),

@@ -9,22 +9,15 @@ use greenroom_domain::interviews::interview::InterviewKind;
 use greenroom_domain::practice::coaching::CoachingCommand;
 use greenroom_domain::refusal::RefusalCode;
 use greenroom_domain::schema_version::FINDINGS;
-use greenroom_feedback::{
-    AnswerSetting, CheckStage, Checked, ContentModels, JobBrief, PausedCheck, Verdict, check_stage,
-};
+use greenroom_feedback::{CheckStage, Checked, ContentModels, PausedCheck, Verdict, check_stage};
 use greenroom_inference::entailment::ModelError;
-use greenroom_insight::{AnswerInput, Engine};
-use greenroom_room::attempts::QuestionAttempts;
 use greenroom_runtime::pool::Requester;
 use greenroom_store::{Fault, query};
-use sha2::{Digest, Sha256};
 
+use super::subject::{CheckSubject, QuestionText, checker_version};
 use super::{answer_attempts, local_model};
 use crate::app::{App, SharedApp};
-use crate::job_brief;
-
-/// A hash of all that a check's result depends on: its input, the model and the release.
-pub(super) type Fingerprint = [u8; 32];
+use crate::content_state::drafts::Fingerprint;
 
 /// Everything that checking one answer needs.
 #[derive(Clone)]
@@ -34,15 +27,9 @@ pub(super) struct ContentJob {
     /// The revision of key points that were chosen after the answer.
     pub(super) revision: Option<u32>,
     pub(super) owner: PersonId,
-    pub(super) input: AnswerInput,
+    pub(super) subject: CheckSubject,
     pub(super) analysis: Analysis,
-    /// The engine with the calibration that scored the answer.
-    engine: Engine,
     pub(super) kind: InterviewKind,
-    /// For the reply to a follow-up question: the answer before it.
-    pub(super) follows: Option<String>,
-    /// The job that a practice is for.
-    pub(super) brief: Option<JobBrief>,
 }
 
 impl ContentJob {
@@ -61,50 +48,28 @@ impl ContentJob {
             let Some(answer) = answers.iter().find(|item| item.id == id).cloned() else {
                 return Ok(None);
             };
-            let attempts = QuestionAttempts::load(db, interview)?;
-            let point = attempts.point(answer.question_id);
-            let first = point.and_then(|(of, _)| answers.iter().find(|it| it.question_id == of));
-            let follows = first.map(|first| first.text.clone());
             let analysis = answer.analysis.ok_or_else(|| Fault::plain("the answer was erased"))?;
             let engine = analyser.calibrations.find(db, &analysis.calibration.version)?;
             let engine = engine.map_or_else(|| analyser.calibrations.in_force(db), Ok)?;
-            let input = AnswerInput {
-                question: Some(answer.question),
-                asks: room.question(answer.question_id).and_then(|question| room.asks(question)),
-                answer: answer.text,
-                rubric: analyser.rubrics.find(db, &room, answer.question_id)?.rubric(),
-                is_telling: attempts.told_story(db, interview, answer.question_id)?.is_some(),
-                ..AnswerInput::default()
+            let text = QuestionText {
+                question_id: answer.question_id,
+                question: answer.question,
+                text: answer.text,
             };
-            let (answer, kind) = (id, room.plan.kind);
-            let brief = job_brief::of_practice(db, &engine, &room)?;
-            Ok(Some(ContentJob {
-                interview,
-                answer,
-                revision,
-                owner: room.plan.owner,
-                input,
-                analysis,
-                engine,
-                kind,
-                follows,
-                brief,
-            }))
+            let subject = CheckSubject::load(db, &analyser.rubrics, &room, &answers, engine, text)?;
+            let (owner, kind) = (room.plan.owner, room.plan.kind);
+            Ok(Some(ContentJob { interview, answer: id, revision, owner, subject, analysis, kind }))
         };
         app.replica.read(read).await
     }
 
-    /// It is never stored, and never equal between releases, so its input needs no stable format.
     pub(super) fn fingerprint(&self, app: &App) -> Fingerprint {
-        let parts = (checker_version(app), &self.input, &self.follows, &self.brief, self.revision);
-        Sha256::digest(format!("{parts:?}").as_bytes()).into()
+        self.subject.fingerprint(checker_version(app).as_deref(), self.revision)
     }
 
     /// False for an answer that is empty or not English.
     pub(super) fn has_task(&self) -> bool {
-        self.analysis.content.is_some()
-            && !greenroom_insight::is_foreign(&self.engine, &self.input.answer)
-            && self.engine.content_task(&self.input).is_some()
+        self.analysis.content.is_some() && self.subject.has_task()
     }
 
     /// Runs the next stage with this node's model; `None` if it has none.
@@ -121,18 +86,17 @@ impl ContentJob {
             };
             local_model::yield_to_speech(&shared);
             let check = || -> Result<CheckStage, ModelError> {
+                let CheckSubject { engine, input, .. } = &job.subject;
                 // Warnings are coaching. They must not take evidence from a candidate's answer.
                 if job.kind == InterviewKind::Live {
-                    let content = models.check_live(&job.engine, &job.input)?;
+                    let content = models.check_live(engine, input)?;
                     return Ok(CheckStage::Done(content.map(without_detail)));
                 }
-                if job.input.is_telling {
-                    let checked = models.check_telling(&job.engine, &job.input, &progress)?;
+                if input.is_telling {
+                    let checked = models.check_telling(engine, input, &progress)?;
                     return Ok(CheckStage::Done(checked));
                 }
-                let setting =
-                    AnswerSetting { first_answer: job.follows.as_deref(), job: job.brief.as_ref() };
-                check_stage(models, &job.engine, &job.input, setting, paused.clone(), &progress)
+                check_stage(models, engine, input, job.subject.setting(), paused.clone(), &progress)
             };
 
             let twice = || check().or_else(|_| check());
@@ -163,7 +127,7 @@ impl ContentJob {
                 if !app.has_schema(FINDINGS).await? {
                     detail = detail.without_findings();
                 }
-                (self.engine.calibration().rescore(&self.analysis, content), Some(detail))
+                (self.subject.engine.calibration().rescore(&self.analysis, content), Some(detail))
             }
             None => (self.analysis, None),
         };
@@ -183,12 +147,6 @@ impl ContentJob {
             Err(unavailable) => Err(Fault::plain(unavailable.to_string())),
         }
     }
-}
-
-/// Names the release and the model's installation, which a node's copy shares with its source.
-pub(super) fn checker_version(app: &App) -> Option<String> {
-    let model = local_model::stamp(app)?;
-    Some(format!("{} {} {}", env!("CARGO_PKG_VERSION"), model.sha256, model.at.0))
 }
 
 fn without_detail(content: Content) -> Checked {

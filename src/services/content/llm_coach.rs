@@ -33,8 +33,8 @@ pub(super) const TIMEOUTS_ALONE: u32 = 4;
 /// Whether a local result goes to the LLM before it is stored. The reply to a follow-up and a
 /// telling do not: they get no advice of their own.
 pub(super) fn is_wanted(app: &App, job: &ContentJob, local: &Checked) -> bool {
-    let is_answer = job.kind == InterviewKind::Practice && job.follows.is_none();
-    is_answer && !job.input.is_telling && llm(app).is_some() && can_coach(local)
+    let is_answer = job.kind == InterviewKind::Practice && job.subject.follows.is_none();
+    is_answer && !job.subject.input.is_telling && llm(app).is_some() && can_coach(local)
 }
 
 /// Stores a local result, with the LLM's coaching if that comes in time.
@@ -71,8 +71,8 @@ pub(super) async fn add_and_store(
 /// The LLM's own result for a practice answer; `None` if it gives none. The person ticks the facts
 /// of a telling instead, because an LLM may accept a changed figure.
 pub(super) async fn alone(app: &App, job: &ContentJob) -> Option<Checked> {
-    let client =
-        llm(app).filter(|_| job.kind == InterviewKind::Practice && !job.input.is_telling)?;
+    let client = llm(app)
+        .filter(|_| job.kind == InterviewKind::Practice && !job.subject.input.is_telling)?;
     let unchecked = job.analysis.content.as_ref()?;
 
     let (material, reply) =
@@ -91,7 +91,7 @@ fn advice_in(checked: &Checked) -> Result<(), &'static str> {
 
 /// Counts an answer for the Integrations page. The reply to a follow-up gets no advice anyway.
 fn record(client: &LlmClient, job: &ContentJob, outcome: Result<(), &'static str>) {
-    if job.follows.is_some() {
+    if job.subject.follows.is_some() {
         return;
     }
     if let Err(reason) = outcome {
@@ -101,10 +101,10 @@ fn record(client: &LlmClient, job: &ContentJob, outcome: Result<(), &'static str
 }
 
 fn material(job: &ContentJob, content: &Content) -> CoachMaterial {
-    let question = job.input.question.as_deref().unwrap_or_default();
+    let question = job.subject.input.question.as_deref().unwrap_or_default();
     let points = content.points.iter().map(|point| point.text.as_str());
-    CoachMaterial::new(question, points, &job.input.answer)
-        .with_reference(job.input.rubric.reference.clone())
+    CoachMaterial::new(question, points, &job.subject.input.answer)
+        .with_reference(job.subject.input.rubric.reference.clone())
 }
 
 /// The reply, with all that was sent.
@@ -116,8 +116,9 @@ async fn ask(
     timeouts: u32,
 ) -> Option<(CoachMaterial, CoachReply)> {
     // Only advice needs the job, and the reply to a follow-up gets none.
-    if job.follows.is_none() {
-        let added = llm_judge::with_job(app, client, material, job.owner, job.brief.as_ref()).await;
+    if job.subject.follows.is_none() {
+        let added =
+            llm_judge::with_job(app, client, material, job.owner, job.subject.brief.as_ref()).await;
         material = added.inspect_err(|fault| tracing::error!(%fault, "cannot read a CV")).ok()?;
     }
 

@@ -1,6 +1,6 @@
-//! Runs the installed content model for the server, at low priority.
+//! Runs the installed content model for the server.
 
-use std::sync::PoisonError;
+use std::sync::{Arc, PoisonError};
 use std::time::{Duration, Instant};
 
 use greenroom_config::models::{ModelKind, Stamp};
@@ -10,16 +10,12 @@ use greenroom_feedback::{ContentModels, nearest_questions};
 use greenroom_inference::entailment::ModelError;
 use greenroom_inference::models::content::{self, InstalledContentModel};
 use greenroom_inference::models::{LoadGuard, ModelInstaller};
+use greenroom_inference::scheduler::CpuPriority;
 use greenroom_runtime::pool::{Requester, RequesterId};
 use greenroom_store::Fault;
-use rustix::process::setpriority_process;
-use tokio::sync::oneshot;
 
 use crate::app::{App, SharedApp};
 use crate::content_state::LoadedModels;
-
-/// The lowest priority: a check uses only the CPU time that requests and live speech leave free.
-const NICE: i32 = 19;
 
 /// The models take up to a gigabyte, and are unloaded after this long without use.
 pub(crate) const UNLOAD_AFTER: Duration = Duration::from_secs(10 * 60);
@@ -28,7 +24,7 @@ pub(crate) const UNLOAD_AFTER: Duration = Duration::from_secs(10 * 60);
 const REQUEST_WAIT: Duration = Duration::from_secs(15);
 
 /// The longest pause for transcription between two key points. It is enough for a spoken phrase,
-/// and the import of a long recording cannot stop the checks.
+/// and people who keep talking cannot stop the checks.
 const SPEECH_PAUSE_MAX: Duration = Duration::from_secs(3);
 
 /// How often that pause looks at the transcription queue.
@@ -89,7 +85,8 @@ pub async fn similar_questions(
 }
 
 /// Runs `work` in the requester's turn; `None` if no model is installed. The models are loaded on
-/// first use, and again after others were installed.
+/// first use, and again after others were installed. No turn has the lowest priority, because a
+/// person may be waiting for the next one.
 pub(crate) async fn run<T: Send + 'static>(
     app: &SharedApp,
     requester: Requester,
@@ -111,7 +108,7 @@ pub(crate) async fn run<T: Send + 'static>(
                 let path = installed.path(&folder);
                 let models = ContentModels::open_with(&path, |folder| app.content.encoder(folder))?;
                 tracing::info!("loaded the content model");
-                models
+                Arc::new(models)
             }
         };
 
@@ -128,7 +125,16 @@ pub(crate) async fn run<T: Send + 'static>(
         let _turn = turn;
         guard.run(attempt)
     };
-    at_low_priority(guarded).await??.map(Some).map_err(|error| error.to_string())
+    CpuPriority::Awaited.spawn(guarded).await??.map(Some).map_err(|error| error.to_string())
+}
+
+/// The installed models for work without a turn; `None` unless they are loaded and free.
+pub(super) fn in_memory(app: &App) -> Option<Arc<ContentModels>> {
+    let installed = installed(app)?;
+    let mut loaded = app.content.loaded.try_lock().ok()?;
+    let loaded = loaded.as_mut().filter(|loaded| loaded.installed == installed)?;
+    loaded.used_at = Instant::now();
+    Some(loaded.models.clone())
 }
 
 /// Frees the memory of models that have not been used lately.
@@ -138,27 +144,11 @@ pub(super) fn unload_if_idle(app: &App) {
     }
 }
 
-/// Blocks while speech waits to be transcribed here. Priority alone is not enough: recordings have
-/// the same one, and a check on the other cores still takes cache and memory bandwidth.
+/// Blocks while live speech waits to be transcribed here. Priority alone is not enough: a check on
+/// the other cores still takes cache and memory bandwidth.
 pub(crate) fn yield_to_speech(app: &App) {
     let deadline = Instant::now() + SPEECH_PAUSE_MAX;
-    while !app.speech.is_remote() && app.speech.waiting().0 > 0 && Instant::now() < deadline {
+    while !app.speech.is_remote() && app.speech.has_live_speech() && Instant::now() < deadline {
         std::thread::sleep(SPEECH_POLL);
     }
-}
-
-/// A thread cannot raise its priority again, so the work gets one of its own and not Tokio's.
-pub(crate) async fn at_low_priority<T: Send + 'static>(
-    work: impl FnOnce() -> T + Send + 'static,
-) -> Result<T, String> {
-    let (sender, result) = oneshot::channel();
-    let thread = std::thread::Builder::new().name("content-model".to_owned()).spawn(move || {
-        if let Err(error) = setpriority_process(None, NICE) {
-            tracing::warn!(%error, "the content model runs at normal priority");
-        }
-        // The receiver is gone only when the node stops.
-        let _ = sender.send(work());
-    });
-    thread.map_err(|error| format!("cannot start a thread: {error}"))?;
-    result.await.map_err(|_| "the content model stopped without a result".to_owned())
 }

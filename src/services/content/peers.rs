@@ -9,8 +9,10 @@ use greenroom_domain::id::{AnswerId, InterviewId};
 use greenroom_feedback::{CheckStage, PausedCheck};
 use serde::{Deserialize, Serialize};
 
-use super::job::{ContentJob, Fingerprint, checker_version};
+use super::job::ContentJob;
+use super::subject::checker_version;
 use crate::app::{App, SharedApp};
+use crate::content_state::drafts::Fingerprint;
 
 /// How long a node that still responds may take: enough to load the models on a busy machine.
 const STAGE_TIMEOUT: Duration = Duration::from_secs(120);

@@ -2,7 +2,7 @@
 //!
 //! People take turns, and everyone gets verdicts before any check goes on to quotes and warnings.
 //! That holds for one answer of each person at a time, so that further answers cannot keep the
-//! others from their grades.
+//! others from their grades. Answers in live interviews come last, because no one waits for them.
 
 use std::collections::{BTreeMap, HashMap, HashSet, VecDeque};
 use std::time::{Duration, Instant};
@@ -12,7 +12,7 @@ use greenroom_feedback::PausedCheck;
 use greenroom_feedback::review::CheckWait;
 use greenroom_store::query::interviews::content_check::PendingCheck;
 
-use super::job::Fingerprint;
+use crate::content_state::drafts::Fingerprint;
 
 /// The runs of a stage that its expected time is the mean of: about a minute of work.
 const TIMES_KEPT: usize = 20;
@@ -76,6 +76,7 @@ enum Priority {
     Verdicts,
     Quotes,
     FurtherAnswer,
+    LiveInterview,
 }
 
 impl Schedule {
@@ -94,6 +95,7 @@ impl Schedule {
         let begun: HashSet<PersonId> = begun.map(|item| item.person).collect();
         let priority = |item: &PendingCheck| match self.paused.get(&item.answer) {
             Some(_) => Priority::Quotes,
+            None if item.is_live => Priority::LiveInterview,
             None if begun.contains(&item.person) => Priority::FurtherAnswer,
             None => Priority::Verdicts,
         };
@@ -153,7 +155,7 @@ impl Schedule {
         };
         let (order, mut people, mut ends) = (self.expected_order(), HashSet::new(), Vec::new());
         let has_pauses = !self.is_single_stage || !self.paused.is_empty();
-        for item in order.iter().filter(|item| people.insert(item.person)) {
+        for item in order.iter().filter(|item| !item.is_live && people.insert(item.person)) {
             begin(item.answer, &mut stages);
         }
         for (at, item) in order.iter().enumerate() {
@@ -181,7 +183,9 @@ impl Schedule {
             *round += 1;
             let is_ending =
                 self.running.contains(&item.answer) && self.paused.contains_key(&item.answer);
-            keyed.push(((*round, !is_ending, !self.has_begun(item), self.last_turn(item)), *item));
+            let key =
+                (item.is_live, *round, !is_ending, !self.has_begun(item), self.last_turn(item));
+            keyed.push((key, *item));
         }
         keyed.sort_by_key(|(key, _)| *key);
         keyed.into_iter().map(|(_, item)| item).collect()
@@ -233,12 +237,13 @@ mod tests {
 
     use super::*;
 
-    /// The tens of an answer's number are its person.
+    /// The tens of an answer's number are its person. From 90 on, it is in a live interview.
     fn queued(answers: &[u128]) -> Schedule {
         let item = |number: &u128| PendingCheck {
             answer: AnswerId(Uuid::from_u128(*number)),
             interview: InterviewId(Uuid::nil()),
             person: PersonId(Uuid::from_u128(number / 10)),
+            is_live: *number >= 90,
         };
         Schedule { queue: answers.iter().map(item).collect(), ..Schedule::default() }
     }
@@ -264,6 +269,13 @@ mod tests {
         let mut schedule = queued(&[10, 11, 12, 20, 30]);
         let order = Vec::from_iter(std::iter::from_fn(|| run_next(&mut schedule)));
         assert_eq!(order, [10, 20, 30, 10, 11, 20, 30, 11, 12, 12]);
+    }
+
+    #[test]
+    fn people_who_practise_come_before_an_older_answer_in_a_live_interview() {
+        let mut schedule = queued(&[90, 10, 20]);
+        let order = Vec::from_iter(std::iter::from_fn(|| run_next(&mut schedule)));
+        assert_eq!(order[..5], [10, 20, 10, 20, 90]);
     }
 
     #[test]

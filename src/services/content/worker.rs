@@ -22,12 +22,13 @@ use tokio::task::{self, JoinSet};
 use super::job::ContentJob;
 use super::local_model::{self, ModelHealth};
 use super::schedule::{Checkpoint, Schedule, StageOutcome, Takes};
-use super::{llm_coach, outage, peers};
+use super::{llm_coach, outage, peers, read_ahead};
 use crate::app::{App, SharedApp};
 use crate::content::llm;
+use crate::content_state::drafts::Fingerprint;
 use crate::jobs::report;
 
-/// How often the queue is read. A check takes seconds, so this adds little.
+/// How often the queue is read. A new answer wakes an idle worker at once.
 const POLL: Duration = Duration::from_millis(250);
 
 /// The pause when this node has no model or does not lead, and after a failed write.
@@ -78,6 +79,8 @@ struct RunningStage {
 pub async fn run(app: SharedApp, reports: report::ReportQueue) {
     peers::listen(&app);
     outage::restore(&app);
+    tokio::spawn(read_ahead::run(app.clone()));
+
     let mut dispatcher = Dispatcher::default();
     while !app.is_stopping() {
         local_model::unload_if_idle(&app);
@@ -188,7 +191,9 @@ impl Dispatcher {
 
     /// Waits for a stage to end, or for `pause`. Returns the check if its result was stored.
     async fn wait(&mut self, app: &SharedApp, pause: Duration) -> Option<PendingCheck> {
+        let is_idle = pause < IDLE && self.running.is_empty();
         let ended = tokio::select! {
+            () = app.hub.answered(), if is_idle => return None,
             Some(ended) = self.tasks.join_next_with_id() => ended,
             () = tokio::time::sleep(pause) => return None,
         };
@@ -248,6 +253,7 @@ async fn run_stage(
     };
     let fingerprint = job.fingerprint(&app);
     let paused = checkpoint.filter(|(of, _)| *of == fingerprint).map(|(_, paused)| paused);
+    let paused = paused.or_else(|| verdicts_of_draft(&app, &job, fingerprint));
     let reached = if !job.has_task() {
         CheckStage::Done(None)
     } else if stage.node != app.replica.node() {
@@ -280,6 +286,13 @@ async fn run_stage(
             job.store(&app, checked).await.map(|()| Reached::Stage(StageOutcome::Stored))
         }
     }
+}
+
+/// What was read ahead, if the answer's text was a draft.
+fn verdicts_of_draft(app: &App, job: &ContentJob, fingerprint: Fingerprint) -> Option<PausedCheck> {
+    let found = app.content.drafts.found(job.owner, fingerprint)?;
+    app.metrics.points_reused.inc_by(found.verdicts().len() as u64);
+    Some(found)
 }
 
 fn has_local_model(app: &App) -> bool {

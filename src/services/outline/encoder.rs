@@ -10,7 +10,8 @@ use greenroom_domain::limit::pools;
 use greenroom_inference::embedding::{self, SentenceEncoder};
 use greenroom_inference::entailment::ModelError;
 use greenroom_inference::models::{LoadGuard, content};
-use greenroom_runtime::pool::{Pool, Requester};
+use greenroom_inference::scheduler::CpuPriority;
+use greenroom_runtime::pool::{Pool, PoolPermit, Requester};
 use sha2::{Digest, Sha256};
 
 use crate::app::{App, SharedApp};
@@ -19,7 +20,7 @@ use crate::content::local_model;
 /// Cached vectors: 25 MB, enough for dozens of running interviews.
 const VECTORS_MAX: usize = 8_192;
 
-/// Turns at the encoder. Content checks have their own, so neither waits for the other.
+/// People's turns at the encoder. Content checks have their own, so neither waits for the other.
 #[derive(Clone)]
 pub(crate) struct EncoderTurns(Arc<Pool>);
 
@@ -37,17 +38,28 @@ pub(crate) struct CachingEncoder {
     vectors: HashMap<[u8; 32], (Vec<f32>, Instant)>,
 }
 
-/// The folder of this node's encoder, unless it has none that works.
-pub(crate) fn folder(app: &App) -> Option<PathBuf> {
-    let (folder, guard) = installed(app)?;
-    guard.pause_reason().is_none().then_some(folder)
+/// This node's encoder, with a guard for each of its two uses.
+struct InstalledEncoder {
+    folder: PathBuf,
+    for_people: LoadGuard,
+    for_outlines: LoadGuard,
 }
 
-fn installed(app: &App) -> Option<(PathBuf, LoadGuard)> {
+/// The folder of this node's encoder, unless it has none that works.
+pub(crate) fn folder(app: &App) -> Option<PathBuf> {
+    let InstalledEncoder { folder, for_people, for_outlines } = installed(app)?;
+    (for_people.pause_reason().is_none() && for_outlines.pause_reason().is_none()).then_some(folder)
+}
+
+fn installed(app: &App) -> Option<InstalledEncoder> {
     let models = content::folder(app.directory.root());
     let model = local_model::installed(app)?;
     let folder = model.path(&models).join(embedding::FOLDER);
-    folder.exists().then(|| (folder, LoadGuard::encoder(&models, &model)))
+    folder.exists().then(|| InstalledEncoder {
+        folder,
+        for_people: LoadGuard::encoder(&models, &model),
+        for_outlines: LoadGuard::outlines(&models, &model),
+    })
 }
 
 impl CachingEncoder {
@@ -61,8 +73,7 @@ impl CachingEncoder {
         Some(vector.clone())
     }
 
-    /// Reads the texts in the requester's turn, at low priority, after the speech that waits to be
-    /// transcribed.
+    /// Reads the texts for a person who is waiting, in their turn.
     pub(crate) async fn encode(
         &mut self,
         app: &SharedApp,
@@ -70,13 +81,39 @@ impl CachingEncoder {
         texts: Vec<String>,
     ) -> Result<Vec<(String, Vec<f32>)>, String> {
         let turn = app.outlines.encoder_turns.0.acquire_for(requester).await;
-        let turn = turn.map_err(|full| full.to_string())?;
-        let current = installed(app).filter(|(folder, _)| *folder == self.folder);
-        let (folder, guard) = current.ok_or("it was replaced or removed")?;
+        self.read(app, Some(turn.map_err(|full| full.to_string())?), texts).await
+    }
+
+    /// Reads them at the lowest priority. It takes no turn, because it may starve. Only the outline
+    /// worker may call it.
+    pub(super) async fn encode_in_background(
+        &mut self,
+        app: &SharedApp,
+        texts: Vec<String>,
+    ) -> Result<Vec<(String, Vec<f32>)>, String> {
+        self.read(app, None, texts).await
+    }
+
+    async fn read(
+        &mut self,
+        app: &SharedApp,
+        turn: Option<PoolPermit>,
+        texts: Vec<String>,
+    ) -> Result<Vec<(String, Vec<f32>)>, String> {
+        let current = installed(app).filter(|current| current.folder == self.folder);
+        let InstalledEncoder { folder, for_people, for_outlines } =
+            current.ok_or("it was replaced or removed")?;
+        let is_background = turn.is_none();
+        let guard = if is_background { for_outlines } else { for_people };
+
         let app = app.clone();
         let work = move || -> Result<_, ModelError> {
             local_model::yield_to_speech(&app);
             let model = app.content.encoder(&folder)?;
+            // Not before, because a person may be waiting for the same model to load.
+            if is_background {
+                CpuPriority::Background.lower_thread();
+            }
             let vectors = model.embed(&Vec::from_iter(texts.iter().map(String::as_str)))?;
             Ok((model, Vec::from_iter(texts.into_iter().zip(vectors))))
         };
@@ -85,7 +122,7 @@ impl CachingEncoder {
             guard.run(work)
         };
 
-        let (model, read) = local_model::at_low_priority(guarded).await??;
+        let (model, read) = CpuPriority::Awaited.spawn(guarded).await??;
         self.model = Some(model);
         read.iter().for_each(|(text, vector)| self.insert(text, vector.clone()));
         Ok(read)

@@ -14,7 +14,7 @@ use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::id::InterviewId;
 use greenroom_domain::interviews::interview::InterviewKind;
 use greenroom_domain::interviews::outline::{EXCHANGES_BYTES_MAX, OutlineCommand};
-use greenroom_runtime::pool::Requester;
+use greenroom_inference::scheduler::CpuPriority;
 use greenroom_store::{Fault, query};
 
 use super::encoder::{self, CachingEncoder};
@@ -129,7 +129,7 @@ impl Worker {
             bytes += text.len();
             batch.push(text);
         }
-        match self.encoder.encode(&self.app, Requester::NODE, batch).await {
+        match self.encoder.encode_in_background(&self.app, batch).await {
             Ok(read) => job.vectors.extend(read),
             Err(error) => {
                 tracing::error!(
@@ -169,7 +169,7 @@ async fn load(
 async fn finish(app: &App, Job { input, vectors, .. }: Job) -> Result<(), Fault> {
     let OutlineInput { interview, lane, guide, lines, seqs, fingerprint, .. } = input;
     let divide = move || greenroom_outline::divide(&guide, &lines, Some(&vectors));
-    let exchanges = local_model::at_low_priority(divide).await.map_err(Fault::plain)?;
+    let exchanges = CpuPriority::Background.spawn(divide).await.map_err(Fault::plain)?;
     let matching = Matching { fingerprint, seqs, exchanges };
     let is_stored = !lane.is_live && store(app, interview, &matching).await?;
     app.outlines.set_matching(interview, (!is_stored).then_some(matching));

@@ -7,6 +7,7 @@ mod corrections;
 mod deletion;
 mod dismissals;
 mod downloads;
+mod drafts;
 mod failures;
 mod feedback;
 mod findings;

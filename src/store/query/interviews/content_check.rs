@@ -19,6 +19,8 @@ pub struct PendingCheck {
     pub interview: InterviewId,
     /// Its author.
     pub person: PersonId,
+    /// Whether the interview is a live one, and not a practice.
+    pub is_live: bool,
 }
 
 /// The answers of one interview that no model has checked.
@@ -46,7 +48,8 @@ pub fn pending_since(
     let max = limit::CONTENT_QUEUE_LOOKAHEAD as i64;
     let found = db
         .prepare_cached(&format!(
-            "SELECT c.answer, c.interview, a.person FROM content_check AS c
+            "SELECT c.answer, c.interview, a.person, i.kind = 'live' AS is_live
+             FROM content_check AS c
              CROSS JOIN answer AS a ON a.id = c.answer
              CROSS JOIN interview AS i ON i.id = c.interview
              WHERE c.analysis IS NULL AND {IS_DUE} AND (i.kind = 'practice' OR NOT ?3)
@@ -56,7 +59,8 @@ pub fn pending_since(
             params![now.0 - limit::CONTENT_PENDING_MS, since.0, practice_only, max],
             |row| {
                 let (answer, interview) = (row.get("answer")?, row.get("interview")?);
-                Ok(PendingCheck { answer, interview, person: row.get("person")? })
+                let (person, is_live) = (row.get("person")?, row.get("is_live")?);
+                Ok(PendingCheck { answer, interview, person, is_live })
             },
         )?
         .collect::<Result<_, _>>()?;
