@@ -252,9 +252,10 @@ const PUBLIC_URL: Setting = Setting {
     default: None,
     example: "https://rooms.example.org",
     brief: "URL at which users open Greenroom",
-    long: "Invitation and share links start with it, and pages from it may open WebSockets. Set \
-         it if Greenroom runs behind a reverse proxy. Without it, links use the address that \
-         their creator used. It cannot have a path, because Greenroom needs its own host name.",
+    long: "Invitation and share links start with it, and pages from it may open WebSockets. Set it \
+         if Greenroom runs behind a reverse proxy. Without it, copied links use the address in the \
+         browser, and emails the one shown under System status. It cannot have a path, because \
+         Greenroom needs its own host name.",
     set: |settings, value| {
         value::origin(value.text()?).map(|origin| settings.public_url = Some(origin))
     },

@@ -108,9 +108,9 @@ pub(super) const READ: Setting = Setting {
     example: "",
     brief: "Whether the model coaches every practice answer",
     long: "Requires `chat.url`. Each question and answer is then sent to the model automatically, \
-         and the page says so. The model ticks key points, which affects the grade, and writes \
-         the praise and the next step. Its quotes are verified, and its words are marked with its \
-         name and stored with the answer. It is never used in live interviews.",
+         and the page says so. The model ticks key points, and writes the praise and the next \
+         step. Its quotes are verified, and its words are marked with its name and stored with the \
+         answer. It is never used in live interviews.",
     set: |settings, value| {
         settings.chat_read = value.switch()?;
         Ok(())

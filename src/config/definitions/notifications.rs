@@ -25,10 +25,11 @@ pub(super) const HOST: Setting = Setting {
     default: None,
     example: "mail.example.org",
     brief: "SMTP server for sending emails",
-    long: "Off unless set: no email is sent, and staff can copy each invitation's text instead. \
-         When set, every member of an interview gets an email with a calendar file when it is \
-         scheduled, changed or cancelled. Also set `public_url`, which the links in emails use. \
-         In a cluster the leader sends the emails, so set all `mail` settings on every node.",
+    long: "An admin can also set one up in the browser. Without a mail server, no email is sent, \
+         and staff can copy each invitation's text instead. With one, every member of an interview \
+         gets an email with a calendar file when it is scheduled, changed or cancelled. Also set \
+         `public_url`, which the links in emails use. In a cluster the leader sends the emails, so \
+         set all `mail` settings on every node.",
     set: |settings, value| {
         settings.mail.host = Some(value::host(value.text()?)?);
         Ok(())

@@ -14,10 +14,10 @@ pub(super) const PROXY: Setting = Setting {
     takes: SettingType::Text,
     default: None,
     example: "http://proxy.example.org:3128",
-    brief: "HTTP proxy for sign-on, webhooks, LLM, transcription, model downloads and traces",
+    brief: "HTTP proxy for the requests that Greenroom sends to other servers",
     long: "Write USER:PASSWORD@ before the host if the proxy needs them; they are never shown. \
          Without this setting, the proxy in HTTPS_PROXY or HTTP_PROXY is used for hosts that \
-         cannot be reached directly; `none` turns that off. Loopback, cluster and SMTP \
+         cannot be reached directly; `none` turns that off. Loopback, cluster, LDAP and SMTP \
          connections never use a proxy. See /help/proxy#outbound-proxy.",
     set: |settings, value| {
         settings.outbound.proxy = Some(match value.text()? {

@@ -14,7 +14,7 @@ pub(super) const ENABLED: Setting = Setting {
     default: Some("true"),
     example: "",
     brief: "Whether reminder emails are sent",
-    long: "With `mail.host`, each participant gets one reminder before an interview, and each \
+    long: "With a mail server, each participant gets one reminder before an interview, and each \
          interviewer one for an overdue scorecard. `false` turns off both. In a cluster the leader \
          sends them, so set the same on every node.",
     set: |settings, value| value.switch().map(|on| settings.reminders.enabled = on),

@@ -18,12 +18,12 @@ pub(super) const URL: Setting = Setting {
     default: None,
     example: "http://127.0.0.1:8000/v1/audio/transcriptions",
     brief: "Remote transcription server to use instead of the local model",
-    long: "Off unless set: the model installed with `greenroom speech install` runs on this \
+    long: "Off unless set: the model installed with `greenroom model install speech` runs on this \
          node's CPU. When set, all audio is sent to this server, which must be compatible with \
          OpenAI's `/v1/audio/transcriptions`; `/audio/transcriptions` is appended if missing. A \
-         third-party server therefore receives people's voices. `http://` is unencrypted: use \
-         it only on this machine or in your own network. In a cluster the leader handles the \
-         audio, so set it on every node.",
+         third-party server therefore receives people's voices. `http://` is unencrypted: use it \
+         only on this machine or in your own network. In a cluster the leader handles the audio, \
+         so set it on every node.",
     set: |settings, value| {
         let base = base(value.text()?)?;
         let is_whole = base.ends_with(TRANSCRIPTIONS);
