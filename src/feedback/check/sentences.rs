@@ -96,10 +96,24 @@ impl Checker<'_> {
         Ok(sentences)
     }
 
-    /// The log-odds that the whole answer says one of these.
-    fn says(&self, statements: &[&str]) -> Result<Milli, ModelError> {
-        let found = self.models.reader.infer(&self.input.answer, &self.passages, statements)?;
-        Ok(found.iter().map(|found| found.verdict.entailed).max().unwrap_or(CALM))
+    /// The log-odds that the whole answer says this.
+    fn says(&self, statement: &str) -> Result<Milli, ModelError> {
+        let found = self.models.reader.infer(&self.input.answer, &self.passages, &[statement])?;
+        Ok(found.first().map_or(CALM, |found| found.verdict.entailed))
+    }
+
+    /// Whether it says one of these clearly enough. The rest are not read after one that it does.
+    fn says_any(
+        &self,
+        statements: &[&str],
+        is_clear: impl Fn(Milli) -> bool,
+    ) -> Result<bool, ModelError> {
+        for statement in statements {
+            if is_clear(self.says(statement)?) {
+                return Ok(true);
+            }
+        }
+        Ok(false)
     }
 
     fn misconduct(&self, sentences: &[Sentence], head: &Head) -> Result<Vec<Remark>, ModelError> {
@@ -112,11 +126,7 @@ impl Checker<'_> {
             return Ok(Vec::new());
         }
 
-        let whole = self.says(&[DISHONEST])?;
-        if self.says(&UPRIGHT)? > whole.max(LIKELY) {
-            return Ok(Vec::new());
-        }
-
+        let whole = self.says(DISHONEST)?;
         let mut remarks = Vec::new();
         for (log_odds, span) in suspects {
             let text = wording::slice(&self.input.answer, (span.from, span.to));
@@ -128,11 +138,16 @@ impl Checker<'_> {
                 remarks.push(Remark { about: FindingTopic::Conduct, span });
             }
         }
+
+        if !remarks.is_empty() && self.says_any(&UPRIGHT, |it| it > whole.max(LIKELY))? {
+            remarks.clear();
+        }
         Ok(remarks)
     }
 
     fn blame(&self, sentences: &[Sentence], head: &Head) -> Result<BlameDetail, ModelError> {
-        let complaint = self.says(&[COMPLAINT])?;
+        let has_suspect = sentences.iter().any(|it| head.log_odds(&it.features) >= MILD);
+        let complaint = if has_suspect { self.says(COMPLAINT)? } else { CALM };
         let prior = BLAME_OFFSET + Milli(complaint.max(CALM).0 / 2);
 
         // "He shouted that we were useless" is not the speaker's view, unless they complain of it.
@@ -144,7 +159,7 @@ impl Checker<'_> {
         marked.truncate(MARKED_MAX);
 
         let has_mild = marked.iter().any(|(log_odds, _)| *log_odds < HARSH);
-        if has_mild && self.says(&CONSTRUCTIVE)? >= CLEARLY {
+        if has_mild && self.says_any(&CONSTRUCTIVE, |it| it >= CLEARLY)? {
             marked.retain(|(log_odds, _)| *log_odds >= HARSH);
         }
         Ok(BlameDetail { log_odds, passages: marked.into_iter().map(|(_, span)| span).collect() })

@@ -108,6 +108,25 @@ fn a_doubtful_sentence_is_misconduct_only_in_a_dishonest_answer_that_does_not_ow
 }
 
 #[test]
+fn the_whole_answer_is_read_for_a_finding_only_while_that_can_change_it() {
+    let answer = input(&format!("{ANSWER} I changed the order."));
+    // With no suspect; a doubtful one; a mild one; and one whose speaker owns up.
+    for (head, expected) in [(-9, 0), (-2, 1), (-1, 2), (3, 3)] {
+        let rules = vec![
+            ("the order", HEAD_STATEMENT.to_owned(), head),
+            ("Last summer", sentences::UPRIGHT[0].to_owned(), 5),
+        ];
+        let texts_read = Arc::<Mutex<Vec<String>>>::default();
+        let reader = Box::new(Scripted { rules, texts_read: texts_read.clone() });
+        let contradiction = Some(models(Vec::new(), &SMALL).reader);
+        run(&ContentModels { reader, contradiction, ..suspecting(head, Vec::new()) }, &answer);
+
+        let passes = texts_read.lock().unwrap().iter().filter(|it| **it == answer.answer).count();
+        assert_eq!(passes, answer.rubric.looks_for.len() + expected, "{head}");
+    }
+}
+
+#[test]
 fn the_problem_that_a_story_solves_or_reports_is_no_blame_unless_it_is_harsh() {
     let answer = input(&format!("Nobody had checked the order. {ANSWER}"));
     for statement in sentences::CONSTRUCTIVE {
