@@ -5,8 +5,10 @@
 
 mod ad_lines;
 mod clause;
+mod eligibility;
 mod employer;
 mod layout;
+mod physical_demands;
 mod questions;
 mod ranking;
 mod sentences;

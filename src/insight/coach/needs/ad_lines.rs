@@ -6,7 +6,7 @@ use greenroom_domain::practice::job_ad::Reason;
 use super::employer::Employer;
 use super::sentences::Sentences;
 use super::small_print::{is_about_applying, is_condition};
-use super::structure::is_demand;
+use super::structure::{is_demand, is_field};
 use super::{NEED_BYTES_MAX, OFFERED_MAX, layout};
 use crate::coach::job_questions::LINE_BYTES_MAX;
 use crate::coach::nearest_kit::title_in;
@@ -85,7 +85,7 @@ impl AdLines {
             .filter(|it| all.iter().all(|old| old.from != it.from));
         let unlisted: Vec<AdLine> = unlisted.take(limit::REQUIREMENTS_MAX).collect();
         all.extend(unlisted);
-        all.retain(|line| !is_about_applying(&line.text));
+        all.retain(|line| !is_about_applying(&line.text) && !is_field(&line.text));
         sentences.structure.keep_body(&mut all);
 
         let sentences = sentences.into_texts();

@@ -191,7 +191,20 @@ fn without_label<'a, 'w>(words: &'a [&'w str]) -> &'a [&'w str] {
         && (opens_with_verb(&rest.join(" "))
             || is_opener(&bare(rest[0]))
             || without_subject(rest).is_some());
-    if is_statement && !LINKS.has(&bare(words[at])) { rest } else { words }
+    let is_label = is_statement || is_run_in_heading(&words[..=at], rest);
+    if is_label && !LINKS.has(&bare(words[at])) { rest } else { words }
+}
+
+/// "Market Research: Stay abreast of what rivals charge", but not "Tools: Jira, Git, Slack".
+fn is_run_in_heading(label: &[&str], rest: &[&str]) -> bool {
+    let is_titled =
+        label.iter().all(|word| !word.starts_with(char::is_lowercase) || LINKS.has(word));
+    let in_lower_case = rest.iter().filter(|word| word.starts_with(char::is_lowercase)).count();
+
+    is_titled
+        && label.last().is_some_and(|word| word.ends_with(':'))
+        && rest.first().is_some_and(|word| is_capitalised(word))
+        && in_lower_case >= LABELLED_WORDS_MIN
 }
 
 /// "Under supervision, repair the pumps".

@@ -28,9 +28,14 @@ const ACRONYM_BYTES_MAX: usize = 6;
 
 /// Words that begin a sentence or a heading, and no part of a name.
 const STARTS: WordList = WordList::of(
-    "about as at benefits duties education job our qualifications requirements responsibilities \
-     the this we what who why you your",
+    "about as at benefits candidate candidates duration duties education flexible if job location \
+     need not our qualifications reliable required requirements responsibilities salary the this \
+     we what when who why you your",
 );
+
+/// The starts of an item that end no compound, as "Solving" does in "Problem-Solving".
+const AFTER_DASH: [&str; 6] =
+    ["-Ability", "-Excellent", "-Must", "-Proficien", "-Responsible", "-Strong"];
 
 /// The marks in the columns of a person specification: essential, desirable, how it is assessed.
 const TICKS: [&str; 11] = ["X", "x", "✓", "✔", "√", "E", "D", "A", "I", "A/I", "AF/I"];
@@ -116,7 +121,9 @@ fn is_seam(left: &str, right: &str) -> bool {
     let first = after.next().unwrap_or(' ');
     if first == '-' {
         let is_item = after.next().is_none_or(|c| c.is_uppercase() || c.is_numeric() || c == ' ');
-        return is_item && (matches!(sign, Some('.' | ')' | ':')) || is_heading && last.len() > 5);
+        let is_ended = matches!(sign, Some('.' | ')' | ':')) || is_heading && last.len() > 5;
+        let opens_item = AFTER_DASH.iter().any(|word| right.starts_with(word));
+        return is_item && (is_ended || opens_item && last.len() > WORD_BYTES_MIN);
     }
     let rest = after.take(WORD_CHARS_MAX).take_while(|c| is_letter(c) && !c.is_uppercase());
     let next = bare(&std::iter::once(first).chain(rest).collect::<String>());

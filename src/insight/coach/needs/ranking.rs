@@ -16,7 +16,7 @@ use crate::text::lexicon::{WordList, stem};
 /// Lines that any job could have, or that the ad only prefers, are taken only up to this number.
 const READ_MIN: usize = 5;
 
-/// Terms of the job, physical demands, rules of conduct and words about the ad itself.
+/// Terms of the job, rules of conduct and words about the ad itself.
 const NO_NEED: &str = "monday*|tuesday*|wednesday*|thursday*|friday*|saturday*|sunday*|full time|\
     part time|per week|a week|per hour|salary|hourly|working hours|business hours|\
     flexible schedule|flexible hours|work schedule|work nights|evenings|holidays|availability|\
@@ -26,19 +26,16 @@ const NO_NEED: &str = "monday*|tuesday*|wednesday*|thursday*|friday*|saturday*|s
     other tasks|other projects|other responsibilities|other related|other job|other work|\
     special projects|duties assigned|all duties|various duties|the following|as follows|the above|\
     this position|this role|this job|the role|the position|job description|essential functions|\
-    upon hire|of hire|pre employment|fingerprint*|background investigation|\
-    equivalent combination|any combination|combination of education|in lieu|sit|sitting|stand|\
-    standing|walk|walking|bend*|crouch*|squat*|crawl*|on your feet|hearing|visual acuity|\
-    color vision|close vision|physical demands|physical ability|physical requirements|exposure to|\
-    exposed to|noise|temperatures|weather conditions|english|eligib*|core values|\
+    upon hire|of hire|pre employment|fingerprint*|background investigation|equivalent combination|\
+    any combination|combination of education|in lieu|english|eligib*|core values|\
     mission and values|make a difference|make an impact|key role|vital role|crucial role|\
     pivotal role|critical role|integral part|join|career|compensation package|paid|bonus|401k|401|\
     pto|insurance coverage|proof of|must pass|able to pass|ability to pass|ability to obtain|\
     able to obtain|supervisory responsibilities|please|feel free|applying|frequently|occasionally|\
     n a|upon employment|take pride|every day|all other|learn more|commission|opportunity|\
     a great way|your schedule|your business|your own business|excellent pay|great pay|good pay|\
-    with benefits|great benefits|excellent benefits|you are not|on linkedin|physical fitness|\
-    work hours|other ad hoc|limited to|stands|hear|manipulate objects|indoors|outdoors";
+    with benefits|great benefits|excellent benefits|you are not|on linkedin|work hours|\
+    other ad hoc|limited to";
 
 /// A line that begins like this names the colleagues or the place, unless it says what for.
 const SETTING: &str = "work with|works with|working with|work in|works in|working in|work within|\
@@ -96,6 +93,9 @@ const GENERAL: WordList = WordList::of(
 /// A line with one of these asks for something, whatever its first word.
 const ASKS: &str = "experience|knowledge|skill*|abilit*|able|proficien*|familiar*|understanding|\
     expertise|background|track record|degree|licen*|certifi*|attention|bachelor*|master's";
+
+/// How a line begins that names what a person holds, and not what they do.
+const HELD: &str = "a|an|active|current|valid|professional|their|bachelor*|master's";
 
 /// A line that could be a need.
 struct Candidate {
@@ -189,7 +189,10 @@ fn candidate(ad: &AdLines, line: &AdLine, clause: Clause) -> Option<Candidate> {
         reason => reason.unwrap_or(Reason::Requirement),
     };
     let stems = stems(&words);
-    let (count, is_qualification) = (words.each().count(), is_qualification(&words, reason));
+    let count = words.each().count();
+    // A licence is a condition also where an ad lists it among the duties.
+    let listed_as = if words.starts_with(HELD) { Reason::Requirement } else { reason };
+    let is_qualification = is_qualification(&words, listed_as);
     let is_general = stems.len() < 2 && (is_task || count > 4) || stems.len() * 4 < count;
     let is_unsure = !is_task && (!asks || line.reason.is_none());
     if line.is_prose && (is_general || stems.is_empty()) {

@@ -18,7 +18,9 @@ const HEADING_WORDS_MAX: usize = 4;
 
 /// The headings of what the job demands of the body.
 const CONDITIONS: &str = "physical|working conditions|work conditions|work environment|\
-    working environment|environmental conditions|environmental factors";
+    working environment|environmental conditions|environmental factors|environmental demands|\
+    mental demands|sensory demands|sensory requirements|conditions of employment|\
+    employment conditions";
 
 /// The headings of an application form, which ends an ad.
 const FORM: &str = "supplemental question*|supplementary question*|screening questions|\

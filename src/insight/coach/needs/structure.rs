@@ -5,12 +5,28 @@ use std::collections::BTreeSet;
 
 use super::ad_lines::{AdLine, is_waived};
 use super::small_print::is_about_applying;
-use super::vocabulary::{HEADING_ENDS, LINKS, bare};
+use super::vocabulary::{HEADING_ENDS, LINKS, bare, is_verb};
 use crate::cv::profile::job_description::{HEADING_WORDS, is_about_terms};
 use crate::cv::profile::lines::{Line, Lines, Words};
+use crate::text::lexicon::WordList;
 
 /// A longer line that ends with a colon also states something of its own.
 const LEAD_IN_WORDS_MAX: usize = 6;
+
+/// A line of this many words that ends in one of [`SECTION_NAMES`] is a heading.
+const HEADING_WORDS_MAX: usize = 4;
+
+/// What a section lists, unlike "skills" or "experience", which also end a requirement.
+const SECTION_NAMES: WordList = WordList::of(
+    "accountabilities attributes characteristics competencies criteria duties expectations haves \
+     highlights prerequisites qualification qualifications qualities requirement requirements \
+     responsibilities traits",
+);
+
+/// The labels of facts about the job: "Interacts with: the sales team".
+const FIELDS: &str = "interacts with|reports to|reporting to|supervisor|department|location|\
+    work location|job type|duration|schedule|work schedule|shift|work setting|physical setting|\
+    work environment|licensure|license|licence|note|disclaimer";
 
 /// More sentences in a row that are no notice describe the job.
 const BETWEEN_NOTICES_MAX: usize = 2;
@@ -94,5 +110,26 @@ pub(super) fn names_sections(text: &str) -> bool {
     let names: Vec<&str> = listed.split([',', '&', '/']).map(str::trim).collect();
     let is_section = |word: &str| HEADING_ENDS.has(&bare(word));
     let ends = names.iter().filter(|name| name.rsplit(' ').next().is_some_and(is_section));
-    is_usual || is_titled && ends.count() > 1 && names.iter().any(|name| is_section(name))
+    is_usual
+        || is_titled && ends.count() > 1 && names.iter().any(|name| is_section(name))
+        || names_one_section(text)
+}
+
+/// "Ideal candidate attributes", but not "Gather user requirements" or "Skill in meeting criteria".
+fn names_one_section(text: &str) -> bool {
+    let words = Words::of(text);
+    let words: Vec<&str> = words.each().collect();
+    let Some((last, before)) = words.split_last() else { return false };
+
+    let states_more = |word: &&str| is_verb(word) || matches!(*word, "in" | "of" | "to" | "with");
+    words.len() <= HEADING_WORDS_MAX && SECTION_NAMES.has(last) && !before.iter().any(states_more)
+}
+
+/// Whether a whole line states a fact about the job after a label.
+pub(super) fn is_field(line: &str) -> bool {
+    let Some((label, _)) = line.split_once(':') else { return false };
+    let label = Words::of(label);
+    let label = label.each().collect::<Vec<_>>().join(" ");
+    let first = label.split(" or ").next().unwrap_or_default();
+    FIELDS.split('|').any(|field| field == first)
 }

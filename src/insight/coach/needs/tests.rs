@@ -122,6 +122,83 @@ fn terms_conditions_headings_and_repeats_are_no_needs() {
     }
 }
 
+/// The lines among `lines` that an ad offers, each under `heading` in an ad of its own.
+fn offered_among<'a>(heading: &str, lines: &[&'a str]) -> Vec<&'a str> {
+    let is_offered = |line: &&str| {
+        let ad = format!("Clerk\n\nDuties\n- {}\n\n{heading}\n- {line}", DUTIES[0]);
+        offered(&ad) != set(&DUTIES[..1])
+    };
+    lines.iter().copied().filter(is_offered).collect()
+}
+
+#[test]
+fn physical_demands_and_working_conditions_are_not_offered() {
+    let lines = [
+        "Must be in sound physical condition",
+        "Comfortable working at heights and in confined spaces",
+        "Able to shift crates of 20kg",
+        "Able to push and pull laden trolleys",
+        "Carry, push and reach for cartons all day",
+        "Able to hear the oven's alarm",
+        "Good hand-eye coordination",
+        "Must tolerate a loud and dusty mill floor",
+        "Regular exposure to cleaning chemicals",
+        "Happy to wear a hairnet and steel toecaps",
+        "Able to use the stairs to the loft",
+        "Work outdoors whatever the season",
+    ];
+    for heading in ["Requirements", "Responsibilities"] {
+        assert_eq!(offered_among(heading, &lines), [""; 0], "{heading}");
+    }
+}
+
+#[test]
+fn conditions_of_eligibility_and_availability_are_not_offered() {
+    let lines = [
+        "Must hold work authorization for Canada",
+        "Must live within ten miles of the depot",
+        "On-call cover in turn with two colleagues",
+        "Able to cover early and late shifts",
+        "Ready to start at 6am",
+        "Willingness to travel, whatever your experience",
+        "A wired internet connection of 50 Mbps",
+        "A nursing licence in good standing",
+        "A current pharmacist's licence",
+        "Interacts with: growers, hauliers and the port authority",
+    ];
+    for heading in ["Requirements", "Responsibilities"] {
+        assert_eq!(offered_among(heading, &lines), [""; 0], "{heading}");
+    }
+}
+
+#[test]
+fn a_skill_may_have_the_words_of_a_condition() {
+    let lines = [
+        "Ability to lift and turn patients safely",
+        "Experience of noise surveys",
+        "Experience of booking travel for directors",
+        "Exposure to container platforms",
+        "Ability to plan shifts for forty drivers",
+        "Able to drive a scissor lift",
+        "Experience gathering requirements",
+    ];
+    assert_eq!(offered_among("Requirements", &lines), lines);
+}
+
+#[test]
+fn a_heading_is_no_part_of_its_item() {
+    for (line, item) in [
+        (
+            "- Market Research: Stay abreast of what rivals charge",
+            "Stay abreast of what rivals charge",
+        ),
+        ("Numeracy-Ability to price a roof from drawings", "Ability to price a roof from drawings"),
+        ("- Knowledge of: SAP and Sage", "Knowledge of: SAP and Sage"),
+    ] {
+        assert_eq!(offered(&format!("Requirements\n{line}")), set(&[item]));
+    }
+}
+
 #[test]
 fn a_line_that_names_sections_or_leads_into_a_list_is_not_offered() {
     let asked = ["Knowledge of charity law", "Technical Writing Skills"];
@@ -130,6 +207,8 @@ fn a_line_that_names_sections_or_leads_into_a_list_is_not_offered() {
         "Education, Work Experience, And Professional Certifications",
         "Essential skills and experience",
         "Preferred",
+        "Desirable personal traits",
+        "Minimum requirement",
         "Experience with these databases:",
     ] {
         let ad = format!("Clerk\n\nRequirements\n- {}\n- {heading}\n- {}", asked[0], asked[1]);
@@ -157,6 +236,13 @@ fn a_duty_may_have_the_words_of_small_print() {
         "Fit and repair kitchen cabinets",
         "Assess the fitness level of new members",
         "Negotiate competitive rates with carriers",
+        "Lift patients safely with a hoist",
+        "Operate a forklift to lift and carry pallets",
+        "Bend conduit and pull cable",
+        "Record fridge temperatures",
+        "Walk dogs in small groups",
+        "Physically inspect returned vehicles",
+        "Gather user requirements",
     ] {
         assert_eq!(offered(&format!("Duties\n- {duty}")), set(&[duty]));
     }

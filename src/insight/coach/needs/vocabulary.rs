@@ -1,6 +1,7 @@
 //! The words with which ads begin a duty or a requirement. The lists are model-written.
 
 use crate::cv::profile::job_description::VERBS;
+use crate::cv::profile::lines::Words;
 use crate::text::lexicon::WordList;
 
 /// Verbs of a duty beside those by which the ad's parser recognises a list.
@@ -44,6 +45,12 @@ const OPENERS: WordList = WordList::of(
      willing willingness",
 );
 
+/// What shows a line to be about a skill: "Experience of noise surveys", "Able to plan shifts".
+const SKILLS: &str = "experience|experienced|knowledge|knowledgeable|understanding of|familiar*|\
+    expertise|proficient|proficiency|background in|trained|training in|certifi*|techniques|to lead|\
+    to manage|to coordinate|to plan|to arrange|to book|to supervise|to teach|to design|to analy*|\
+    to repair|to diagnose|to sell|to monitor|to record";
+
 /// Words that end a heading.
 pub(super) const HEADING_ENDS: WordList = WordList::of(
     "abilities benefits bring company description descriptions do doing duties education \
@@ -85,6 +92,16 @@ pub(super) fn opens_with_verb(text: &str) -> bool {
     let mut words = text.split([' ', '/']).map(bare).skip_while(is_adverb);
     let (first, second) = (words.next().unwrap_or_default(), words.next().unwrap_or_default());
     is_verb(&first) && !AFTER_NOUN.has(&second)
+}
+
+/// Whether a text is a task. "Work weekends" and "Obtain a clearance" only have the form of one.
+pub(super) fn is_duty(text: &str) -> bool {
+    opens_with_verb(text) && !Words::of(text).starts_with("work*|obtain*|complete*|submit*")
+}
+
+/// Whether the words ask for something that a person has learned.
+pub(super) fn names_skill(words: &Words) -> bool {
+    words.has(SKILLS)
 }
 
 /// Whether a word in lower case usually begins a requirement.
