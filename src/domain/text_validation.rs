@@ -160,6 +160,14 @@ pub fn in_one_line(text: &str) -> String {
     line.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
+/// The text with a line feed for each other line break. Office programs copy a break inside a
+/// paragraph as a vertical tab or a line separator, which `str::lines` does not know. It knows CRLF.
+pub fn with_plain_line_breaks(text: &str) -> String {
+    let breaks = ['\r', '\u{b}', '\u{c}', '\u{85}', '\u{2028}', '\u{2029}'];
+    let parts: Vec<String> = text.split("\r\n").map(|part| part.replace(breaks, "\n")).collect();
+    parts.join("\r\n")
+}
+
 /// Validates multi-line text: not empty, within the limit, no NUL.
 pub fn prose(field: &str, text: &str, bytes_max: usize) -> Result<String, FieldError> {
     if text.trim().is_empty() {

@@ -24,6 +24,7 @@ mod times;
 #[cfg(test)]
 mod tests;
 
+use greenroom_domain::text_validation::with_plain_line_breaks;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -134,7 +135,7 @@ struct Row<'a> {
 /// decide.
 pub fn read(text: &str, known: &[&str]) -> Result<Transcript, TranscriptReadError> {
     let text = text.replace("\r\r\n", "\n").replace("\r\n", "\n").replace('\u{feff}', "");
-    let text = text.replace(['\r', '\u{b}', '\u{c}', '\u{2028}'], "\n").replace('\u{a0}', " ");
+    let text = with_plain_line_breaks(&text).replace('\u{a0}', " ");
     let text = markup::without_colours(&text.replace('\u{202f}', " "));
     let rows = rows_of(&text);
     if non_speech::is_chat(&rows) {

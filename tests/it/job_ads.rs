@@ -102,6 +102,21 @@ async fn questions_follow_the_ad_and_the_cv_and_their_rubrics_reach_the_report()
 }
 
 #[tokio::test]
+async fn an_ad_has_the_same_requirements_with_any_line_break() {
+    let api = shared().await.person("candidate").await.api;
+    let requirements = async |ad: &str| {
+        let path = format!("{}/requirements", save(&api, ad).await);
+        column(&api.get(&path).await.ok(200)["items"], "text")
+    };
+    let expected = requirements(AD).await;
+    assert!(expected.iter().any(|line| line == "Good Excel skills"), "{expected:?}");
+
+    for line_break in ["\r\n", "\r", "\u{b}", "\u{2028}", "\u{2029}"] {
+        assert_eq!(requirements(&AD.replace('\n', line_break)).await, expected, "{line_break:?}");
+    }
+}
+
+#[tokio::test]
 async fn without_a_cv_all_questions_are_about_the_ad_and_the_next_practice_opens_with_another() {
     let api = shared().await.person("candidate").await.api;
     let tools = "Python Java SQL Kotlin PHP Perl Haskell Erlang Clojure Lua MATLAB Fortran COBOL \

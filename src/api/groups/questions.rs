@@ -147,7 +147,9 @@ fn copy_of(question: KitQuestion) -> ChosenRubric {
 }
 
 async fn for_ad(app: &SharedApp, coach: PersonId, ad: &str) -> Result<Vec<JobQuestion>, ApiError> {
-    let (shared, ad) = (app.clone(), text_validation::prose("ad", ad, AD_BYTES_MAX)?);
+    let ad = text_validation::prose("ad", ad, AD_BYTES_MAX)?;
+    let ad = text_validation::with_plain_line_breaks(&ad);
+    let shared = app.clone();
     let work = move |stop: &StopSignal| {
         let (kits, bank) = (for_practice(), &shared.bank);
         let sources = Sources { ad: &ad, cv: "", career: None, asked_before: &[], kits, bank };

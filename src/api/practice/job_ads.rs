@@ -134,6 +134,7 @@ pub(crate) async fn add(
     let person = write.caller.person()?.id;
     let command = async || {
         let text = text_validation::prose("text", &write.body.text, AD_BYTES_MAX)?;
+        let text = text_validation::with_plain_line_breaks(&text);
         let given = text_validation::optional_name("title", write.body.title.as_deref())?;
         let (title, needs) = read_ad(&app, person, text.clone(), given).await?;
         let (job_ad, date) = (JobAdId(fresh()), write.body.interview_date);

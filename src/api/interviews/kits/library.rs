@@ -119,6 +119,7 @@ pub(crate) async fn suggest(
 ) -> Result<Json<KitSuggestionResponse>, ApiError> {
     let ad = write.body.ad.as_deref().unwrap_or_default();
     let ad = text_validation::optional_prose("ad", ad, limit::JOB_DESCRIPTION_BYTES_MAX)?;
+    let ad = text_validation::with_plain_line_breaks(&ad);
     let given = text_validation::optional_name("title", write.body.title.as_deref())?;
     let role = write.body.role_id.as_deref().map(role_choice::checked).transpose()?;
     let kit_text = write.body.kit_text.as_deref().unwrap_or_default();

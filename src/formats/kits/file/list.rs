@@ -18,6 +18,7 @@ mod wrapping;
 
 use std::collections::HashSet;
 
+use greenroom_domain::text_validation::with_plain_line_breaks;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -90,10 +91,9 @@ fn lines(text: &str) -> Vec<line::Line> {
 
 fn normalised(text: &str) -> String {
     // French has a space before a question mark, where a line may be wrapped.
-    with_line_feeds(text)
+    with_plain_line_breaks(&with_line_feeds(text))
         .replace('\u{a0}', " ")
         .replace("\n?\n", " ?\n")
-        .replace(['\u{b}', '\u{c}', '\u{85}', '\u{2028}', '\u{2029}'], "\n")
         .replace(['\u{ad}', '\u{200b}', '\u{200e}', '\u{200f}', '\u{feff}'], "")
 }
 
