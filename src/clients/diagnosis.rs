@@ -81,10 +81,12 @@ fn mail_failure(notifier: &Notifier, why: String) -> TestFailure {
     TestFailure::new(why, fix)
 }
 
-/// Requests one short completion.
+/// Requests one word. Unlike coaching, that needs no schema and takes little time.
 pub async fn llm(client: &LlmClient, limit: Duration) -> TestResult {
     match client.test(limit).await {
-        Ok(()) => Ok(format!("{} wrote a reply", client.model)),
+        Ok(()) => {
+            Ok(format!("{} replied to a one-word prompt; coaching was not tested", client.model))
+        }
         Err(error) => Err(llm_failure(client, &error)),
     }
 }

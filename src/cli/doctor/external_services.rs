@@ -23,7 +23,8 @@ const TEST_TIME: Duration = Duration::from_secs(8);
 
 const INSTALL: &str = "greenroom model install speech";
 
-/// Runs the tests of the Integrations page, except those that deliver an email or an event.
+/// Tests the servers of the settings. It delivers no email or event, and has no answer coached,
+/// which can take minutes.
 pub(super) async fn run_checks(installation: &Installation, results: &CheckResults) {
     let settings = &installation.settings;
     let mail = async { results.note("801", mail(installation).await) };
@@ -112,7 +113,8 @@ async fn reachable(url: &str) -> TestResult {
 
 fn summary(names: &[String], results: Vec<TestResult>) -> CheckResult {
     if names.is_empty() {
-        return CheckResult::skipped("none is configured");
+        let why = "the settings name none; test any other under Integrations";
+        return CheckResult::skipped(why);
     }
     let (mut passed, mut failed, mut fixes) = (Vec::new(), Vec::new(), Vec::new());
     let mut only_loading = true;

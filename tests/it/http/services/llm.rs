@@ -177,6 +177,9 @@ async fn failures_reach_the_admin_with_the_servers_text_and_the_user_without_it(
         assert_eq!(test(admin, json!({"kind": kind})).await["ok"], true, "{kind}");
     }
     assert!(!admin.get("/api/v1/admin/services").await.text().contains("what"));
+    let (status, what) = doctor(&org.node, &settings, "802").await;
+    assert_eq!(status, "ok", "{what}");
+    assert_has(what, &["coaching was not tested"]);
 
     for (content, finish_reason, words) in [
         (r#"{"text": "I removed a"#, "length", "cut off"),
