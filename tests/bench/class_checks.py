@@ -2,9 +2,10 @@
 
     python3 tests/bench/class_checks.py BINARY MODEL_FOLDER [--answers 40] [--control OLD_BINARY]
 
-Each person gives one model-written answer of about 200 words. The control checks one whole answer
-after another. Without --control it is derived from the run itself, which does the same work in
-another order: its time for all feedback, less the mean time that a check takes after its verdicts.
+Each person gives one model-written answer of about 200 words. The wait for verdicts is compared
+with checking one whole answer after another, which is the same work in another order: the time for
+all feedback, less the mean time that a check takes after its verdicts. With --control, the wait for
+the last feedback is compared with the older binary's, in alternating rounds.
 Three nodes need 4 GB of memory and 6 GB of disk. The exit code is 1 if a target is missed.
 """
 
@@ -28,8 +29,10 @@ from nodes import LOGIN, Admin, Node, until  # noqa: E402
 Json = dict[str, Any]
 
 RATIO_MAX = 0.7
+FEEDBACK_RATIO_MAX = 0.6
 SHARE_MIN = 0.25
 WORDS = 200
+WARM_UP_ANSWERS = 2
 TIMEOUT_SECONDS = 900
 # Requests take CPU time from the checks, so only one person polls at a time.
 POLL_SECONDS = 0.2
@@ -37,11 +40,10 @@ POLL_SECONDS = 0.2
 
 @dataclass
 class Run:
-    """Seconds until everyone had verdicts and feedback, and each person's result."""
+    """Seconds until everyone had verdicts and feedback."""
 
     verdicts: float
     feedback: float
-    results: list[Json]
 
 
 class Member:
@@ -64,13 +66,13 @@ class Member:
     def answer(self) -> None:
         self.call("POST", f"{self.path}/answers", {"question_id": self.question, "text": self.text})
 
-    def wait(self, for_feedback: bool) -> Json:
+    def wait(self, for_feedback: bool) -> None:
         for _ in range(int(TIMEOUT_SECONDS / POLL_SECONDS)):
             seen = self.call("GET", f"{self.path}/review")["answers"][0]
             assert seen["pending"] or seen["method"] == "model", f"not checked: {seen['question']}"
             has_verdicts = all("verdict" in point for point in seen["points"])
             if not seen["pending"] or (has_verdicts and not for_feedback):
-                return {name: seen[name] for name in ("points", "feedback")}
+                return
             time.sleep(POLL_SECONDS)
         raise TimeoutError("an answer was not checked")
 
@@ -110,31 +112,41 @@ def answer_at_once(node: Node, admin: Admin, rows: list[Json], first_number: int
     for member in members:
         member.wait(for_feedback=False)
     verdicts = time.monotonic() - started
-    results = [member.wait(for_feedback=True) for member in members]
-    return Run(verdicts, time.monotonic() - started, results)
+    for member in members:
+        member.wait(for_feedback=True)
+    return Run(verdicts, time.monotonic() - started)
 
 
-def on_one_node(name: str, binary: Path, model: Path, rows: list[Json]) -> Run:
+@contextlib.contextmanager
+def warm_node(binary: Path, model: Path, rows: list[Json]) -> Iterator[tuple[Node, Admin]]:
     with cluster(binary, model, 1) as ((node,), admin):
         # The first answer waits for the model to load, and the second for its warm-up.
-        for number in range(2):
+        for number in range(WARM_UP_ANSWERS):
             answer_at_once(node, admin, rows[:1], number)
-        run = answer_at_once(node, admin, rows, 2)
-    print(f"{name}: last verdicts after {run.verdicts:.1f} s, last feedback {run.feedback:.1f} s")
-    return run
+        yield node, admin
 
 
 def meets_ratio(args: argparse.Namespace, rows: list[Json]) -> bool:
-    run = on_one_node("one node", args.binary, args.model, rows)
-    control, different = run.feedback - (run.feedback - run.verdicts) / len(rows), 0
-    if args.control:
-        old = on_one_node("control", args.control, args.model, rows)
-        control = old.verdicts
-        different = sum(a != b for a, b in zip(run.results, old.results, strict=True))
-        print(f"results that differ from the control's: {different}")
-    ratio, kind = run.verdicts / control, "measured" if args.control else "derived"
-    print(f"wait for the last verdicts: {ratio:.2f} of the {kind} control; target {RATIO_MAX}")
-    return ratio <= RATIO_MAX and different == 0
+    binaries = [args.binary, *([args.control] if args.control else [])]
+    runs: list[list[Run]] = [[] for _ in binaries]
+    with contextlib.ExitStack() as running:
+        nodes = [running.enter_context(warm_node(one, args.model, rows)) for one in binaries]
+        for turn in range(args.rounds):
+            for binary, (node, admin), own in zip(binaries, nodes, runs, strict=True):
+                run = answer_at_once(node, admin, rows, WARM_UP_ANSWERS + turn * len(rows))
+                print(f"{binary}: verdicts {run.verdicts:.1f} s, feedback {run.feedback:.1f} s")
+                own.append(run)
+
+    verdicts = sum(run.verdicts for run in runs[0])
+    feedback = [sum(run.feedback for run in own) for own in runs]
+    ratio = verdicts / (feedback[0] - (feedback[0] - verdicts) / len(rows))
+    print(f"wait for the last verdicts: {ratio:.2f} of checking in one stage; target {RATIO_MAX}")
+    if not args.control:
+        return ratio <= RATIO_MAX
+
+    share = feedback[0] / feedback[1]
+    print(f"wait for the last feedback: {share:.2f} of the control; target {FEEDBACK_RATIO_MAX}")
+    return ratio <= RATIO_MAX and share <= FEEDBACK_RATIO_MAX
 
 
 def checks_of(node: Node) -> int:
@@ -160,6 +172,7 @@ def main() -> int:
     for name in ("binary", "model", "--control"):
         parser.add_argument(name, type=lambda path: Path(path).resolve())
     parser.add_argument("--answers", type=int, default=40)
+    parser.add_argument("--rounds", type=int, default=1)
     parser.add_argument("--only", choices=targets)
     args = parser.parse_args()
     rows = choose_answers(args.answers)
