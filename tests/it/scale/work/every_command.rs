@@ -1,7 +1,7 @@
 //! The same comparison for the example of every command, so that a new one cannot grow unseen.
 //!
-//! The examples get the ids of a real position, interview and candidate. One that is still refused
-//! is measured only up to its refusal. `--nocapture` prints each.
+//! The examples get the ids of a real position, interview and candidate. `examples.toml` says what
+//! else each needs to take effect, or why it does not. `--nocapture` prints each.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -10,28 +10,106 @@ use std::sync::atomic::Ordering;
 use greenroom_domain::command::{Command, CommandOutcome, Envelope};
 use greenroom_store::state::{StateDb, StateEntry, StatePayload, step_count};
 use rusqlite::Connection;
+use serde::Deserialize;
 use serde_json::{Value, json};
 
 use super::{SLACK_STEPS, USUAL_SIZE, enlarged};
 use crate::scale::seed::{department, in_hours, organisation};
 
-/// The commands that are not run, because they change what all others would meet.
-const NOT_RUN: [&str; 5] = [
-    "cluster.initialize",
-    "cluster.reinitialize",
-    "cluster.upgrade",
-    "cluster.downgrade",
-    "cluster.rewind_clock",
-];
+/// Relative to the package, in which tests run.
+const RECIPES: &str = "../../tests/it/scale/work/examples.toml";
 
-/// The commands whose work grows, and why.
-const GROWS: &[(&str, &str)] = &[
-    ("attendance.set_missed", "it passes once over the events of its own room"),
-    ("room.undo_start", "it passes once over the events of its own room"),
-    ("key.rotate_all", "it ends every link and session at once, after a restore or a leak"),
-    ("list_import.queue", "it counts the position's candidates"),
-    ("position.add_candidates", "it counts the position's candidates"),
-];
+/// What `examples.toml` says about one command.
+#[derive(Clone, Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+struct Recipe {
+    /// The command whose example it uses, if it is a variation of one.
+    like: Option<String>,
+    /// The commands that run first, each after its own.
+    after: Vec<String>,
+    /// Who sends it, if not the admin or, in a room, the interviewer.
+    by: Option<String>,
+    /// Fields of the stored example to replace, by JSON pointer. The string `null` stands for null.
+    set: BTreeMap<String, Value>,
+    /// Why it is not measured.
+    unmeasured: Option<String>,
+    /// Why its work grows.
+    grows: Option<String>,
+}
+
+/// Builds the commands from their examples and recipes.
+struct Commands {
+    examples: BTreeMap<String, Value>,
+    recipes: BTreeMap<String, Recipe>,
+    /// What `$name` stands for in a recipe.
+    values: BTreeMap<&'static str, String>,
+}
+
+impl Commands {
+    fn recipe(&self, name: &str) -> Recipe {
+        self.recipes.get(name).cloned().unwrap_or_default()
+    }
+
+    fn envelope(&self, name: &str) -> Envelope {
+        let Recipe { like, by, set, .. } = self.recipe(name);
+        let mut example = self.examples[like.as_deref().unwrap_or(name)].clone();
+        let ids = [
+            ("position", "$position"),
+            ("interview", "$room"),
+            ("person", "$candidate"),
+            ("people", "$candidate"),
+            ("by", "$admin"),
+        ];
+        use_ids(&mut example, &ids);
+        let sender = if name.starts_with("room") { "$interviewer" } else { "$admin" };
+        example["by"] = json!(by.as_deref().unwrap_or(sender));
+        example["at"] = json!("$now");
+        for (pointer, value) in set {
+            let (parent, field) = pointer.rsplit_once('/').unwrap();
+            let parent = example["command"].pointer_mut(parent).expect(name);
+            parent[field] = if value == "null" { Value::Null } else { value };
+        }
+
+        let mut text = example.to_string();
+        for (variable, value) in &self.values {
+            text = text.replace(&format!("\"${variable}\""), &format!("\"{value}\""));
+        }
+        Envelope { once: None, ..Envelope::from_json(&text).expect(name) }
+    }
+
+    /// Adds a command to the list, after those that it needs.
+    fn add_with_needs(&self, name: &str, list: &mut Vec<String>) {
+        for needed in &self.recipe(name).after {
+            self.add_with_needs(needed, list);
+        }
+        if !list.iter().any(|listed| listed == name) {
+            list.push(name.to_owned());
+        }
+    }
+
+    /// The steps of a command in a copy of this state, or why it did not take effect.
+    fn measure(&self, state: &Path, name: &str) -> Result<u64, String> {
+        let folder = tempfile::tempdir().unwrap();
+        let copy = folder.path().join("state.db");
+        std::fs::copy(state, &copy).unwrap();
+        let state = StateDb::open(&copy).unwrap();
+        let mut list = Vec::new();
+        self.add_with_needs(name, &mut list);
+
+        let mut steps = 0;
+        for name in list {
+            let envelope = self.envelope(&name);
+            let counter = step_count::start(&state).unwrap();
+            let entry = StateEntry { log_id: vec![1], what: StatePayload::Command(&envelope) };
+            let mut applied = state.apply_entries(&[entry]).map_err(|it| format!("{name}: {it}"))?;
+            if let Some(CommandOutcome::Refused { refusal }) = applied.remove(0).outcome {
+                return Err(format!("{name} is refused: {}", refusal.detail));
+            }
+            steps = counter.load(Ordering::Relaxed);
+        }
+        Ok(steps)
+    }
+}
 
 /// The newest example of each command, by its name.
 fn examples() -> BTreeMap<String, Value> {
@@ -47,8 +125,6 @@ fn examples() -> BTreeMap<String, Value> {
             tags.iter().filter_map(|tag| in_code.pointer(tag)?.as_str()).collect();
         newest.insert(name.join("."), example);
     }
-
-    newest.retain(|name, _| !NOT_RUN.contains(&name.as_str()));
     newest
 }
 
@@ -69,20 +145,6 @@ fn use_ids(value: &mut Value, ids: &[(&str, &str)]) {
     }
 }
 
-/// The steps of a command in a copy of this state, and whether it took effect.
-fn measure(state: &Path, envelope: &Envelope) -> (u64, bool) {
-    let folder = tempfile::tempdir().unwrap();
-    let copy = folder.path().join("state.db");
-    std::fs::copy(state, &copy).unwrap();
-    let state = StateDb::open(&copy).unwrap();
-
-    let steps = step_count::start(&state).unwrap();
-    let entry = StateEntry { log_id: vec![1], what: StatePayload::Command(envelope) };
-    let outcome = state.apply_entries(&[entry]).map(|mut all| all.remove(0).outcome);
-    let is_applied = outcome.is_ok_and(|it| !matches!(it, Some(CommandOutcome::Refused { .. })));
-    (steps.load(Ordering::Relaxed), is_applied)
-}
-
 /// An enlarged state as one file, with nothing left to index.
 fn prepared(original: &Path, size: usize, shared: &[&str], room: &str) -> PathBuf {
     let _open = enlarged(original, size, shared, room);
@@ -100,6 +162,9 @@ async fn only_the_listed_commands_grow_with_the_data() {
     let room = team.schedule(&candidate, "first", -1).await;
     team.interviewer.api.post(&format!("{room}/start"), json!({})).await.ok(200);
     let room = room.rsplit('/').next().unwrap();
+    let planned = team.schedule(&team.candidate().await, "first", 72).await;
+    let interviewed = team.candidate().await;
+    let finished = team.finished(&interviewed, "first").await;
 
     let folder = tempfile::tempdir().unwrap();
     let original = folder.path().join("state.db");
@@ -111,31 +176,53 @@ async fn only_the_listed_commands_grow_with_the_data() {
     let shared = shared.map(String::as_str);
     let states = [USUAL_SIZE, 10 * USUAL_SIZE].map(|size| prepared(&original, size, &shared, room));
 
-    let ids: [(&str, &str); 5] = [
-        ("position", &team.position),
-        ("interview", room),
-        ("person", &candidate),
-        ("people", &candidate),
-        ("by", &admin),
-    ];
-    let (mut grown, mut applied) = (Vec::new(), 0);
-    for (name, mut example) in examples() {
-        use_ids(&mut example, &ids);
-        example["at"] = json!(in_hours(0));
-        example["by"] = json!(if name.starts_with("room") { &team.interviewer.id } else { &admin });
-        let mut envelope = Envelope::from_json(&example.to_string()).unwrap();
-        envelope.once = None;
+    let id_of = |path: &str| path.rsplit('/').next().unwrap().to_owned();
+    let values = BTreeMap::from([
+        ("admin", admin.clone()),
+        ("manager", team.manager.id.clone()),
+        ("interviewer", team.interviewer.id.clone()),
+        ("candidate", candidate.clone()),
+        ("interviewed", interviewed),
+        ("position", team.position.clone()),
+        ("room", room.to_owned()),
+        ("planned", id_of(&planned)),
+        ("finished", id_of(&finished)),
+        ("now", in_hours(0)),
+        ("soon", in_hours(48)),
+        ("later", in_hours(96)),
+    ]);
+    let recipes = toml::from_str(&std::fs::read_to_string(RECIPES).unwrap()).unwrap();
+    let commands = Commands { examples: examples(), recipes, values };
+    for (name, recipe) in &commands.recipes {
+        assert!(commands.examples.contains_key(recipe.like.as_ref().unwrap_or(name)), "{name}");
+    }
 
-        let [(usual, is_applied), (large, _)] =
-            states.each_ref().map(|state| measure(state, &envelope));
+    let wrong = surprises(&commands, &states);
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
 
-        let line = format!("{name}: {usual} steps, then {large}; applied: {is_applied}");
+/// The commands that do not take effect, or grow, against what their recipes say.
+fn surprises(commands: &Commands, states: &[PathBuf; 2]) -> Vec<String> {
+    let mut wrong = Vec::new();
+    for name in commands.examples.keys() {
+        let Recipe { unmeasured, grows, .. } = commands.recipe(name);
+        if unmeasured.is_some() {
+            continue;
+        }
+        let measure = |state: &Path| commands.measure(state, name);
+        let (usual, large) = match measure(&states[0]).and_then(|it| Ok((it, measure(&states[1])?))) {
+            Ok(steps) => steps,
+            Err(why) => {
+                wrong.push(format!("{name} needs a recipe, because {why}"));
+                continue;
+            }
+        };
+
+        let line = format!("{name}: {usual} steps, then {large}");
         eprintln!("{line}");
-        applied += usize::from(is_applied);
-        if large > usual + usual / 10 + SLACK_STEPS && GROWS.iter().all(|(it, _)| *it != name) {
-            grown.push(line);
+        if (large > usual + usual / 10 + SLACK_STEPS) != grows.is_some() {
+            wrong.push(line);
         }
     }
-    assert!(grown.is_empty(), "{grown:#?}");
-    assert!(applied > 150, "only {applied} examples took effect");
+    wrong
 }
