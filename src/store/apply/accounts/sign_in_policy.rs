@@ -95,7 +95,7 @@ pub(in crate::apply) fn change(
         if let Some(session) = session {
             refuse_lockout(db, policy, session)?;
         }
-        revoke_shut_out(db, envelope.at)?;
+        revoke_shut_out(db, envelope.at, before.staff_requirement)?;
     }
     store(db, policy)?;
 
@@ -135,20 +135,27 @@ fn refuse_lockout(db: &Connection, policy: &SignInPolicy, session: SessionId) ->
 }
 
 /// Revokes the sessions that the outgoing requirement has ended, so that they do not come back.
-fn revoke_shut_out(db: &Connection, at: Time) -> ApplyResult<()> {
+fn revoke_shut_out(db: &Connection, at: Time, outgoing: StaffRequirement) -> ApplyResult<()> {
+    // This only spares the work for sessions that certainly comply.
+    let suspect = match outgoing {
+        StaffRequirement::None => return Ok(()),
+        StaffRequirement::SingleSignOn => "s.method = 'password'",
+        StaffRequirement::SecondFactor => "s.method <> 'provider' AND NOT s.used_factor",
+    };
     let sessions: Vec<SessionId> = db
-        .prepare(
-            "SELECT s.id FROM person AS p JOIN session AS s ON s.person = p.id
+        .prepare(&format!(
+            "SELECT s.id FROM person AS p CROSS JOIN session AS s ON s.person = p.id
              WHERE p.role <> 'candidate' AND s.revoked_at IS NULL AND s.expires_at > ?1
-             AND s.id NOT IN (SELECT session FROM api_token)",
-        )?
+             AND {suspect} AND s.id NOT IN (SELECT session FROM api_token)"
+        ))?
         .query_map([at.0], |row| row.get(0))?
         .collect::<Result<_, _>>()?;
 
     for session in sessions {
         let (person, terms) = load(db, session)?;
         if terms.compliance(&person) == Compliance::NeedsSignIn {
-            db.execute("UPDATE session SET revoked_at = ?2 WHERE id = ?1", params![session, at.0])?;
+            db.prepare_cached("UPDATE session SET revoked_at = ?2 WHERE id = ?1")?
+.execute(params![session, at.0])?;
         }
     }
     Ok(())
