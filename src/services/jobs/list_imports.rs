@@ -4,8 +4,9 @@ use std::time::Duration;
 
 use greenroom_cluster::{LeaderLocation, Replica};
 use greenroom_domain::command::{Command, CommandOutcome, Envelope};
-use greenroom_domain::hiring::list_import::{ListImportCommand, PartKey};
+use greenroom_domain::hiring::list_import::{ListImportCommand, PART_ROWS, PartKey};
 use greenroom_domain::id::PersonId;
+use greenroom_domain::limit;
 use greenroom_store::Fault;
 use greenroom_store::query::Connection;
 use greenroom_store::query::hiring::list_import::{self, StoredPart};
@@ -15,7 +16,7 @@ use tokio::sync::Mutex;
 const POLL_INTERVAL: Duration = Duration::from_secs(2);
 
 /// The parts of one call: those of five lists of the greatest length.
-const PARTS_MAX: usize = 1_000;
+const PARTS_MAX: usize = 5 * limit::CANDIDATES_PER_UPLOAD_MAX / PART_ROWS;
 
 /// A part is built again if it is refused, because another request may have created a record.
 const ATTEMPTS_MAX: usize = 3;
@@ -47,7 +48,7 @@ pub async fn run(replica: Replica) {
     }
 }
 
-/// Adds the next part, or drops one that is always refused, as for a position that was closed.
+/// Adds the next part, or drops one that is always refused, as for a position that has filled up.
 /// Returns whether to go on.
 async fn add_next(replica: &Replica) -> Result<bool, Fault> {
     let mut refused: Option<PartKey> = None;

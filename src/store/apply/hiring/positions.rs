@@ -136,6 +136,10 @@ fn save_position(
 }
 
 pub(super) fn close(db: &Connection, envelope: &Envelope, position: PositionId) -> ApplyResult<()> {
+    if query::hiring::list_import::is_running(db, position)? {
+        let detail = "a list of candidates is still being imported; try again in a minute";
+        return Err(Refusal::conflict(detail).into());
+    }
     let closed = db
         .prepare_cached("UPDATE position SET closed_at = ?2 WHERE id = ?1 AND closed_at IS NULL")?
         .execute(params![position, envelope.at.0])?;

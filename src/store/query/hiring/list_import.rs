@@ -12,11 +12,12 @@ use greenroom_domain::hiring::list_import::{CandidateRow, PartKey};
 use greenroom_domain::hiring::name_match::placeholder;
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::limit;
-use rusqlite::Connection;
+use greenroom_domain::schema_version::LIST_IMPORTS;
+use rusqlite::{Connection, Row};
 
 use super::typed_address::{self, Typist};
-use crate::query::Fault;
 use crate::query::accounts::{applicant_name, applicant_record};
+use crate::query::{Fault, schema_version};
 
 /// A part of a list that has yet to be added.
 #[derive(Clone, Debug)]
@@ -43,15 +44,36 @@ pub fn next_part(db: &Connection) -> Result<Option<StoredPart>, Fault> {
     let sql = "SELECT * FROM list_import_part ORDER BY position, list, number LIMIT 1";
     let mut statement = db.prepare_cached(sql)?;
     let mut found = statement.query([])?;
-    let Some(row) = found.next()? else { return Ok(None) };
+    found.next()?.map(stored_part).transpose()
+}
 
+/// The parts that may list a person.
+pub(crate) fn parts_with_address_of(
+    db: &Connection,
+    person: PersonId,
+) -> Result<Vec<StoredPart>, Fault> {
+    let mut statement = db.prepare_cached(
+        "SELECT l.* FROM person AS p CROSS JOIN list_import_part AS l
+         WHERE p.id = ?1 AND instr(l.body, json_quote(p.email))",
+    )?;
+    statement.query_and_then([person], stored_part)?.collect()
+}
+
+/// Whether a list has yet to be added to a position.
+pub(crate) fn is_running(db: &Connection, position: PositionId) -> Result<bool, Fault> {
+    let sql = "SELECT 1 FROM list_import_part WHERE position = ?1";
+    Ok(schema_version::current(db)? >= LIST_IMPORTS
+        && db.prepare_cached(sql)?.exists([position])?)
+}
+
+fn stored_part(row: &Row<'_>) -> Result<StoredPart, Fault> {
     let key = PartKey {
         position: row.get("position")?,
         list: row.get("list")?,
         number: row.get("number")?,
     };
     let rows = serde_json::from_str(&row.get::<_, String>("body")?)?;
-    Ok(Some(StoredPart { key, by: row.get("person")?, rows }))
+    Ok(StoredPart { key, by: row.get("person")?, rows })
 }
 
 /// Counts the rows that are new.
