@@ -96,3 +96,199 @@ CREATE TABLE list_import_part (
     PRIMARY KEY (position, list, number)
 ) STRICT;
 CREATE INDEX list_import_part_by_person ON list_import_part (person);
+
+-- Finds the reasons that a person under a legal hold has written.
+CREATE INDEX application_event_reasons ON application_event (by, position) WHERE reason <> '';
+
+-- More commands of a retention sweep are about to add to this receipt.
+ALTER TABLE erasure ADD COLUMN is_partial INTEGER NOT NULL DEFAULT 0;
+
+-- A search for the name of a person who is about to be erased, and what the erasure must read again.
+-- See `store/apply/operations/erase/redaction/name_search.rs`.
+CREATE TABLE name_search (
+    receipt TEXT PRIMARY KEY,
+    person  TEXT NOT NULL,
+    at      INTEGER NOT NULL,
+    done    INTEGER NOT NULL DEFAULT 0
+) STRICT, WITHOUT ROWID;
+CREATE TABLE name_search_subject (
+    receipt TEXT NOT NULL REFERENCES name_search (receipt) ON DELETE CASCADE,
+    subject TEXT NOT NULL,
+    PRIMARY KEY (receipt, subject)
+) STRICT, WITHOUT ROWID;
+
+CREATE TRIGGER name_search_void
+AFTER UPDATE OF display_name, nickname, email, sign_in_email, sign_in_email_confirmed ON person BEGIN
+    DELETE FROM name_search WHERE person = new.id;
+END;
+CREATE TRIGGER name_search_person_added AFTER INSERT ON person BEGIN
+    INSERT INTO name_search_subject SELECT receipt, new.id FROM name_search
+    WHERE true ON CONFLICT DO NOTHING;
+END;
+CREATE TRIGGER name_search_person_changed AFTER UPDATE OF display_name ON person BEGIN
+    INSERT INTO name_search_subject SELECT receipt, new.id FROM name_search
+    WHERE true ON CONFLICT DO NOTHING;
+END;
+CREATE TRIGGER name_search_coaching_group_added AFTER INSERT ON coaching_group BEGIN
+    INSERT INTO name_search_subject SELECT receipt, new.id FROM name_search
+    WHERE true ON CONFLICT DO NOTHING;
+END;
+CREATE TRIGGER name_search_coaching_group_changed AFTER UPDATE OF name ON coaching_group BEGIN
+    INSERT INTO name_search_subject SELECT receipt, new.id FROM name_search
+    WHERE true ON CONFLICT DO NOTHING;
+END;
+CREATE TRIGGER name_search_assignment_added AFTER INSERT ON assignment BEGIN
+    INSERT INTO name_search_subject SELECT receipt, new.group_id FROM name_search
+    WHERE true ON CONFLICT DO NOTHING;
+END;
+CREATE TRIGGER name_search_assignment_changed
+AFTER UPDATE OF group_id, title, note ON assignment BEGIN
+    INSERT INTO name_search_subject SELECT receipt, new.group_id FROM name_search
+    WHERE true ON CONFLICT DO NOTHING;
+END;
+CREATE TRIGGER name_search_coach_comment_added AFTER INSERT ON coach_comment BEGIN
+    INSERT INTO name_search_subject SELECT receipt, new.interview FROM name_search
+    WHERE true ON CONFLICT DO NOTHING;
+END;
+CREATE TRIGGER name_search_coach_comment_changed
+AFTER UPDATE OF interview, text ON coach_comment BEGIN
+    INSERT INTO name_search_subject SELECT receipt, new.interview FROM name_search
+    WHERE true ON CONFLICT DO NOTHING;
+END;
+CREATE TRIGGER name_search_comment_draft_added AFTER INSERT ON comment_draft BEGIN
+    INSERT INTO name_search_subject SELECT receipt, new.interview FROM name_search
+    WHERE true ON CONFLICT DO NOTHING;
+END;
+CREATE TRIGGER name_search_comment_draft_changed
+AFTER UPDATE OF interview, text ON comment_draft BEGIN
+    INSERT INTO name_search_subject SELECT receipt, new.interview FROM name_search
+    WHERE true ON CONFLICT DO NOTHING;
+END;
+CREATE TRIGGER name_search_saved_comment_added AFTER INSERT ON saved_comment BEGIN
+    INSERT INTO name_search_subject SELECT receipt, new.person FROM name_search
+    WHERE true ON CONFLICT DO NOTHING;
+END;
+CREATE TRIGGER name_search_saved_comment_changed AFTER UPDATE OF person, text ON saved_comment BEGIN
+    INSERT INTO name_search_subject SELECT receipt, new.person FROM name_search
+    WHERE true ON CONFLICT DO NOTHING;
+END;
+CREATE TRIGGER name_search_applicant_status_added AFTER INSERT ON applicant_status BEGIN
+    INSERT INTO name_search_subject SELECT receipt, new.person FROM name_search
+    WHERE true ON CONFLICT DO NOTHING;
+END;
+CREATE TRIGGER name_search_applicant_status_changed
+AFTER UPDATE OF person, reason ON applicant_status BEGIN
+    INSERT INTO name_search_subject SELECT receipt, new.person FROM name_search
+    WHERE true ON CONFLICT DO NOTHING;
+END;
+CREATE TRIGGER name_search_application_event_added AFTER INSERT ON application_event BEGIN
+    INSERT INTO name_search_subject SELECT receipt, new.person FROM name_search
+    WHERE true ON CONFLICT DO NOTHING;
+END;
+CREATE TRIGGER name_search_application_event_changed
+AFTER UPDATE OF person, reason ON application_event BEGIN
+    INSERT INTO name_search_subject SELECT receipt, new.person FROM name_search
+    WHERE true ON CONFLICT DO NOTHING;
+END;
+CREATE TRIGGER name_search_candidate_profile_added AFTER INSERT ON candidate_profile BEGIN
+    INSERT INTO name_search_subject SELECT receipt, new.person FROM name_search
+    WHERE true ON CONFLICT DO NOTHING;
+END;
+CREATE TRIGGER name_search_candidate_profile_changed
+AFTER UPDATE OF person, source, other ON candidate_profile BEGIN
+    INSERT INTO name_search_subject SELECT receipt, new.person FROM name_search
+    WHERE true ON CONFLICT DO NOTHING;
+END;
+CREATE TRIGGER name_search_candidate_comment_added AFTER INSERT ON candidate_comment BEGIN
+    INSERT INTO name_search_subject SELECT receipt, new.person FROM name_search
+    WHERE true ON CONFLICT DO NOTHING;
+END;
+CREATE TRIGGER name_search_candidate_comment_changed
+AFTER UPDATE OF person, text ON candidate_comment BEGIN
+    INSERT INTO name_search_subject SELECT receipt, new.person FROM name_search
+    WHERE true ON CONFLICT DO NOTHING;
+END;
+CREATE TRIGGER name_search_email_note_added AFTER INSERT ON email_note BEGIN
+    INSERT INTO name_search_subject SELECT receipt, new.person FROM name_search
+    WHERE true ON CONFLICT DO NOTHING;
+END;
+CREATE TRIGGER name_search_email_note_changed AFTER UPDATE OF person, text ON email_note BEGIN
+    INSERT INTO name_search_subject SELECT receipt, new.person FROM name_search
+    WHERE true ON CONFLICT DO NOTHING;
+END;
+CREATE TRIGGER name_search_decision_email_added AFTER INSERT ON decision_email BEGIN
+    INSERT INTO name_search_subject SELECT receipt, new.person FROM name_search
+    WHERE true ON CONFLICT DO NOTHING;
+END;
+CREATE TRIGGER name_search_decision_email_changed
+AFTER UPDATE OF person, subject, text ON decision_email BEGIN
+    INSERT INTO name_search_subject SELECT receipt, new.person FROM name_search
+    WHERE true ON CONFLICT DO NOTHING;
+END;
+CREATE TRIGGER name_search_interview_added AFTER INSERT ON interview BEGIN
+    INSERT INTO name_search_subject SELECT receipt, new.id FROM name_search
+    WHERE true ON CONFLICT DO NOTHING;
+END;
+CREATE TRIGGER name_search_interview_changed AFTER UPDATE OF title ON interview BEGIN
+    INSERT INTO name_search_subject SELECT receipt, new.id FROM name_search
+    WHERE true ON CONFLICT DO NOTHING;
+END;
+CREATE TRIGGER name_search_interview_move_added AFTER INSERT ON interview_move BEGIN
+    INSERT INTO name_search_subject SELECT receipt, new.interview FROM name_search
+    WHERE true ON CONFLICT DO NOTHING;
+END;
+CREATE TRIGGER name_search_interview_move_changed
+AFTER UPDATE OF interview, note ON interview_move BEGIN
+    INSERT INTO name_search_subject SELECT receipt, new.interview FROM name_search
+    WHERE true ON CONFLICT DO NOTHING;
+END;
+CREATE TRIGGER name_search_note_added AFTER INSERT ON note BEGIN
+    INSERT INTO name_search_subject SELECT receipt, new.interview FROM name_search
+    WHERE true ON CONFLICT DO NOTHING;
+END;
+CREATE TRIGGER name_search_note_changed AFTER UPDATE OF interview, text ON note BEGIN
+    INSERT INTO name_search_subject SELECT receipt, new.interview FROM name_search
+    WHERE true ON CONFLICT DO NOTHING;
+END;
+CREATE TRIGGER name_search_notebook_added AFTER INSERT ON notebook BEGIN
+    INSERT INTO name_search_subject SELECT receipt, new.interview FROM name_search
+    WHERE true ON CONFLICT DO NOTHING;
+END;
+CREATE TRIGGER name_search_notebook_changed AFTER UPDATE OF interview, text ON notebook BEGIN
+    INSERT INTO name_search_subject SELECT receipt, new.interview FROM name_search
+    WHERE true ON CONFLICT DO NOTHING;
+END;
+CREATE TRIGGER name_search_scorecard_added AFTER INSERT ON scorecard BEGIN
+    INSERT INTO name_search_subject SELECT receipt, new.interview FROM name_search
+    WHERE true ON CONFLICT DO NOTHING;
+END;
+CREATE TRIGGER name_search_scorecard_changed
+AFTER UPDATE OF interview, body, private_note, reason ON scorecard BEGIN
+    INSERT INTO name_search_subject SELECT receipt, new.interview FROM name_search
+    WHERE true ON CONFLICT DO NOTHING;
+END;
+CREATE TRIGGER name_search_amendment_added AFTER INSERT ON amendment BEGIN
+    INSERT INTO name_search_subject SELECT receipt, new.interview FROM name_search
+    WHERE true ON CONFLICT DO NOTHING;
+END;
+CREATE TRIGGER name_search_amendment_changed AFTER UPDATE OF interview, body ON amendment BEGIN
+    INSERT INTO name_search_subject SELECT receipt, new.interview FROM name_search
+    WHERE true ON CONFLICT DO NOTHING;
+END;
+CREATE TRIGGER name_search_early_look_added AFTER INSERT ON early_look BEGIN
+    INSERT INTO name_search_subject SELECT receipt, new.interview FROM name_search
+    WHERE true ON CONFLICT DO NOTHING;
+END;
+CREATE TRIGGER name_search_early_look_changed AFTER UPDATE OF interview, reason ON early_look BEGIN
+    INSERT INTO name_search_subject SELECT receipt, new.interview FROM name_search
+    WHERE true ON CONFLICT DO NOTHING;
+END;
+CREATE TRIGGER name_search_decision_added AFTER INSERT ON decision BEGIN
+    INSERT INTO name_search_subject SELECT receipt, new.interview FROM name_search
+    WHERE true ON CONFLICT DO NOTHING;
+END;
+CREATE TRIGGER name_search_decision_changed
+AFTER UPDATE OF interview, reason, anyway ON decision BEGIN
+    INSERT INTO name_search_subject SELECT receipt, new.interview FROM name_search
+    WHERE true ON CONFLICT DO NOTHING;
+END;

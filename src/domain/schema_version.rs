@@ -210,6 +210,9 @@ pub const SESSION_DEVICES: u32 = 36;
 /// The schema version from which a large position expires in batches.
 pub const EXPIRY_BATCHES: u32 = 36;
 
+/// The schema version from which an erasure searches for a colleague's name before its command.
+pub const NAME_SEARCHES: u32 = 36;
+
 /// The schema version from which a restore lists the links of groups.
 pub const GROUP_LINKS: u32 = 34;
 

@@ -29,5 +29,6 @@ pub mod state_files;
 pub mod crash_recovery;
 pub mod former_states;
 
+pub use apply::operations::erase::redaction::name_search;
 pub use greenroom_runtime::Fault;
 pub use snapshot::pin::pin;

@@ -388,7 +388,8 @@ fn open_writer(path: &Path) -> Result<Connection, Fault> {
     db.pragma_update(None, "wal_autocheckpoint", CHECKPOINT_PAGES_MAX)?;
     db.pragma_update(None, "cache_size", -CACHE_KIB)?;
     db.pragma_update(None, "foreign_keys", true)?;
-    db.set_prepared_statement_cache_capacity(256);
+    // One erasure runs several hundred different statements, and retention repeats it.
+    db.set_prepared_statement_cache_capacity(768);
     Ok(db)
 }
 

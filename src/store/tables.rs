@@ -19,6 +19,8 @@ mod people;
 #[cfg(test)]
 mod tests;
 
+use std::sync::LazyLock;
+
 pub use columns::{About, Clock, Text};
 pub(crate) use people::PREPARATION;
 use rusqlite::Connection;
@@ -201,9 +203,13 @@ pub fn all() -> impl DoubleEndedIterator<Item = &'static Table> {
 /// Every table, in the order for deleting. The outbox is last, because what follows from deleting
 /// an email depends on the holds and invitations that are left.
 pub(crate) fn in_deletion_order() -> Vec<&'static Table> {
-    let mut tables: Vec<_> = all().rev().collect();
-    tables.sort_by_key(|table| ["email_log", "delivery"].iter().position(|it| *it == table.name));
-    tables
+    static ORDER: LazyLock<Vec<&'static Table>> = LazyLock::new(|| {
+        let mut tables: Vec<_> = all().rev().collect();
+        let last = ["email_log", "delivery"];
+        tables.sort_by_key(|table| last.iter().position(|it| *it == table.name));
+        tables
+    });
+    ORDER.clone()
 }
 
 /// The only tables and columns that are redacted before schema version 32. At every version, a name
@@ -221,12 +227,10 @@ pub(crate) fn staff_texts() -> [(&'static str, &'static str); 5] {
 /// Whether the table exists in this schema version, and has the column. An empty view does not
 /// count.
 pub(crate) fn has_column(db: &Connection, table: &str, column: &str) -> Result<bool, Fault> {
-    let sql = "SELECT 1 FROM pragma_table_info(?1, 'main') WHERE name = ?2";
-    Ok(db.prepare_cached(sql)?.exists([table, column])?)
+    Ok(db.column_exists(Some("main"), table, column)?)
 }
 
 /// Whether the table exists in this schema version.
 pub(crate) fn has(db: &Connection, table: &str) -> Result<bool, Fault> {
-    let sql = "SELECT 1 FROM sqlite_schema WHERE type = 'table' AND name = ?1";
-    Ok(db.prepare_cached(sql)?.exists([table])?)
+    Ok(db.table_exists(Some("main"), table)?)
 }

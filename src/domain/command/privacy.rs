@@ -5,9 +5,9 @@ use serde::{Deserialize, Serialize};
 use super::Policy;
 use crate::id::{HoldId, InterviewId, PersonId, PositionId, ReceiptId, SessionId};
 use crate::interviews::pad::MaskCode;
-use crate::operations::privacy::{ExpiredData, HoldSubject, RetentionRule};
+use crate::operations::privacy::{ExpiredData, ExpiryBatch, HoldSubject, RetentionRule};
 use crate::schema_version::{
-    ACCESS, DELETION_DATES, EXPIRY_BATCHES, HIRING, PLAN_CHANGES, SUCCESSORS, TRUST,
+    ACCESS, DELETION_DATES, EXPIRY_BATCHES, HIRING, NAME_SEARCHES, PLAN_CHANGES, SUCCESSORS, TRUST,
 };
 
 /// A command on consent, retention, legal holds, erasure and the audit log.
@@ -86,12 +86,21 @@ pub enum PrivacyCommand {
     MaskCode(MaskCode),
     /// Deletes data whose retention period has ended.
     Expire(ExpiredData),
-    /// Deletes the next few applications of a position whose period is over. `Expire` takes the last.
-    ExpireBatch {
-        /// The position.
-        position: PositionId,
-        /// The receipt, which the batches and the `Expire` that follows them can share.
+    /// Deletes one application of a large position, if its date has come.
+    ExpireBatch(ExpiryBatch),
+    /// Starts to note the texts that change while an erasure searches for a name outside the log.
+    BeginNameSearch {
+        /// The person who is about to be erased.
+        person: PersonId,
+        /// Identifies the search. It is derived from the erasure's receipt.
         receipt: ReceiptId,
+    },
+    /// Limits the `Erase` in the same batch to the texts that were found, or have changed since.
+    EndNameSearch {
+        /// The search.
+        receipt: ReceiptId,
+        /// The ids of the people, interviews and groups that have the name in a text.
+        subjects: Vec<String>,
     },
     /// Writes an audit entry for an action that changes no data, such as a download.
     Audit {
@@ -132,7 +141,10 @@ impl PrivacyCommand {
             Self::MaskCode(_) => Policy::since(PLAN_CHANGES).interactive().vital(),
             Self::Expire(expired) if expired.positions.is_empty() => Policy::since(TRUST).vital(),
             Self::Expire(_) => Policy::since(HIRING).vital(),
-            Self::ExpireBatch { .. } => Policy::since(EXPIRY_BATCHES).vital(),
+            Self::ExpireBatch(_) => Policy::since(EXPIRY_BATCHES).vital(),
+            Self::BeginNameSearch { .. } | Self::EndNameSearch { .. } => {
+                Policy::since(NAME_SEARCHES).interactive().vital()
+            }
             Self::AuditRoute { .. } => Policy::since(crate::schema_version::IDENTITY).vital(),
             Self::Audit { action, .. } => Policy::since(match action {
                 AuditedAction::BackupDownload | AuditedAction::DataExport => TRUST,

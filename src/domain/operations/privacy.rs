@@ -9,6 +9,7 @@ use crate::error_key::ErrorKey;
 use crate::id::{InterviewId, PersonId, PositionId, ReceiptId};
 use crate::limit;
 use crate::refusal::{FieldError, Refusal};
+use crate::time::Time;
 
 /// The earlier versions of one text that a legal hold keeps: hours of corrections while typing.
 /// After that the text can only be added to.
@@ -103,6 +104,24 @@ pub struct ExpiredData {
     /// Closed positions whose candidate data is deleted.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub positions: Vec<PositionId>,
+}
+
+/// One command of the series that deletes a large position's applications. What would need the
+/// whole position was read beforehand.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ExpiryBatch {
+    /// The position.
+    pub position: PositionId,
+    /// The receipt, which the series shares.
+    pub receipt: ReceiptId,
+    /// The candidate.
+    pub person: PersonId,
+    /// The totals of a closed position that has none yet, as JSON.
+    pub total: Option<String>,
+    /// Everyone who was first decided on until this time leaves the fairness report.
+    pub decided_until: Option<Time>,
+    /// Whether it ends the series. If the position's period is over, it deletes all that is left.
+    pub is_last: bool,
 }
 
 /// The refusal to erase a person under a legal hold.

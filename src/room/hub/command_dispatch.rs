@@ -170,7 +170,7 @@ impl Hub {
                 self.reload_rooms(None);
             }
             Command::Privacy(PrivacyCommand::Expire(_)) => self.reload_rooms(None),
-            Command::Privacy(PrivacyCommand::ExpireBatch { .. }) => self.close_deleted_rooms(),
+            Command::Privacy(PrivacyCommand::ExpireBatch(_)) => self.close_deleted_rooms(),
             // An upgrade can move a candidate's interviews from their account to a record.
             Command::Cluster(ClusterCommand::Upgrade { .. }) => self.reload_rooms(None),
             // Members who join later must see the new time.

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use greenroom_cluster::{LeaderLocation, Replica, fresh};
 use greenroom_domain::command::{CommandOutcome, Envelope, PrivacyCommand};
-use greenroom_domain::id::{PositionId, ReceiptId};
+use greenroom_domain::id::ReceiptId;
 use greenroom_domain::limit;
 use greenroom_domain::operations::privacy;
 use greenroom_domain::time::Time;
@@ -66,10 +66,18 @@ pub async fn expire(replica: &Replica) -> Result<usize, Fault> {
         // One position per command, because it can have many candidates.
         positions.truncate(1);
         let receipt = ReceiptId(fresh());
-        if let Some(&position) = positions.first()
-            && !shrink(replica, position, receipt).await?
-        {
-            return Ok(batches);
+        if let Some(&position) = positions.first() {
+            let plan = move |db: &query::Connection| {
+                query::hiring::expiry_batch::plan(db, position, receipt, now)
+            };
+            let series = replica.read(plan).await?;
+            if !series.is_empty() {
+                if !propose_series(replica, series).await {
+                    return Ok(batches);
+                }
+                batches += 1;
+                continue;
+            }
         }
 
         let expired = privacy::ExpiredData { receipt, interviews, contexts, positions };
@@ -89,24 +97,17 @@ pub async fn expire(replica: &Replica) -> Result<usize, Fault> {
     }
 }
 
-/// Deletes a large position's applications in batches, until one command can delete the rest. Other
-/// writes run in between. Returns whether the sweep can go on.
-async fn shrink(
-    replica: &Replica,
-    position: PositionId,
-    receipt: ReceiptId,
-) -> Result<bool, Fault> {
-    while let Some(now) = replica.deletion_time() {
-        let read =
-            move |db: &query::Connection| query::hiring::expiry_batch::next(db, position, now);
-        if replica.read(read).await?.is_empty() {
-            return Ok(true);
+/// Deletes a large position's applications one by one, so that other writes run in between. It stops
+/// at a refusal, such as for a new legal hold. Returns whether it deleted any.
+async fn propose_series(replica: &Replica, series: Vec<privacy::ExpiryBatch>) -> bool {
+    let mut deleted = None;
+    for batch in series {
+        if replica.deletion_time().is_none() {
+            break;
         }
-
-        let command = PrivacyCommand::ExpireBatch { position, receipt }.into();
+        let command = PrivacyCommand::ExpireBatch(batch).into();
         match replica.propose_command(Envelope::own(replica.now(), command)).await {
-            Ok(CommandOutcome::Erased { .. }) => {}
-            // Such as a hold that was placed in between.
+            Ok(CommandOutcome::Erased { receipt, counts, .. }) => deleted = Some((receipt, counts)),
             Ok(_) => break,
             Err(unavailable) => {
                 tracing::warn!(%unavailable, "the retention sweep is postponed");
@@ -114,5 +115,8 @@ async fn shrink(
             }
         }
     }
-    Ok(false)
+
+    let Some((receipt, counts)) = deleted else { return false };
+    tracing::info!(%receipt, ?counts, "deleted data past its retention period");
+    true
 }

@@ -73,9 +73,14 @@ pub(super) const PRIVACY: &[Table] = &[
         .erasure(&[IdStays])
         .retention(Temporary)
         .export(Internal),
+    table("name_search", &[PERSON]).times(&[Due("at")]).retention(Temporary).export(Derived),
+    table("name_search_subject", &[Via("name_search")])
+        .texts(&[Structured("subject")])
+        .retention(Temporary)
+        .export(Derived),
     record("erasure", &[])
         .times(&[Past("at")])
-        .texts(&[Structured("counts")])
+        .texts(&[Structured("counts is_partial")])
         .erasure(&[IdStays])
         .export(Internal),
     record("audit", &[])

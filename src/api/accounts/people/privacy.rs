@@ -27,12 +27,15 @@ use greenroom_services::app::SharedApp;
 use greenroom_services::notify::{mail_server, sealed_queue};
 use greenroom_store::query::groups::{list_check, typed_row};
 use greenroom_store::query::operations::left_behind;
-use greenroom_store::{Fault, query};
+use greenroom_store::{Fault, name_search, query};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::accounts::auth::cookies;
 use crate::groups::last_coach::{self, GroupToHandOver};
+
+/// The ids that one log entry carries, about 200 kB. With more, the erasure reads every text itself.
+const NAME_SUBJECTS_MAX: usize = 5_000;
 
 /// The receipt for erasing the caller's account.
 #[derive(Serialize, ToSchema)]
@@ -261,11 +264,12 @@ async fn erase(
         write.staged.after(cancellations);
         let main = ReceiptId(fresh());
         for &record in &records {
+            let receipt = query::operations::privacy::combined_receipt(main, record);
             if !is_refused {
                 prepare(app, write, record).await?;
+                search_name(app, write, record, receipt).await?;
             }
             if record != person {
-                let receipt = query::operations::privacy::combined_receipt(main, record);
                 write.staged.before(PrivacyCommand::Erase { person: record, receipt }.into());
             }
         }
@@ -304,6 +308,23 @@ async fn prepare(
         app.replica.read(move |db| query::interviews::pad_authors::unmasked(db, person)).await?;
     for _ in 1..groups.len() {
         write.prepare(app, PrivacyCommand::MaskCode(MaskCode { person }).into()).await?;
+    }
+    Ok(())
+}
+
+/// Finds the texts that name a colleague or coach, while other writes go on.
+async fn search_name(
+    app: &SharedApp,
+    write: &WriteRequest<EmptyBody>,
+    person: PersonId,
+    receipt: ReceiptId,
+) -> Result<(), ApiError> {
+    if app.replica.read(move |db| name_search::is_needed(db, person)).await? {
+        write.prepare(app, PrivacyCommand::BeginNameSearch { person, receipt }.into()).await?;
+        let subjects = app.replica.read(move |db| name_search::subjects(db, person)).await?;
+        if subjects.len() <= NAME_SUBJECTS_MAX {
+            write.staged.before(PrivacyCommand::EndNameSearch { receipt, subjects }.into());
+        }
     }
     Ok(())
 }

@@ -155,7 +155,7 @@ fn revoke_shut_out(db: &Connection, at: Time, outgoing: StaffRequirement) -> App
         let (person, terms) = load(db, session)?;
         if terms.compliance(&person) == Compliance::NeedsSignIn {
             db.prepare_cached("UPDATE session SET revoked_at = ?2 WHERE id = ?1")?
-.execute(params![session, at.0])?;
+                .execute(params![session, at.0])?;
         }
     }
     Ok(())

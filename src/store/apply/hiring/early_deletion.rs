@@ -5,18 +5,16 @@
 //! counts, or its shares would rise too.
 //!
 //! **Invariant:** candidates leave that report in the order of their first decisions, whatever the
-//! outcome, and at least [`limit::GROUP_MIN`] with answers leave together if there are as many.
+//! outcome, and at least `limit::GROUP_MIN` with answers leave together if there are as many.
 
 use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::limit;
 use greenroom_domain::schema_version::EXPIRED_FUNNEL;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use crate::Fault;
 use crate::query::hiring::application_retention::stores_ends;
-use crate::query::hiring::fairness::{self, FirstDecision};
-use crate::query::hiring::funnel;
+use crate::query::hiring::{fairness, funnel};
 use crate::query::schema_version;
 
 /// Call it before these people's applications are deleted.
@@ -29,7 +27,7 @@ pub(in crate::apply) fn record(
         return Ok(());
     }
 
-    let until = last_to_leave(&fairness::first_decisions(db, position)?, people);
+    let until = fairness::last_to_leave(db, position, people)?;
     record_until(db, position, people, until)
 }
 
@@ -78,13 +76,4 @@ pub(in crate::apply) fn forget(db: &Connection, position: PositionId) -> Result<
         db.prepare_cached("DELETE FROM funnel_expired WHERE position = ?1")?.execute([position])?;
     }
     Ok(())
-}
-
-/// The time up to which candidates leave the report, if it counts any of these people.
-fn last_to_leave(counted: &[FirstDecision], people: &[PersonId]) -> Option<Time> {
-    let last = counted.iter().rposition(|one| people.contains(&one.person))?;
-
-    let answered = counted.iter().enumerate().filter(|(_, one)| one.has_answers);
-    let group_end = answered.take(limit::GROUP_MIN).last().map_or(0, |(index, _)| index);
-    counted.get(last.max(group_end)).map(|one| one.at)
 }

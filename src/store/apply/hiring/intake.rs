@@ -98,6 +98,7 @@ pub(in crate::apply) fn follow(db: &Connection, envelope: &Envelope) -> Result<(
     }
     uploads::delete_abandoned(db, envelope.at)?;
     used_links::delete_expired(db, envelope.at)?;
+    crate::name_search::delete_abandoned(db, envelope.at)?;
     crate::apply::accounts::person_index::refresh(db)?;
     search_index::refresh(db)
 }

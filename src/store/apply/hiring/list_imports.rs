@@ -7,9 +7,9 @@ use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, params};
 
 use crate::apply::ApplyResult;
-use crate::query::hiring::typed_address::{self, Typist};
 use crate::query::hiring::list_import::{self, StoredPart};
 use crate::query::hiring::quota_checks;
+use crate::query::hiring::typed_address::{self, Typist};
 use crate::{Fault, tables};
 
 pub(in crate::apply) fn apply(

@@ -12,7 +12,7 @@ pub(super) mod code;
 pub(in crate::apply) mod hiring;
 mod names;
 pub(in crate::apply) mod profiles;
-pub(super) mod redaction;
+pub(crate) mod redaction;
 #[cfg(test)]
 mod tests;
 
@@ -30,7 +30,10 @@ use crate::{Fault, query};
 
 /// The interviews that the person `?1` was ever in. Their words are searched by interview, because
 /// an index on the speaker would slow every transcript write.
-const JOINED: &str = "SELECT id FROM interview WHERE owner = ?1
+///
+/// An index has a condition on `owner`. Without the `+`, SQLite would therefore compile the
+/// statement again for each value.
+const JOINED: &str = "SELECT id FROM interview WHERE owner = +?1
     UNION SELECT interview FROM member WHERE person = ?1
     UNION SELECT interview FROM event WHERE kind = 'member.added'
           AND json_extract(data, '$.person_id') = ?1";
@@ -52,6 +55,10 @@ pub(crate) fn person(
             class_list::erasure::erase_row(db, &id, &mut counts)?;
         }
         return Ok(counts);
+    }
+    // On a node, `privacy` does this, because retention must leave a new list alone.
+    if at.is_none() {
+        crate::apply::hiring::list_imports::forget(db, person)?;
     }
     for interview in own_interviews(db, &id)? {
         interview_rows(db, &interview, &mut counts)?;
@@ -128,7 +135,7 @@ pub(crate) fn context(
 /// Interviews about this person alone: their practices, and live ones with no other candidate.
 fn own_interviews(db: &Connection, person: &str) -> Result<Vec<String>, Fault> {
     let mut statement = db.prepare_cached(
-        "SELECT id FROM interview WHERE owner = ?1 AND kind = 'practice'
+        "SELECT id FROM interview WHERE owner = +?1 AND kind = 'practice'
          UNION SELECT m.interview FROM member AS m WHERE m.person = ?1 AND m.part = 'candidate'
            AND NOT EXISTS (SELECT 1 FROM member AS o WHERE o.interview = m.interview
                            AND o.person <> m.person AND o.part = 'candidate')",
@@ -178,7 +185,8 @@ fn redact_speech(db: &Connection, person: &str, counts: &mut DeletionCounts) -> 
     )?
     .execute([person])?;
     if has(db, "outline")? {
-        db.execute(&format!("DELETE FROM outline WHERE interview IN ({JOINED})"), [person])?;
+        let outlines = format!("DELETE FROM outline WHERE interview IN ({JOINED})");
+        db.prepare_cached(&outlines)?.execute([person])?;
     }
     if has(db, "content_check")? {
         let checks =
@@ -237,8 +245,8 @@ fn reassign_owned_rows(db: &Connection, person: &str) -> Result<(), Fault> {
     ensure_placeholder_person(db)?;
     let successor = "SELECT m.person FROM member AS m WHERE m.interview = interview.id
                 AND m.part = 'interviewer' ORDER BY m.person LIMIT 1";
-    let sql = format!("UPDATE interview SET owner = coalesce(({successor}), ?2) WHERE owner = ?1");
-    db.execute(&sql, [person, NOBODY])?;
+    let sql = format!("UPDATE interview SET owner = coalesce(({successor}), ?2) WHERE owner = +?1");
+    db.prepare_cached(&sql)?.execute([person, NOBODY])?;
     for table in tables::all() {
         for erasure in table.erasure {
             let (column, successor) = match erasure {
@@ -248,7 +256,7 @@ fn reassign_owned_rows(db: &Connection, person: &str) -> Result<(), Fault> {
             };
             if has(db, table.name)? {
                 let sql = format!("UPDATE {} SET {column} = ?2 WHERE {column} = ?1", table.name);
-                db.execute(&sql, params![person, successor])?;
+                db.prepare_cached(&sql)?.execute(params![person, successor])?;
             }
         }
     }
@@ -256,7 +264,7 @@ fn reassign_owned_rows(db: &Connection, person: &str) -> Result<(), Fault> {
         // Only below `ACCESS` are any left: the outcome stays, without its reason.
         let decided = "UPDATE decision SET by = ?2, reason = ?3,
                        anyway = CASE WHEN anyway IS NOT NULL THEN ?3 END WHERE by = ?1";
-        db.execute(decided, [person, NOBODY, ERASED_TEXT])?;
+        db.prepare_cached(decided)?.execute([person, NOBODY, ERASED_TEXT])?;
     }
     Ok(())
 }

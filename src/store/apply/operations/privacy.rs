@@ -18,7 +18,7 @@ use crate::apply::interviews::room_cache::RoomCache;
 use crate::apply::practice::job_ads;
 use crate::apply::{ApplyResult, accounts};
 use crate::query::hiring::candidate_retention::{self, ProfilesDue};
-use crate::{audit, query};
+use crate::{audit, name_search, query};
 
 pub(in crate::apply) fn apply(
     db: &Connection,
@@ -59,11 +59,17 @@ pub(in crate::apply) fn apply(
             rooms.clear();
             expire(db, envelope, expired)
         }
-        PrivacyCommand::ExpireBatch { position, receipt } => {
+        PrivacyCommand::ExpireBatch(batch) => {
             rooms.clear();
-            let mut counts = DeletionCounts::new();
-            position_retention::expire_batch(db, envelope.at, *receipt, *position, &mut counts)?;
-            record_sweep(db, envelope, *receipt, counts)
+            expire_batch(db, envelope, batch)
+        }
+        PrivacyCommand::BeginNameSearch { person, receipt } => {
+            name_search::begin(db, envelope.at, accounts::existing(db, *person)?.id, *receipt)?;
+            Ok(CommandOutcome::Done)
+        }
+        PrivacyCommand::EndNameSearch { receipt, subjects } => {
+            name_search::end(db, *receipt, subjects)?;
+            Ok(CommandOutcome::Done)
         }
         PrivacyCommand::MaskCode(step) => mask_code(db, step.person),
         PrivacyCommand::AuditRoute { action, subject } => {
@@ -215,6 +221,7 @@ fn erase_person(
     check_erasable(db, id)?;
     let departure =
         crate::apply::hiring::departures::Departure::of(db, &accounts::existing(db, id)?)?;
+    crate::apply::hiring::list_imports::forget(db, id)?;
     let counts = erase::person(db, id, Some(envelope.at))?;
     departure.report(db, envelope.at, None)?;
     audit::record(db, envelope, "person.erase", id)?;
@@ -252,6 +259,20 @@ fn expire(
     crate::apply::practice::stories::expire(db, observed, &mut counts)?;
     expire_profiles(db, observed, due.profiles, &mut counts)?;
     record_sweep(db, envelope, receipt, counts)
+}
+
+fn expire_batch(
+    db: &Connection,
+    envelope: &Envelope,
+    batch: &privacy::ExpiryBatch,
+) -> ApplyResult<CommandOutcome> {
+    let mut counts = DeletionCounts::new();
+    position_retention::expire_batch(db, envelope.at, batch, &mut counts)?;
+    let outcome = record_sweep(db, envelope, batch.receipt, counts)?;
+
+    db.prepare_cached("UPDATE erasure SET is_partial = ?2 WHERE receipt = ?1")?
+        .execute(params![batch.receipt.to_string(), !batch.is_last])?;
+    Ok(outcome)
 }
 
 /// Writes a sweep's audit entry and receipt, or adds to the receipt of its earlier batches.
@@ -317,10 +338,8 @@ pub(in crate::apply) fn write_receipt(
     person: Option<PersonId>,
     counts: DeletionCounts,
 ) -> ApplyResult<CommandOutcome> {
-    db.execute(
-        "INSERT INTO erasure (receipt, person, at, counts) VALUES (?1, ?2, ?3, ?4)",
-        params![receipt.to_string(), person, at.0, serde_json::to_string(&counts)?],
-    )?;
+    db.prepare_cached("INSERT INTO erasure (receipt, person, at, counts) VALUES (?1, ?2, ?3, ?4)")?
+        .execute(params![receipt.to_string(), person, at.0, serde_json::to_string(&counts)?])?;
     Ok(CommandOutcome::Erased { receipt, at, counts })
 }
 

@@ -243,6 +243,18 @@ pub(crate) fn due_people(
     Ok(due.into_keys().collect())
 }
 
+/// Whether a position stores this person's application, and its date has come.
+pub(crate) fn is_due(
+    db: &Connection,
+    position: PositionId,
+    person: PersonId,
+    now: Time,
+) -> Result<bool, Fault> {
+    let sql = "SELECT 1 FROM application_event WHERE position = ?1 AND person = ?2";
+    Ok(db.prepare_cached(sql)?.exists(params![position, person])?
+        && terms(db, position, person)?.is_due(period(db, position)?, now))
+}
+
 /// Whether a hire's record keeps a position from being emptied when its period is over.
 pub(crate) fn keeps_hire(db: &Connection, position: PositionId, now: Time) -> Result<bool, Fault> {
     let mut hires = hired_records::in_position(db, position)?.into_values();
@@ -426,7 +438,8 @@ pub fn needs_choice(db: &Connection, viewer: Option<PersonId>, now: Time) -> Res
     Ok(db.prepare_cached(sql)?.exists(params![serde_json::to_string(&hidden)?, DAY_MS, now.0])?)
 }
 
-/// Whether a legal hold keeps a position's applications. It reads them only while there is a hold.
+/// Whether a legal hold keeps a position's applications. It starts from the holds, so that it
+/// does not read the position.
 pub(crate) fn is_held(db: &Connection, position: PositionId) -> Result<bool, Fault> {
     Ok(db.prepare_cached("SELECT 1 FROM hold WHERE ended_at IS NULL")?.exists([])?
         && Holds::read(db)?.cover(db, position)?)
@@ -443,10 +456,10 @@ impl Holds {
     /// A hold keeps the whole position, because a claim compares one candidate with the others.
     fn cover(&self, db: &Connection, position: PositionId) -> Result<bool, Fault> {
         let sql = "SELECT 1 FROM hold AS h WHERE h.ended_at IS NULL AND (
-            h.person IN (SELECT person FROM applicant WHERE position = ?1)
-            OR h.person IN (SELECT m.person FROM member AS m JOIN appointment AS a
-                            ON a.interview = m.interview WHERE a.position = ?1)
-            OR h.interview IN (SELECT interview FROM appointment WHERE position = ?1))";
+            EXISTS (SELECT 1 FROM applicant WHERE position = ?1 AND person = h.person)
+            OR EXISTS (SELECT 1 FROM member AS m CROSS JOIN appointment AS a
+                       WHERE m.person = h.person AND a.interview = m.interview AND +a.position = ?1)
+            OR EXISTS (SELECT 1 FROM appointment WHERE interview = h.interview AND +position = ?1))";
 
         Ok(self.0.contains(&position)
             || db.prepare_cached(sql)?.exists([position])?

@@ -194,21 +194,20 @@ pub fn blocks_erasure(db: &Connection, person: PersonId) -> Result<bool, Fault> 
 /// Whether deleting a position's candidates would delete such a comment, or history that is about
 /// or by a held person.
 pub fn blocks_expiry(db: &Connection, position: PositionId) -> Result<bool, Fault> {
-    let history = format!(
-        "SELECT EXISTS (SELECT 1 FROM application_event AS c WHERE position = ?1 AND {IS_HELD})
-             OR EXISTS (SELECT 1 FROM application_event AS k
-                        WHERE position = ?1 AND reason <> '' AND {AUTHOR_IS_HELD})"
-    );
-    if exists(db, &history, &position.to_string())? {
-        return Ok(true);
-    }
-    let sql = format!(
-        "SELECT EXISTS (SELECT 1 FROM candidate_comment AS c WHERE position = ?1 AND {IS_HELD})
-             OR EXISTS (SELECT 1 FROM candidate_comment AS k WHERE {AUTHOR_IS_HELD}
-                 AND (k.position = ?1
-                     OR k.person IN (SELECT person FROM applicant WHERE position = ?1)))"
-    );
-    exists(db, &sql, &position.to_string())
+    let sql = "WITH author (person) AS (SELECT person FROM hold WHERE ended_at IS NULL),
+        held (person) AS (SELECT person FROM author UNION
+            SELECT m.person FROM hold AS h CROSS JOIN member AS m
+            WHERE h.ended_at IS NULL AND m.interview = h.interview)
+        SELECT EXISTS (SELECT 1 FROM held AS h CROSS JOIN application_event AS e
+                WHERE e.person = h.person AND e.position = ?1)
+            OR EXISTS (SELECT 1 FROM author AS h CROSS JOIN application_event AS e
+                WHERE e.by = h.person AND e.position = ?1 AND e.reason <> '')
+            OR EXISTS (SELECT 1 FROM held AS h CROSS JOIN candidate_comment AS c
+                WHERE c.person = h.person AND +c.position = ?1)
+            OR EXISTS (SELECT 1 FROM author AS h CROSS JOIN candidate_comment AS c
+                WHERE c.by = h.person AND (+c.position = ?1
+                    OR EXISTS (SELECT 1 FROM applicant WHERE position = ?1 AND person = c.person)))";
+    exists(db, sql, &position.to_string())
 }
 
 /// Whether a hold covers this comment's candidate or author.

@@ -1,63 +1,111 @@
-//! Chooses the applications that one command deletes from a large position whose period is over.
+//! Plans the commands that delete a large position's applications, one each. Only the plan reads
+//! the whole position, and it does so outside the log.
 //!
 //! **Invariant:** what is left to do follows from the rows alone, so any leader can continue.
 
-use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::schema_version::EXPIRY_BATCHES;
+use std::collections::{BTreeMap, BTreeSet};
+
+use greenroom_domain::id::{PersonId, PositionId, ReceiptId};
+use greenroom_domain::limit;
+use greenroom_domain::operations::privacy::ExpiryBatch;
+use greenroom_domain::schema_version::{EXPIRY_BATCHES, OPERATIONS};
 use greenroom_domain::time::Time;
 use rusqlite::Connection;
+use serde_json::json;
 
-use super::{application_retention, hired_records};
+use super::{applicant_status, application_retention, fairness, position, position_access};
 use crate::query::operations::privacy;
 use crate::query::{Fault, schema_version};
 
-/// The applications in a batch. Each can erase a person, and other writes wait meanwhile.
-const APPLICATIONS_MAX: usize = 3;
-
-/// The applications that are left to the sweep's own command. A small position thus goes at once.
-const REST_MAX: usize = 10;
+/// The applications of a position that is small enough for the sweep's own command.
+const SMALL_MAX: usize = 10;
 
 /// Without a batch for this long, the series has stopped, for example at a legal hold.
 const PAUSE_MAX_MS: i64 = 10_000;
 
-/// The next batch. It is empty under a legal hold, and when the sweep's own command can delete the
-/// rest.
-pub fn next(db: &Connection, position: PositionId, now: Time) -> Result<Vec<PersonId>, Fault> {
+/// The commands for the applications that are due. There are none under a legal hold, or for a
+/// small position.
+pub fn plan(
+    db: &Connection,
+    position: PositionId,
+    receipt: ReceiptId,
+    now: Time,
+) -> Result<Vec<ExpiryBatch>, Fault> {
     if schema_version::current(db)? < EXPIRY_BATCHES
-        || !application_retention::is_over(db, position, now)?
+        || application_retention::is_held(db, position)?
     {
         return Ok(Vec::new());
     }
-
-    let hires = hired_records::in_position(db, position)?;
-    let mut statement = db.prepare_cached(
-        "SELECT DISTINCT person FROM application_event WHERE position = ?1 ORDER BY person",
-    )?;
-    let mut rows = statement.query([position])?;
-
-    let mut batch = Vec::new();
-    while let Some(row) = rows.next()? {
-        let person: PersonId = row.get(0)?;
-        if hires.get(&person).is_some_and(|hire| hire.postpone(now) != Some(now)) {
-            continue;
-        }
-        if batch.len() == REST_MAX {
-            batch.truncate(APPLICATIONS_MAX);
-            let is_held = application_retention::is_held(db, position)?;
-            return Ok(if is_held { Vec::new() } else { batch });
-        }
-        batch.push(person);
+    let stored = application_retention::all_terms(db, position)?.len();
+    if stored <= SMALL_MAX {
+        return Ok(Vec::new());
     }
-    Ok(Vec::new())
+
+    let due = application_retention::due_people(db, position, now)?;
+    // All leave the fairness report with the first batch, or its changes would reveal answers.
+    let mut decided_until = if application_retention::is_over(db, position, now)? {
+        Some(now)
+    } else {
+        fairness::last_to_leave(db, position, &due)?
+    };
+    let mut total = new_total(db, position)?;
+
+    let batches = due.iter().map(|&person| ExpiryBatch {
+        position,
+        receipt,
+        person,
+        total: total.take(),
+        decided_until: decided_until.take(),
+        is_last: due.last() == Some(&person),
+    });
+    Ok(batches.collect())
+}
+
+/// A position's candidates.
+pub(crate) fn candidates(db: &Connection, id: PositionId) -> Result<BTreeSet<PersonId>, Fault> {
+    let mut people: BTreeSet<PersonId> =
+        position::applicants(db, id)?.iter().map(|one| one.person).collect();
+    // Include candidates withdrawn after an interview. Older nodes do not delete them.
+    if schema_version::current(db)? >= OPERATIONS {
+        people.extend(position::round_interviews(db, id)?.into_keys());
+    }
+    Ok(people)
+}
+
+/// Whether a position is closed, and has yet to store its totals. Only the first are stored,
+/// because the difference between two would identify a candidate.
+pub(crate) fn lacks_total(db: &Connection, id: PositionId) -> Result<bool, Fault> {
+    let has_total = position_access::known(db)? && position::total(db, id)?.is_some();
+    Ok(!has_total && application_retention::period(db, id)?.closed_at.is_some())
+}
+
+/// The totals to store before a deletion, as JSON. A position with few candidates has none.
+pub(crate) fn new_total(db: &Connection, id: PositionId) -> Result<Option<String>, Fault> {
+    if !lacks_total(db, id)? {
+        return Ok(None);
+    }
+    let count = candidates(db, id)?.len();
+    if count < limit::TOTAL_OF_MIN {
+        return Ok(None);
+    }
+
+    let mut outcomes: BTreeMap<&str, usize> = BTreeMap::new();
+    for (_, outcome) in position::outcomes(db, Some(id))? {
+        *outcomes.entry(outcome.as_str()).or_default() += 1;
+    }
+    let mut body = json!({"candidates": count, "outcomes": outcomes});
+    for (status, count) in applicant_status::offer_totals(db, id)? {
+        body[status] = count.into();
+    }
+    Ok(Some(body.to_string()))
 }
 
 /// Whether the cleaning of files can wait, because more batches are about to follow and no erasure
-/// has been requested since the receipt `scrubbed`.
+/// was requested since the receipt `scrubbed`.
 pub fn defers_scrub(db: &Connection, scrubbed: u64, now: Time) -> Result<bool, Fault> {
-    // A batch stores its time in both, and the command that ends the series only in the receipt.
-    let sql = "SELECT 1 FROM erasure AS r, early_deletion AS d
-        WHERE r.seq = (SELECT max(seq) FROM erasure) AND r.person IS NULL
-        AND d.decided_until = r.at AND abs(?1 - r.at) < ?2";
-    Ok(db.prepare_cached(sql)?.exists([now.0, PAUSE_MAX_MS])?
+    let sql = "SELECT 1 FROM erasure WHERE seq = (SELECT max(seq) FROM erasure)
+        AND is_partial AND abs(?1 - at) < ?2";
+    Ok(schema_version::current(db)? >= EXPIRY_BATCHES
+        && db.prepare_cached(sql)?.exists([now.0, PAUSE_MAX_MS])?
         && privacy::requested_after(db, scrubbed)?.is_empty())
 }

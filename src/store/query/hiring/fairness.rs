@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use greenroom_domain::hiring::candidate_requests::Demographics;
 use greenroom_domain::hiring::scorecard::HiringDecision;
 use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::limit;
 use greenroom_domain::schema_version::OPEN_DECISIONS;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row, params};
@@ -67,6 +68,23 @@ pub fn first_decisions(db: &Connection, position: PositionId) -> Result<Vec<Firs
         found.push(FirstDecision { person, at, has_answers: answers(row)?.is_some() });
     }
     Ok(found)
+}
+
+/// The time up to which candidates leave the report when these people are deleted, if it counts any
+/// of them.
+pub(crate) fn last_to_leave(
+    db: &Connection,
+    position: PositionId,
+    people: &[PersonId],
+) -> Result<Option<Time>, Fault> {
+    let counted = first_decisions(db, position)?;
+    let Some(last) = counted.iter().rposition(|one| people.contains(&one.person)) else {
+        return Ok(None);
+    };
+
+    let answered = counted.iter().enumerate().filter(|(_, one)| one.has_answers);
+    let group_end = answered.take(limit::GROUP_MIN).last().map_or(0, |(index, _)| index);
+    Ok(counted.get(last.max(group_end)).map(|one| one.at))
 }
 
 fn answers(row: &Row<'_>) -> Result<Option<Demographics>, Fault> {

@@ -16,7 +16,7 @@ pub(crate) const OF_PERSON: &str = "SELECT line.interview, line.seq FROM (
         SELECT interview FROM member WHERE person = ?1 AND part <> 'observer'
         UNION SELECT interview FROM event WHERE kind = 'member.added'
               AND json_extract(data, '$.person_id') = ?1 AND data ->> '$.part' <> 'observer'
-        UNION SELECT id FROM interview WHERE owner = ?1
+        UNION SELECT id FROM interview WHERE owner = +?1
     ) AS joined CROSS JOIN event AS line ON line.interview = joined.interview
     AND line.seq <= coalesce((
         SELECT max(seq) FROM event WHERE interview = joined.interview AND kind = 'member.removed'

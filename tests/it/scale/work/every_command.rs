@@ -101,7 +101,8 @@ impl Commands {
             let envelope = self.envelope(&name);
             let counter = step_count::start(&state).unwrap();
             let entry = StateEntry { log_id: vec![1], what: StatePayload::Command(&envelope) };
-            let mut applied = state.apply_entries(&[entry]).map_err(|it| format!("{name}: {it}"))?;
+            let mut applied =
+                state.apply_entries(&[entry]).map_err(|it| format!("{name}: {it}"))?;
             if let Some(CommandOutcome::Refused { refusal }) = applied.remove(0).outcome {
                 return Err(format!("{name} is refused: {}", refusal.detail));
             }
@@ -210,7 +211,8 @@ fn surprises(commands: &Commands, states: &[PathBuf; 2]) -> Vec<String> {
             continue;
         }
         let measure = |state: &Path| commands.measure(state, name);
-        let (usual, large) = match measure(&states[0]).and_then(|it| Ok((it, measure(&states[1])?))) {
+        let (usual, large) = match measure(&states[0]).and_then(|it| Ok((it, measure(&states[1])?)))
+        {
             Ok(steps) => steps,
             Err(why) => {
                 wrong.push(format!("{name} needs a recipe, because {why}"));

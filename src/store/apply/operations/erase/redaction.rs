@@ -7,8 +7,10 @@
 //! the hold is released.
 
 mod context;
+pub mod name_search;
 mod search;
 
+use greenroom_domain::accounts::person::Person;
 use greenroom_domain::id::PersonId;
 use greenroom_domain::schema_version::{CLASS_ROWS, DELETION_DATES, GROUPS, PLAN_CHANGES, TERMS};
 use rusqlite::types::Value;
@@ -68,6 +70,8 @@ struct Redaction<'a> {
     is_staff: String,
     deferred: Option<Deferred>,
     searches_saved_comments: bool,
+    /// The subjects to which a finished `name_search` limits the work, as a JSON array.
+    subjects: Option<String>,
 }
 
 /// Call it while the person's memberships still exist.
@@ -77,13 +81,11 @@ pub(super) fn remove_name(db: &Connection, person: PersonId, is_backup: bool) ->
     // Older nodes keep them, and all nodes must agree. A backup has no peers.
     redaction.searches_saved_comments = (is_backup || redaction.version >= CLASS_ROWS)
         && row.as_ref().is_some_and(|it| !it.is_guest());
-    let nickname = row.and_then(|it| it.nickname);
+    if !is_backup {
+        redaction.subjects = name_search::take(db, person)?.filter(|_| redaction.identity.is_staff);
+    }
 
-    // The longer name goes first, because it may contain the other.
-    let mut names = vec![redaction.identity.name.clone()];
-    names.extend(nickname.map(String::from));
-    names.sort_by_key(String::len);
-    for name in names.into_iter().rev() {
+    for name in redaction.names(row) {
         redaction.identity.name = name;
         redact(&redaction)?;
     }
@@ -121,6 +123,7 @@ pub(crate) fn remove_held_names(db: &Connection) -> Result<(), Fault> {
                 is_staff: is_staff.clone(),
                 deferred,
                 searches_saved_comments: false,
+                subjects: None,
             })
         })?
         .collect::<Result<_, _>>()?;
@@ -160,6 +163,17 @@ fn redact(redaction: &Redaction<'_>) -> Result<(), Fault> {
         }
     }
     Ok(())
+}
+
+impl Place {
+    /// The column with the id of what the text is about.
+    fn subject(&self) -> &'static str {
+        match self.about {
+            About::Candidate | About::Coached => "person",
+            About::Chat => "interview",
+            About::Interview(column) | About::Group(column) => column,
+        }
+    }
 }
 
 fn places() -> Vec<Place> {
@@ -225,7 +239,17 @@ impl<'a> Redaction<'a> {
             is_staff,
             deferred: None,
             searches_saved_comments: false,
+            subjects: None,
         })
+    }
+
+    /// The name and the nickname. The longer goes first, because it may contain the other.
+    fn names(&self, account: Option<Person>) -> Vec<String> {
+        let mut names = vec![self.identity.name.clone()];
+        names.extend(account.and_then(|it| it.nickname).map(String::from));
+        names.sort_by_key(String::len);
+        names.reverse();
+        names
     }
 
     /// The table of those whom a group's texts may name.

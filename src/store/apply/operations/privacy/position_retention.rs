@@ -1,19 +1,16 @@
 //! Deletes a position's applications on their dates, keeping totals for ten or more candidates.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use greenroom_domain::id::{PersonId, PositionId, ReceiptId};
-use greenroom_domain::limit;
-use greenroom_domain::operations::privacy::DeletionCounts;
-use greenroom_domain::schema_version::OPERATIONS;
+use greenroom_domain::operations::privacy::{DeletionCounts, ExpiryBatch};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
-use serde_json::json;
 
 use crate::apply::ApplyResult;
 use crate::apply::operations::{erase, privacy};
 use crate::query;
-use crate::query::hiring::application_retention;
+use crate::query::hiring::{application_retention, expiry_batch};
 
 /// The applications that one command deletes while others stay. Each has a CV and perhaps
 /// interviews, and other writes wait meanwhile.
@@ -27,9 +24,9 @@ pub(crate) fn expire(
     position: PositionId,
     counts: &mut DeletionCounts,
 ) -> ApplyResult<()> {
-    let candidates = candidates(db, position)?;
-    if application_retention::period(db, position)?.closed_at.is_some() {
-        keep_total(db, at, position, &candidates)?;
+    let candidates = expiry_batch::candidates(db, position)?;
+    if let Some(total) = expiry_batch::new_total(db, position)? {
+        keep_total(db, at, position, &total)?;
     }
 
     let mut people = BTreeSet::new();
@@ -56,31 +53,34 @@ pub(crate) fn expire(
     erase_unused(db, at, receipt, people, counts)
 }
 
-/// Deletes the next batch of a large position's applications, if there is one.
+/// Deletes one application of a large position. It deletes nothing if its date has moved since the
+/// proposal, or a legal hold has arrived.
 pub(super) fn expire_batch(
     db: &Connection,
     at: Time,
-    receipt: ReceiptId,
-    position: PositionId,
+    batch: &ExpiryBatch,
     counts: &mut DeletionCounts,
 ) -> ApplyResult<()> {
+    let ExpiryBatch { position, receipt, person, decided_until, is_last, .. } = *batch;
     let observed = query::operations::clock::deletion_time(db, at)?;
-    let batch = query::hiring::expiry_batch::next(db, position, observed)?;
-    if batch.is_empty() {
+    if !application_retention::is_due(db, position, person, observed)?
+        || application_retention::is_held(db, position)?
+    {
         return Ok(());
     }
 
-    if query::hiring::position::total(db, position)?.is_none() {
-        keep_total(db, at, position, &candidates(db, position)?)?;
+    if let Some(total) = &batch.total
+        && expiry_batch::lacks_total(db, position)?
+    {
+        keep_total(db, at, position, total)?;
     }
-    // All leave the fairness report with the first batch, or its changes would reveal answers.
-    crate::apply::hiring::early_deletion::record_until(db, position, &batch, Some(at))?;
+    if is_last && application_retention::is_over(db, position, observed)? {
+        return expire(db, at, receipt, position, counts);
+    }
 
-    let mut people = BTreeSet::new();
-    for person in batch {
-        people.extend(delete_one(db, position, person, counts)?);
-    }
-    erase_unused(db, at, receipt, people, counts)
+    crate::apply::hiring::early_deletion::record_until(db, position, &[person], decided_until)?;
+    let people = delete_one(db, position, person, counts)?;
+    erase_unused(db, at, receipt, people.into_iter().collect(), counts)
 }
 
 /// Erases those people, or their profiles, whom nothing needs any more.
@@ -101,40 +101,9 @@ fn erase_unused(
     Ok(())
 }
 
-fn candidates(db: &Connection, position: PositionId) -> ApplyResult<BTreeSet<PersonId>> {
-    let mut people: BTreeSet<PersonId> =
-        query::hiring::position::applicants(db, position)?.iter().map(|one| one.person).collect();
-    // Include candidates withdrawn after an interview. Older nodes do not delete them.
-    if query::schema_version::current(db)? >= OPERATIONS {
-        people.extend(query::hiring::position::round_interviews(db, position)?.into_keys());
-    }
-    Ok(people)
-}
-
-/// Only the first total is stored, because the difference between two would identify a candidate.
-fn keep_total(
-    db: &Connection,
-    at: Time,
-    position: PositionId,
-    people: &BTreeSet<PersonId>,
-) -> ApplyResult<()> {
-    let has_history = query::hiring::position_access::known(db)?;
-    let has_total = has_history && query::hiring::position::total(db, position)?.is_some();
-    if people.len() >= limit::TOTAL_OF_MIN && !has_total {
-        let mut outcomes: BTreeMap<&str, usize> = BTreeMap::new();
-        for (_, outcome) in query::hiring::position::outcomes(db, Some(position))? {
-            *outcomes.entry(outcome.as_str()).or_default() += 1;
-        }
-        let mut body = json!({"candidates": people.len(), "outcomes": outcomes});
-        for (status, count) in query::hiring::applicant_status::offer_totals(db, position)? {
-            body[status] = count.into();
-        }
-        let body = body.to_string();
-        db.prepare_cached(
-            "INSERT OR REPLACE INTO position_total (position, at, body) VALUES (?1, ?2, ?3)",
-        )?
-        .execute(params![position, at.0, body])?;
-    }
+fn keep_total(db: &Connection, at: Time, position: PositionId, total: &str) -> ApplyResult<()> {
+    let sql = "INSERT OR REPLACE INTO position_total (position, at, body) VALUES (?1, ?2, ?3)";
+    db.prepare_cached(sql)?.execute(params![position, at.0, total])?;
     Ok(())
 }
 
@@ -359,31 +328,35 @@ mod tests {
         let (dir, state) = opened(19);
         hire(&state, DAY_MS, PositionCommand::Close { position: POSITION });
         let receipt = ReceiptId(Uuid::from_u128(99));
-        let left_after_batch = |state: &StateDb, at| {
-            apply_at(state, at, PrivacyCommand::ExpireBatch { position: POSITION, receipt }.into());
+        let plan = |state: &StateDb, at| {
+            state.read(|db| expiry_batch::plan(db, POSITION, receipt, Time(at))).unwrap()
+        };
+        let left_after = |state: &StateDb, at, batch: &ExpiryBatch| {
+            apply_at(state, at, PrivacyCommand::ExpireBatch(batch.clone()).into());
             state.read(|db| query::hiring::position::applicant_count(db, POSITION)).unwrap()
         };
         let now = 10 * DAY_MS;
-        assert_eq!(left_after_batch(&state, now - 1), 19);
-        assert_eq!(left_after_batch(&state, now), 16);
+        assert!(plan(&state, now - 1).is_empty());
+        let batches = plan(&state, now);
+        assert_eq!(left_after(&state, now - 1, &batches[0]), 19);
+        assert_eq!(left_after(&state, now, &batches[0]), 18);
         let defers_scrub = |state: &StateDb, at| {
-            state.read(|db| query::hiring::expiry_batch::defers_scrub(db, 0, Time(at))).unwrap()
+            state.read(|db| expiry_batch::defers_scrub(db, 0, Time(at))).unwrap()
         };
         assert!(defers_scrub(&state, now) && !defers_scrub(&state, now + 60_000));
 
         let hold = HoldId(Uuid::from_u128(7));
         let (subject, reason) = (HoldSubject::Person(id(28)), "A claim".to_owned());
         hire(&state, now, PrivacyCommand::PlaceHold { hold, subject, reason });
-        assert_eq!(left_after_batch(&state, now), 16);
+        assert_eq!(left_after(&state, now, &batches[1]), 18);
+        assert!(plan(&state, now).is_empty());
         hire(&state, now, PrivacyCommand::ReleaseHold { hold });
 
         drop(state);
         let state = StateDb::open(&dir.path().join("state.db")).unwrap();
-        assert_eq!([(); 3].map(|()| left_after_batch(&state, now)), [13, 10, 10]);
-        let (interviews, contexts) = (Vec::new(), Vec::new());
-        let expired = ExpiredData { receipt, interviews, contexts, positions: vec![POSITION] };
-        hire(&state, now + 1, PrivacyCommand::Expire(expired));
-        assert!(!defers_scrub(&state, now + 1));
+        let left: Vec<_> = plan(&state, now).iter().map(|it| left_after(&state, now, it)).collect();
+        assert_eq!(left, Vec::from_iter((0..18).rev()));
+        assert!(!defers_scrub(&state, now));
 
         let read = |db: &Connection| {
             assert_eq!(query::accounts::person::count(db)?, 1);

@@ -16,9 +16,15 @@ impl Redaction<'_> {
     /// shares a colleague's name counts only in the texts about that candidate.
     pub(super) fn similar_names(&self) -> Result<Vec<String>, Fault> {
         let name = fold(&self.identity.name);
-        let sql = format!("SELECT display_name, {} FROM person WHERE id <> ?1", self.is_staff);
+        let among = if self.subjects.is_some() {
+            "id IN (SELECT value FROM json_each(?2))"
+        } else {
+            "?2 IS NULL"
+        };
+        let is_staff = &self.is_staff;
+        let sql = format!("SELECT display_name, {is_staff} FROM person WHERE id <> ?1 AND {among}");
         let mut statement = self.db.prepare_cached(&sql)?;
-        let mut rows = statement.query([&self.person])?;
+        let mut rows = statement.query(params![self.person, self.subjects])?;
 
         let mut similar = Vec::new();
         while let Some(row) = rows.next()? {

@@ -9,6 +9,9 @@ use crate::apply::operations::erase::JOINED;
 use crate::apply::operations::erase::names::Context;
 use crate::tables::{About, has_column};
 
+/// The values of the JSON array `?1`.
+const LISTED: &str = "SELECT value FROM json_each(?1)";
+
 impl Redaction<'_> {
     /// The condition that row `t` is searched for person `?1`, if any row is.
     fn scope(&self, place: &Place) -> Option<String> {
@@ -33,18 +36,17 @@ impl Redaction<'_> {
     /// Reads the texts one by one, and keeps those that could change.
     pub(super) fn search(&self, place: &Place, key: &str) -> Result<Vec<Found>, Fault> {
         let Place { table, column, about, .. } = *place;
-        let subject = match about {
-            About::Candidate | About::Coached => "person",
-            About::Chat => "interview",
-            About::Interview(column) | About::Group(column) => column,
-        };
+        let subject = place.subject();
+        let subjects = self.subjects.as_ref().filter(|_| !matches!(about, About::Chat));
         let scope = match (&self.deferred, about) {
+            _ if subjects.is_some() => Some(format!("t.{subject} IN ({LISTED})")),
             (None, _) => self.scope(place),
             (Some(_), About::Chat) => Some("t.kind = 'chat.message' AND t.interview = ?1".into()),
             (Some(_), _) => Some(format!("t.{subject} = ?1")),
         };
         let Some(scope) = scope else { return Ok(Vec::new()) };
         let id = self.deferred.as_ref().map_or(&self.person, |it| &it.subject);
+        let id = subjects.unwrap_or(id);
 
         let author = place.author.map_or("NULL".to_owned(), |column| format!("t.{column}"));
         let mentions = if has_column(self.db, table, "mentions")? { "t.mentions" } else { "NULL" };
