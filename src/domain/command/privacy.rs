@@ -139,6 +139,9 @@ impl PrivacyCommand {
                 Policy::since(crate::schema_version::HIRED_RECORDS).interactive().vital()
             }
             Self::MaskCode(_) => Policy::since(PLAN_CHANGES).interactive().vital(),
+            Self::Expire(expired) if expired.profiles.is_some() => {
+                Policy::since(EXPIRY_BATCHES).vital()
+            }
             Self::Expire(expired) if expired.positions.is_empty() => Policy::since(TRUST).vital(),
             Self::Expire(_) => Policy::since(HIRING).vital(),
             Self::ExpireBatch(_) => Policy::since(EXPIRY_BATCHES).vital(),

@@ -104,6 +104,9 @@ pub struct ExpiredData {
     /// Closed positions whose candidate data is deleted.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub positions: Vec<PositionId>,
+    /// Candidates whose details or files are deleted. Without a list, the command reads them all.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub profiles: Option<Vec<PersonId>>,
 }
 
 /// One command of the series that deletes a large position's applications. What would need the

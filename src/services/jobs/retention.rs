@@ -10,6 +10,7 @@ use greenroom_domain::command::{CommandOutcome, Envelope, PrivacyCommand};
 use greenroom_domain::id::ReceiptId;
 use greenroom_domain::limit;
 use greenroom_domain::operations::privacy;
+use greenroom_domain::schema_version::EXPIRY_BATCHES;
 use greenroom_domain::time::Time;
 use greenroom_store::query::operations::privacy::RetentionDue;
 use greenroom_store::{Fault, query};
@@ -52,9 +53,10 @@ pub async fn expire(replica: &Replica) -> Result<usize, Fault> {
             let due = query::operations::privacy::due(db, now, limit::EXPIRED_PER_COMMAND_MAX)?;
             let nothing_prepared = query::practice::saved_question::due(db, now)?.is_empty()
                 && query::practice::story::due(db, now)?.is_empty();
-            Ok((due, query::hiring::candidate_retention::orphans(db, now)?, nothing_prepared))
+            let orphans = query::hiring::candidate_retention::orphans(db, now, None)?;
+            Ok((due, orphans, nothing_prepared, query::schema_version::current(db)?))
         };
-        let (due, orphans, nothing_prepared) = replica.read(read).await?;
+        let (due, orphans, nothing_prepared, version) = replica.read(read).await?;
         let RetentionDue { interviews, contexts, mut positions, imported, job_ads, profiles } = due;
         // Every command also deletes expired legacy records; they may need one of their own.
         let others = contexts.is_empty() && positions.is_empty() && imported.is_empty();
@@ -80,7 +82,10 @@ pub async fn expire(replica: &Replica) -> Result<usize, Fault> {
             }
         }
 
-        let expired = privacy::ExpiredData { receipt, interviews, contexts, positions };
+        let orphans = orphans.into_iter().map(|(person, _)| person);
+        let people = profiles.cvs.into_iter().chain(profiles.unused).chain(orphans);
+        let profiles = (version >= EXPIRY_BATCHES).then(|| people.collect());
+        let expired = privacy::ExpiredData { receipt, interviews, contexts, positions, profiles };
         let command = PrivacyCommand::Expire(expired).into();
         match replica.propose_command(Envelope::own(replica.now(), command)).await {
             Ok(CommandOutcome::Erased { receipt, counts, .. }) => {

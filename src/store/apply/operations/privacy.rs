@@ -234,15 +234,20 @@ fn expire(
     envelope: &Envelope,
     expired: &privacy::ExpiredData,
 ) -> ApplyResult<CommandOutcome> {
-    let privacy::ExpiredData { receipt, interviews, contexts, positions } = expired;
+    let privacy::ExpiredData { receipt, interviews, contexts, positions, profiles } = expired;
+    let mut profiles = profiles.clone();
     let receipt = *receipt;
     let mut counts = DeletionCounts::new();
     let observed = query::operations::clock::deletion_time(db, envelope.at)?;
-    let due = query::operations::privacy::due(db, observed, usize::MAX)?;
+    let due = query::operations::privacy::still_due(db, observed, expired)?;
     for interview in interviews.iter().filter(|id| due.interviews.contains(id)) {
         let guests = position_retention::guests_of(db, &interview.to_string())?;
         crate::apply::hiring::application_end::keep_rejections(db, *interview)?;
         erase::interview_rows(db, &interview.to_string(), &mut counts)?;
+        // Their details may have belonged to this interview.
+        if let Some(profiles) = &mut profiles {
+            profiles.extend(&guests);
+        }
         for guest in guests {
             position_retention::erase_if_unused(db, envelope.at, receipt, guest)?;
         }
@@ -257,7 +262,7 @@ fn expire(
     job_ads::expire(db, &due.job_ads, &mut counts)?;
     crate::apply::practice::saved_questions::expire(db, observed, &mut counts)?;
     crate::apply::practice::stories::expire(db, observed, &mut counts)?;
-    expire_profiles(db, observed, due.profiles, &mut counts)?;
+    expire_profiles(db, observed, due.profiles, profiles.as_deref(), &mut counts)?;
     record_sweep(db, envelope, receipt, counts)
 }
 
@@ -311,6 +316,7 @@ fn expire_profiles(
     db: &Connection,
     at: Time,
     due: ProfilesDue,
+    among: Option<&[PersonId]>,
     counts: &mut DeletionCounts,
 ) -> ApplyResult<()> {
     let rules = query::operations::privacy::retention(db)?;
@@ -325,7 +331,7 @@ fn expire_profiles(
     for person in due.unused {
         erase::profiles::whole(db, person, counts)?;
     }
-    for (person, scope) in candidate_retention::orphans(db, at)? {
+    for (person, scope) in candidate_retention::orphans(db, at, among)? {
         erase::profiles::scope(db, person, &scope, counts)?;
     }
     Ok(())
@@ -416,6 +422,7 @@ mod tests {
                 interviews,
                 contexts,
                 positions,
+                profiles: Some(Vec::new()),
             })
             .into()
         };

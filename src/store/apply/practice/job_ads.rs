@@ -180,8 +180,14 @@ mod tests {
             let (interviews, contexts, positions) = Default::default();
             on_day(
                 day,
-                PrivacyCommand::Expire(ExpiredData { receipt, interviews, contexts, positions })
-                    .into(),
+                PrivacyCommand::Expire(ExpiredData {
+                    receipt,
+                    interviews,
+                    contexts,
+                    positions,
+                    profiles: None,
+                })
+                .into(),
             );
             let ads = state.read(|db| query::practice::job_ad::of(db, person)).unwrap();
             ads.into_iter().map(|ad| ad.title).collect::<Vec<_>>()

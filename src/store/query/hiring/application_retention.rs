@@ -15,6 +15,7 @@ use utoipa::ToSchema;
 use super::position_access::hidden_positions;
 use super::{candidate_retention, hired_records};
 use crate::query::operations::legal_hold;
+use crate::query::operations::privacy::listed;
 use crate::query::{Fault, optional_time, schema_version};
 
 /// What a change of the retention rules would do to the applications that it affects.
@@ -290,19 +291,24 @@ pub(crate) fn is_over(db: &Connection, position: PositionId, now: Time) -> Resul
     Ok(period(db, position)?.end().is_some_and(|date| date <= now))
 }
 
-/// The positions that have an application whose date has come, and no legal hold.
-pub fn due(db: &Connection, now: Time) -> Result<Vec<PositionId>, Fault> {
-    due_with(db, now, |terms| terms)
+/// The positions that have an application whose date has come, and no legal hold, among some or all.
+pub fn due(
+    db: &Connection,
+    now: Time,
+    among: Option<&[PositionId]>,
+) -> Result<Vec<PositionId>, Fault> {
+    due_with(db, now, among, |terms| terms)
 }
 
 /// The same once the emails that wait for their candidates have left.
 pub fn due_after_emails(db: &Connection, now: Time) -> Result<Vec<PositionId>, Fault> {
-    due_with(db, now, |terms| Terms { email_due_at: None, ..terms })
+    due_with(db, now, None, |terms| Terms { email_due_at: None, ..terms })
 }
 
 fn due_with(
     db: &Connection,
     now: Time,
+    among: Option<&[PositionId]>,
     adjust: fn(Terms) -> Terms,
 ) -> Result<Vec<PositionId>, Fault> {
     // Older nodes keep the interviews of withdrawn candidates, and all nodes must decide alike.
@@ -310,15 +316,16 @@ fn due_with(
     let candidates = candidates_table(db)?;
     let reopened = "SELECT position FROM retention_promise WHERE closed_at IS NOT NULL";
     let ended = "?2 AND EXISTS (SELECT 1 FROM application_end WHERE position = p.id)";
+    let (is_listed, ids) = listed("id", 3, among)?;
     let counting: Vec<PositionId> = db
         .prepare_cached(&format!(
             "SELECT id FROM position AS p
-             WHERE (closed_at IS NOT NULL OR id IN ({reopened}) OR ({ended}))
+             WHERE {is_listed} AND (closed_at IS NOT NULL OR id IN ({reopened}) OR ({ended}))
              AND (EXISTS (SELECT 1 FROM {candidates} WHERE position = p.id)
                   OR (?1 AND EXISTS (SELECT 1 FROM appointment WHERE position = p.id)))
              ORDER BY id"
         ))?
-        .query_map([with_withdrawn, counts_from_end(db)?], |row| row.get(0))?
+        .query_map(params![with_withdrawn, counts_from_end(db)?, ids], |row| row.get(0))?
         .collect::<Result<_, _>>()?;
 
     let holds = Holds::read(db)?;

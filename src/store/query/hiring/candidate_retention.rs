@@ -7,6 +7,7 @@ use rusqlite::{Connection, params};
 
 use super::{hired_records, position_access};
 use crate::query::Fault;
+use crate::query::operations::privacy::listed;
 
 const DAY_MS: i64 = 24 * 60 * 60 * 1_000;
 
@@ -72,14 +73,24 @@ impl ProfilesDue {
     }
 }
 
-/// What is due now. `cv_days` is the retention period of CVs, if there is one.
-pub fn due(db: &Connection, now: Time, cv_days: Option<u32>) -> Result<ProfilesDue, Fault> {
+/// What is due now, among some people or all. `cv_days` is the retention period of CVs, if any.
+pub fn due(
+    db: &Connection,
+    now: Time,
+    cv_days: Option<u32>,
+    among: Option<&[PersonId]>,
+) -> Result<ProfilesDue, Fault> {
+    let (is_listed, ids) = listed("c.person", 3, among)?;
     let people = |from: &str, days: i64| -> Result<Vec<PersonId>, Fault> {
-        let sql =
-            format!("SELECT DISTINCT person FROM {from} AND NOT {IS_HELD} ORDER BY 1 LIMIT ?2");
+        let sql = format!(
+            "SELECT DISTINCT person FROM {from} AND {is_listed} AND NOT {IS_HELD}
+             ORDER BY 1 LIMIT ?2"
+        );
         let found = db
             .prepare_cached(&sql)?
-            .query_map([now.plus_ms(-days * DAY_MS).0, EXPIRED_MAX], |row| row.get("person"))?
+            .query_map(params![now.plus_ms(-days * DAY_MS).0, EXPIRED_MAX, ids], |row| {
+                row.get("person")
+            })?
             .collect::<Result<_, _>>()?;
         Ok(found)
     };
@@ -148,17 +159,23 @@ pub(crate) fn old_documents(
 }
 
 /// The details and CVs that are due because their application or interview is gone.
-pub fn orphans(db: &Connection, now: Time) -> Result<Vec<(PersonId, String)>, Fault> {
+pub fn orphans(
+    db: &Connection,
+    now: Time,
+    among: Option<&[PersonId]>,
+) -> Result<Vec<(PersonId, String)>, Fault> {
     if !position_access::known(db)? {
         return Ok(Vec::new());
     }
+    let (is_listed, ids) = listed("c.person", 3, among)?;
     let sql = format!(
         "SELECT person, scope FROM candidate_profile AS c
-         WHERE updated_at <= ?1 AND {IS_ORPHAN} AND NOT {IS_HELD} ORDER BY 1, 2 LIMIT ?2"
+         WHERE updated_at <= ?1 AND {is_listed} AND {IS_ORPHAN} AND NOT {IS_HELD}
+         ORDER BY 1, 2 LIMIT ?2"
     );
     let found = db
         .prepare_cached(&sql)?
-        .query_map([now.0 - UNUSED_PROFILE_DAYS * DAY_MS, EXPIRED_MAX], |row| {
+        .query_map(params![now.0 - UNUSED_PROFILE_DAYS * DAY_MS, EXPIRED_MAX, ids], |row| {
             Ok((row.get("person")?, row.get("scope")?))
         })?
         .collect::<Result<_, _>>()?;

@@ -4,9 +4,12 @@ use std::collections::BTreeSet;
 
 use greenroom_domain::id::{InterviewId, JobAdId, LegacyRecordId, PersonId, PositionId, ReceiptId};
 use greenroom_domain::limit;
-use greenroom_domain::operations::privacy::{DeletionCounts, RetentionKind, RetentionRule};
+use greenroom_domain::operations::privacy::{
+    DeletionCounts, ExpiredData, RetentionKind, RetentionRule,
+};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
+use serde::Serialize;
 use uuid::Uuid;
 
 pub use super::legal_hold::{LegalHold, holds};
@@ -164,19 +167,52 @@ fn interview_date_sql(db: &Connection, kind: RetentionKind) -> Result<Option<Str
 
 /// The data that is due for deletion, with at most `items_max` of each kind.
 pub fn due(db: &Connection, now: Time, items_max: usize) -> Result<RetentionDue, Fault> {
+    due_among(db, now, items_max, None)
+}
+
+/// The same for what a command lists, so that applying it need not read everything.
+pub(crate) fn still_due(
+    db: &Connection,
+    now: Time,
+    expired: &ExpiredData,
+) -> Result<RetentionDue, Fault> {
+    due_among(db, now, usize::MAX, Some(expired))
+}
+
+/// The condition that a column has one of these ids, or any, and the value of its parameter.
+pub(in crate::query) fn listed<T: Serialize>(
+    column: &str,
+    parameter: usize,
+    ids: Option<&[T]>,
+) -> Result<(String, Option<String>), Fault> {
+    let Some(ids) = ids else { return Ok((format!("?{parameter} IS NULL"), None)) };
+    let condition = format!("{column} IN (SELECT value FROM json_each(?{parameter}))");
+    Ok((condition, Some(serde_json::to_string(ids)?)))
+}
+
+fn due_among(
+    db: &Connection,
+    now: Time,
+    items_max: usize,
+    among: Option<&ExpiredData>,
+) -> Result<RetentionDue, Fault> {
     let rules = retention(db)?;
     let cv_days = rules.iter().find(|rule| rule.kind == RetentionKind::Cv).map(|rule| rule.days);
-    let profiles = candidate_retention::due(db, now, cv_days)?;
-    let positions = crate::query::hiring::application_retention::due(db, now)?;
+    let profiles =
+        candidate_retention::due(db, now, cv_days, among.and_then(|it| it.profiles.as_deref()))?;
+    let positions = among.map(|it| it.positions.as_slice());
+    let positions = crate::query::hiring::application_retention::due(db, now, positions)?;
     let mut due = RetentionDue { profiles, positions, ..RetentionDue::default() };
     let held = serde_json::to_string(&super::legal_hold::interviews(db)?)?;
     let max = i64::try_from(items_max).unwrap_or(i64::MAX);
     let is_of_hire = hired_records::keeps_interview(db, "i.id", "?2")?;
+    let (is_listed, ids) = listed("id", 5, among.map(|it| it.interviews.as_slice()))?;
     for kind in [RetentionKind::Live, RetentionKind::Practice] {
         let Some(date) = interview_date_sql(db, kind)? else { continue };
         let mut statement = db.prepare_cached(&format!(
             "SELECT id FROM interview AS i
              WHERE kind = ?1 AND state IN ('finished', 'cancelled') AND {date} <= ?2
+               AND {is_listed}
                AND NOT EXISTS (SELECT 1 FROM hold WHERE ended_at IS NULL
                    AND (interview = i.id OR person IN
                        (SELECT person FROM member WHERE interview = i.id)))
@@ -184,7 +220,7 @@ pub fn due(db: &Connection, now: Time, items_max: usize) -> Result<RetentionDue,
              ORDER BY id LIMIT ?3"
         ))?;
         for row in
-            statement.query_map(params![kind.as_str(), now.0, max, held], |row| row.get(0))?
+            statement.query_map(params![kind.as_str(), now.0, max, held, ids], |row| row.get(0))?
         {
             due.interviews.push(row?);
         }
@@ -201,19 +237,28 @@ pub fn due(db: &Connection, now: Time, items_max: usize) -> Result<RetentionDue,
             }
             RetentionKind::Cv => {
                 due.job_ads = crate::query::practice::job_ad::due(db, Time(before))?;
-                let mut statement = db.prepare_cached(
-                    "SELECT person FROM context AS c WHERE updated_at <= ?1
-                       AND NOT EXISTS (SELECT 1 FROM hold
-                           WHERE ended_at IS NULL AND person = c.person)
-                     ORDER BY person LIMIT ?2",
-                )?;
-                for row in statement.query_map(params![before, max], |row| row.get("person"))? {
-                    due.contexts.push(row?);
-                }
+                let people = among.map(|it| it.contexts.as_slice());
+                due.contexts = due_contexts(db, before, max, people)?;
             }
         }
     }
     Ok(due)
+}
+
+fn due_contexts(
+    db: &Connection,
+    before: i64,
+    max: i64,
+    among: Option<&[PersonId]>,
+) -> Result<Vec<PersonId>, Fault> {
+    let (is_listed, ids) = listed("person", 3, among)?;
+    let mut statement = db.prepare_cached(&format!(
+        "SELECT person FROM context AS c WHERE updated_at <= ?1 AND {is_listed}
+           AND NOT EXISTS (SELECT 1 FROM hold WHERE ended_at IS NULL AND person = c.person)
+         ORDER BY person LIMIT ?2"
+    ))?;
+    let found = statement.query_map(params![before, max, ids], |row| row.get("person"))?;
+    Ok(found.collect::<Result<_, _>>()?)
 }
 
 /// The newest receipt's sequence number; 0 if nothing was ever erased.

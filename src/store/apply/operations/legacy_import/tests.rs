@@ -241,7 +241,14 @@ fn unowned_record_stays_until_assigned_discarded_or_expired() {
         apply_at(
             &store,
             at,
-            PrivacyCommand::Expire(ExpiredData { receipt, interviews, contexts, positions }).into(),
+            PrivacyCommand::Expire(ExpiredData {
+                receipt,
+                interviews,
+                contexts,
+                positions,
+                profiles: None,
+            })
+            .into(),
         )
     };
     assert!(

@@ -300,7 +300,13 @@ mod tests {
         let expire = |at| {
             let (interviews, contexts) = (Vec::new(), Vec::new());
             let receipt = ReceiptId(Uuid::from_u128(99));
-            let expired = ExpiredData { receipt, interviews, contexts, positions: vec![POSITION] };
+            let expired = ExpiredData {
+                receipt,
+                interviews,
+                contexts,
+                positions: vec![POSITION],
+                profiles: None,
+            };
             apply_at(state, at, PrivacyCommand::Expire(expired).into())
         };
         assert!(
