@@ -1,6 +1,7 @@
 //! Splits long sentences into passages and clauses, so that each key point has its own short quote.
 
 use std::collections::BTreeSet;
+use std::sync::LazyLock;
 
 use crate::wording;
 
@@ -85,8 +86,9 @@ pub(crate) fn ranked(answer: &str, sentence: Span, wordings: &[&str]) -> Vec<Spa
 }
 
 pub(crate) fn stems(text: &str) -> BTreeSet<String> {
+    static SKIPPED: LazyLock<BTreeSet<&str>> = LazyLock::new(|| COMMON.split(' ').collect());
     let words = text.split(|c: char| !c.is_alphanumeric()).map(str::to_lowercase);
-    let states = |word: &String| word.len() > 2 && !COMMON.split(' ').any(|other| other == word);
+    let states = |word: &String| word.len() > 2 && !SKIPPED.contains(word.as_str());
     words.filter(states).map(|word| word.chars().take(STEM_CHARS).collect()).collect()
 }
 

@@ -304,7 +304,9 @@ fn built_in_essential() -> &'static [String] {
 
 /// The indices of the essential points among the key points of a built-in question.
 pub fn essential_points(looks_for: &[String]) -> Vec<usize> {
-    essential::indices(looks_for, built_in_essential())
+    static MARKS: LazyLock<essential::Marks> =
+        LazyLock::new(|| essential::Marks::of(built_in_essential()));
+    MARKS.indices(looks_for)
 }
 
 #[cfg(test)]

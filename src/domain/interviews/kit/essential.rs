@@ -2,7 +2,7 @@
 //!
 //! A mark is the text of its point and not an index, so reordering cannot move it to another point.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Kit, KitQuestion};
 use crate::error_key::{ErrorKey, Explanation};
@@ -11,11 +11,30 @@ use crate::limit;
 /// A kit's essential points as they are stored: by the id of the question.
 pub type EssentialPoints = BTreeMap<String, Vec<String>>;
 
-/// The indices of the marked points. A point that is never checked cannot be essential.
+/// Marks, prepared for finding them among many points.
+pub struct Marks(BTreeSet<String>);
+
+impl Marks {
+    /// From their texts.
+    pub fn of(marks: &[String]) -> Marks {
+        Marks(marks.iter().filter_map(|mark| letters(mark)).collect())
+    }
+
+    /// The indices of the marked points. A point that is never checked cannot be essential.
+    pub fn indices(&self, looks_for: &[String]) -> Vec<usize> {
+        let checked = looks_for.iter().enumerate().take(limit::CONTENT_POINTS_MAX);
+        let marked = checked.filter(|(_, point)| self.has(point));
+        marked.map(|(at, _)| at).collect()
+    }
+
+    fn has(&self, point: &str) -> bool {
+        letters(point).is_some_and(|point| self.0.contains(&point))
+    }
+}
+
+/// [`Marks::indices`] for the marks of one question.
 pub fn indices(looks_for: &[String], marks: &[String]) -> Vec<usize> {
-    let checked = looks_for.iter().enumerate().take(limit::CONTENT_POINTS_MAX);
-    let marked = checked.filter(|(_, point)| marks.iter().any(|mark| is_same(mark, point)));
-    marked.map(|(at, _)| at).collect()
+    Marks::of(marks).indices(looks_for)
 }
 
 impl KitQuestion {
@@ -44,8 +63,8 @@ impl Kit {
 /// The warning about marks that name no point, if there are any.
 pub fn unmatched(looks_for: &[String], marks: &[String]) -> Option<Explanation> {
     let max = limit::CONTENT_POINTS_MAX;
-    let is_lost = |mark: &&String| !looks_for.iter().take(max).any(|point| is_same(mark, point));
-    let lost: Vec<&str> = marks.iter().filter(is_lost).map(String::as_str).collect();
+    let checked = Marks::of(&looks_for[..looks_for.len().min(max)]);
+    let lost: Vec<&str> = marks.iter().map(String::as_str).filter(|it| !checked.has(it)).collect();
     let among = if looks_for.len() > max { format!("first {max} ") } else { String::new() };
     (!lost.is_empty()).then(|| {
         let detail = format!(
@@ -61,11 +80,11 @@ pub fn unmatched(looks_for: &[String], marks: &[String]) -> Option<Explanation> 
     })
 }
 
-/// Ignores what changes when a point is typed again: case, spaces, apostrophes and the full stop.
-fn is_same(mark: &str, point: &str) -> bool {
-    fn letters(text: &str) -> impl Iterator<Item = char> {
-        let all = text.trim_end().trim_end_matches('.').chars();
-        all.filter(|c| !c.is_whitespace() && !"'’".contains(*c)).flat_map(char::to_lowercase)
-    }
-    letters(mark).next().is_some() && letters(mark).eq(letters(point))
+/// A text without what changes when it is typed again: case, spaces, apostrophes and the full stop.
+/// `None` if nothing is left.
+fn letters(text: &str) -> Option<String> {
+    let all = text.trim_end().trim_end_matches('.').chars();
+    let kept = all.filter(|c| !c.is_whitespace() && !matches!(c, '\'' | '’'));
+    let letters: String = kept.flat_map(char::to_lowercase).collect();
+    (!letters.is_empty()).then_some(letters)
 }
