@@ -394,14 +394,22 @@ fn outlined(kit: &Kit, built_in: bool) -> KitResponse {
         has_code: kit.questions.iter().any(|question| !question.code.is_empty()),
     };
 
-    let mut response = view(kit, built_in);
-    response.kit.description.clear();
-    response.kit.questions.clear();
-    for competency in &mut response.kit.competencies {
+    let mut competencies = kit.competencies.clone();
+    for competency in &mut competencies {
         competency.about.clear();
         competency.anchors.clear();
     }
-    KitResponse { outline: Some(outline), ..response }
+    let kit = KitDefinition {
+        id: kit.id.clone(),
+        version: kit.version,
+        title: kit.title.clone(),
+        role: kit.role.clone(),
+        description: String::new(),
+        practice: kit.practice,
+        competencies,
+        questions: Vec::new(),
+    };
+    KitResponse { kit, built_in, outline: Some(outline), warnings: None }
 }
 
 /// Serialises a kit with every field, including empty ones.
