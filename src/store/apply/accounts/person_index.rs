@@ -27,7 +27,7 @@ pub(in crate::apply) fn refresh(db: &Connection) -> Result<(), Fault> {
              (SELECT coalesce(group_concat(phone, char(10)), '') FROM candidate_profile
               WHERE person = p.id)
          FROM person_entry AS e CROSS JOIN person AS p ON p.id = e.person
-         WHERE e.keys IS NULL ORDER BY e.id LIMIT ?1",
+         WHERE e.keys IS NULL ORDER BY e.id LIMIT +?1",
     )?;
     let people: Vec<(i64, PersonId, String, String, String)> =
         pending.query_map([PEOPLE_PER_COMMAND], |row| row.try_into())?.collect::<Result<_, _>>()?;

@@ -6,7 +6,7 @@ use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, params};
 
 use crate::apply::ApplyResult;
-use crate::{Fault, query, tables};
+use crate::{Fault, query};
 
 pub(in crate::apply) fn update_career(
     db: &Connection,
@@ -30,8 +30,11 @@ pub(in crate::apply) fn clear_if_cv_changed(
     person: PersonId,
     cv_text: &str,
 ) -> ApplyResult<()> {
-    let before = query::accounts::person::context(db, person)?;
-    if before.is_some_and(|before| before.cv_text != cv_text) && tables::has(db, "career")? {
+    let mut outdated = db.prepare_cached(
+        "SELECT 1 FROM career CROSS JOIN context
+         WHERE career.person = ?1 AND context.person = ?1 AND cv_text <> ?2",
+    )?;
+    if outdated.exists(params![person, cv_text])? {
         db.prepare_cached("DELETE FROM career WHERE person = ?1")?.execute([person])?;
     }
     Ok(())

@@ -152,7 +152,7 @@ fn rarest(db: &Connection, mut words: Vec<Vec<String>>) -> Result<Vec<String>, F
 
     let mut statement = db.prepare_cached(
         "SELECT count(*) FROM (SELECT 1 FROM person_name
-             WHERE start IN (SELECT value FROM json_each(?1)) LIMIT ?2)",
+             WHERE start IN (SELECT value FROM json_each(?1)) LIMIT +?2)",
     )?;
     let mut counted = Vec::new();
     for starts in words {

@@ -72,7 +72,7 @@ pub(super) fn exists(db: &Connection) -> Result<bool, Fault> {
     Ok(schema_version::current(db)? >= PERSON_INDEX)
 }
 
-/// Whether somebody has yet to be indexed.
+/// Whether any person has yet to be indexed.
 pub fn has_backlog(db: &Connection) -> Result<bool, Fault> {
     Ok(db.prepare_cached("SELECT 1 FROM person_entry WHERE keys IS NULL")?.exists([])?)
 }

@@ -23,7 +23,7 @@ const MANAGED_CANDIDATE: &str = "SELECT id, display_name, email,
 /// The first `?1` candidates, some of them more than once.
 const SOME_CANDIDATES: &str = "SELECT person FROM applicant UNION ALL
     SELECT m.person FROM interview AS i CROSS JOIN member AS m ON m.interview = i.id
-    WHERE i.kind <> 'practice' AND m.part = 'candidate' LIMIT ?1";
+    WHERE i.kind <> 'practice' AND m.part = 'candidate' LIMIT +?1";
 
 /// The fields by which an interviewer does.
 const INTERVIEWED_CANDIDATE: &str =
