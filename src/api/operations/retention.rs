@@ -177,7 +177,7 @@ pub(crate) async fn replace(
     let done = write.run(&app, command).await?;
 
     // The page says that expired data is deleted at once.
-    greenroom_services::jobs::retention::expire(&app.replica).await?;
+    greenroom_services::jobs::retention::expire_now(&app.replica).await?;
     Ok(done.reply(show(State(app.clone())).await?))
 }
 

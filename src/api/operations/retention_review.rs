@@ -59,7 +59,7 @@ pub(crate) async fn confirm(
     let done = write.run(&app, command).await?;
 
     // The page says that they are deleted at once.
-    greenroom_services::jobs::retention::expire(&app.replica).await?;
+    greenroom_services::jobs::retention::expire_now(&app.replica).await?;
     Ok(done.no_content())
 }
 

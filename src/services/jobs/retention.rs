@@ -14,6 +14,13 @@ use greenroom_domain::schema_version::EXPIRY_BATCHES;
 use greenroom_domain::time::Time;
 use greenroom_store::query::operations::privacy::RetentionDue;
 use greenroom_store::{Fault, query};
+use tokio::sync::Mutex;
+
+/// How long a request waits for its sweep: well within the request's own timeout.
+const REQUEST_WAIT: Duration = Duration::from_secs(limit::REQUEST_SECONDS / 2);
+
+/// Keeps a request and the job from deleting the same applications.
+static TURN: Mutex<()> = Mutex::const_new(());
 
 /// Deletes expired data when the node becomes leader or expiry resumes, and then periodically.
 pub async fn run(replica: Replica) {
@@ -43,11 +50,24 @@ pub async fn run(replica: Replica) {
     }
 }
 
-/// Deletes all expired data in bounded batches, and returns the number of batches.
-pub async fn expire(replica: &Replica) -> Result<usize, Fault> {
-    let mut batches = 0;
+/// Sweeps for a request that has changed the rules. A long sweep goes on after this returns.
+pub async fn expire_now(replica: &Replica) -> Result<(), Fault> {
+    let replica = replica.clone();
+    let sweep = tokio::spawn(async move {
+        let swept = expire(&replica).await;
+        swept.inspect_err(|fault| tracing::error!(%fault, "the retention sweep failed"))
+    });
+    match tokio::time::timeout(REQUEST_WAIT, sweep).await {
+        Ok(Ok(swept)) => swept,
+        _ => Ok(()),
+    }
+}
+
+/// Deletes all expired data in bounded batches.
+async fn expire(replica: &Replica) -> Result<(), Fault> {
+    let _turn = TURN.lock().await;
     loop {
-        let Some(now) = replica.deletion_time() else { return Ok(batches) };
+        let Some(now) = replica.deletion_time() else { return Ok(()) };
 
         let read = move |db: &query::Connection| {
             let due = query::operations::privacy::due(db, now, limit::EXPIRED_PER_COMMAND_MAX)?;
@@ -63,7 +83,7 @@ pub async fn expire(replica: &Replica) -> Result<usize, Fault> {
         let no_profiles = profiles.is_empty() && orphans.is_empty();
         let nothing_saved = job_ads.is_empty() && nothing_prepared;
         if interviews.is_empty() && nothing_saved && no_profiles && others {
-            return Ok(batches);
+            return Ok(());
         }
         // One position per command, because it can have many candidates.
         positions.truncate(1);
@@ -75,9 +95,8 @@ pub async fn expire(replica: &Replica) -> Result<usize, Fault> {
             let series = replica.read(plan).await?;
             if !series.is_empty() {
                 if !propose_series(replica, series).await {
-                    return Ok(batches);
+                    return Ok(());
                 }
-                batches += 1;
                 continue;
             }
         }
@@ -90,13 +109,12 @@ pub async fn expire(replica: &Replica) -> Result<usize, Fault> {
         match replica.propose_command(Envelope::own(replica.now(), command)).await {
             Ok(CommandOutcome::Erased { receipt, counts, .. }) => {
                 tracing::info!(%receipt, ?counts, "deleted data past its retention period");
-                batches += 1;
             }
             // A hold was placed in between; the next sweep excludes it.
-            Ok(_) => return Ok(batches),
+            Ok(_) => return Ok(()),
             Err(unavailable) => {
                 tracing::warn!(%unavailable, "the retention sweep is postponed");
-                return Ok(batches);
+                return Ok(());
             }
         }
     }
