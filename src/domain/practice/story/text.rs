@@ -6,6 +6,23 @@ use crate::text_validation::in_one_line;
 /// Words of a cue. It is one stretch of its fact, because picked words lose their sense.
 const CUE_WORDS_MAX: usize = 6;
 
+/// Further words that a cue may take to finish its phrase, and the weight that each of them costs.
+const EXTRA_WORDS_MAX: usize = 3;
+const EXTRA_WORD_COST: usize = 2;
+
+/// The weights of beginning and of ending where a phrase does.
+const WHOLE_START: usize = 2;
+const WHOLE_END: usize = 3;
+
+/// Words that begin a phrase, so that a cue can end before one. "Of" and "to" more often go on.
+const PHRASE_STARTS: &str = "about across after against and as at before but by during for from \
+    in into on over since so than then through until using with within without \
+    aber als am auf aus bei dann für im mit nach ohne um und vor \
+    con durante en para pero por sin y après avant avec dans donc et mais par pendant pour sans sur";
+
+/// Before one of these, "to" also begins a phrase.
+const DETERMINERS: &str = "a an her his my our the their";
+
 /// Words with which a cue neither begins nor ends, in English, German, Spanish and French.
 const FUNCTION_WORDS: &str = "a about after also an and are as at be because been before but by \
     could did do each every for from had has have he her his i i'd i'm i've if in into is it its \
@@ -47,17 +64,24 @@ pub fn cue_words(text: &str) -> String {
     let mut best = (0, 0..words.len().min(CUE_WORDS_MAX));
     let mut is_negated = false;
     for from in 0..words.len() {
-        let rest = &words[from..words.len().min(from + CUE_WORDS_MAX)];
+        let rest = &words[from..words.len().min(from + CUE_WORDS_MAX + EXTRA_WORDS_MAX)];
         let clause = rest.iter().position(|word| ends_clause(word)).map_or(rest.len(), |at| at + 1);
         let next_clause = plain[from..from + clause].iter().position(|it| is_in(CONJUNCTIONS, it));
         let clause = next_clause.unwrap_or(clause);
         let can_end =
             |at: &usize| weights[*at] > 0 && !is_negation(&plain[*at]) && !awaits_unit(*at);
-        let to = (from..from + clause).rfind(can_end).map_or(from, |at| at + 1);
 
-        let total: usize = weights[from..to].iter().sum();
-        if weights[from] > 0 && !is_negated && total > best.0 {
-            best = (total, from..to);
+        let is_start = from == 0 || weights[from - 1] == 0 || ends_clause(words[from - 1]);
+        let start = if is_start { WHOLE_START } else { 0 };
+        for last in (from..from + clause).filter(can_end) {
+            let said: usize = weights[from..=last].iter().sum();
+            let is_whole = ends_clause(words[last]) || begins_phrase(&plain[last + 1..]);
+            let end = if is_whole { WHOLE_END } else { 0 };
+            let extra = (last + 1 - from).saturating_sub(CUE_WORDS_MAX);
+            let total = (said + start + end).saturating_sub(extra * EXTRA_WORD_COST);
+            if weights[from] > 0 && !is_negated && total > best.0 {
+                best = (total, from..last + 1);
+            }
         }
         is_negated = !ends_clause(words[from]) && (is_negated || is_negation(&plain[from]));
     }
@@ -105,6 +129,15 @@ fn ends_clause(word: &str) -> bool {
     word.ends_with([',', ';', ':']) || ends_sentence(word)
 }
 
+/// Whether what comes before these words is a whole phrase.
+fn begins_phrase(rest: &[String]) -> bool {
+    match rest {
+        [] => true,
+        [first, second, ..] if first == "to" => is_in(DETERMINERS, second),
+        [first, ..] => is_in(PHRASE_STARTS, first) || is_in(CONJUNCTIONS, first),
+    }
+}
+
 fn plain(word: &str) -> String {
     word.trim_matches(|c: char| !c.is_alphanumeric()).to_lowercase().replace('’', "'")
 }
@@ -139,7 +172,7 @@ mod tests {
                 "Front desk of a vet clinic",
             ),
             ("Ich habe dann die Kunden am Vortag angerufen.", "Kunden am Vortag angerufen"),
-            ("Repeat issues fell by 30% in three months.", "Fell by 30% in three months"),
+            ("Repeat issues fell by 30% in three months.", "Repeat issues fell by 30%"),
             ("I stayed on the line while I reset her password.", "Stayed on the line"),
             ("Sourdough.", "Sourdough"),
             ("...", "..."),
@@ -147,6 +180,17 @@ mod tests {
             assert_eq!(cue_words(fact), cue);
         }
         assert!(cue_words(&"é".repeat(500)).len() <= CUE_BYTES_MAX);
+    }
+
+    #[test]
+    fn a_cue_ends_where_a_phrase_does() {
+        for (fact, cue) in [
+            ("I moved the weekly stock count to a quiet Tuesday morning.", "Moved the weekly stock count"),
+            ("We lost two large orders during the busy Christmas trading period.", "Lost two large orders"),
+            ("I did not want to lose our biggest client over one late invoice.", "Not want to lose our biggest client"),
+        ] {
+            assert_eq!(cue_words(fact), cue);
+        }
     }
 
     #[test]
