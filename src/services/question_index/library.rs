@@ -176,9 +176,15 @@ impl Entry {
         self.summary.last_at.is_some()
     }
 
-    /// Whether the person answered it, wrote it, or has a story for it.
+    /// Whether the person answered it, wrote it, or has a story for it. To decline a story is no
+    /// work.
     pub fn has_work(&self) -> bool {
-        self.is_tried() || self.saved.is_some()
+        let only_declines = |saved: &Saved| {
+            let SavedQuestion { notes, kept, rubric, .. } = &saved.row;
+            let is_empty = notes.is_empty() && kept.is_empty() && rubric.is_none();
+            saved.wants_no_story && is_empty && saved.stories.is_empty() && !self.is_own
+        };
+        self.is_tried() || self.saved.as_deref().is_some_and(|saved| !only_declines(saved))
     }
 
     /// Whether its best attempt is ready.

@@ -197,6 +197,26 @@ async fn a_job_in_another_role_shares_the_story_of_a_theme_until_the_person_decl
 }
 
 #[tokio::test]
+async fn a_question_whose_story_was_declined_leaves_the_list_with_its_role() {
+    let api = &shared().await.person("candidate").await.api;
+    let caller = listed(api, "kit=office-administration&q=annoyed").await.remove(0);
+    let body = json!({"title": "The late vet", "facts": [{"text": "I calmed the owner."}],
+        "question_id": caller["id"]});
+    api.post(STORIES, body).await.ok(201);
+
+    let job = save(api, AD).await;
+    api.put(&format!("{job}/role"), json!({"role_id": "medical-office"})).await.ok(204);
+    let upset = in_job(api, &job, "no appointments left").await;
+    let choice = format!("{LIST}/{}/story", text(&upset["question_id"]));
+    api.put(&choice, json!({"story_id": null})).await.ok(204);
+
+    api.put(&format!("{job}/role"), json!({"role_id": "cook"})).await.ok(204);
+    let list = api.get(&format!("{job}/questions")).await.ok(200);
+    let items = list["items"].as_array().unwrap();
+    assert!(items.iter().all(|item| item["id"] != upset["question_id"]), "{list}");
+}
+
+#[tokio::test]
 async fn a_declined_story_does_not_come_back_as_a_suggestion() {
     let api = &shared().await.person("candidate").await.api;
     let accounts = listed(api, "kit=customer-success-manager&q=actively").await.remove(0);

@@ -185,9 +185,18 @@ mod tests {
     #[test]
     fn a_cue_ends_where_a_phrase_does() {
         for (fact, cue) in [
-            ("I moved the weekly stock count to a quiet Tuesday morning.", "Moved the weekly stock count"),
-            ("We lost two large orders during the busy Christmas trading period.", "Lost two large orders"),
-            ("I did not want to lose our biggest client over one late invoice.", "Not want to lose our biggest client"),
+            (
+                "I moved the weekly stock count to a quiet Tuesday morning.",
+                "Moved the weekly stock count",
+            ),
+            (
+                "We lost two large orders during the busy Christmas trading period.",
+                "Lost two large orders",
+            ),
+            (
+                "I did not want to lose our biggest client over one late invoice.",
+                "Not want to lose our biggest client",
+            ),
         ] {
             assert_eq!(cue_words(fact), cue);
         }
