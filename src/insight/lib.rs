@@ -33,6 +33,7 @@ pub mod scoring;
 pub mod stats;
 mod text;
 mod translations;
+mod weights_row;
 mod work_budget;
 
 pub use calibration::{Calibration, CalibrationError, FILE_BYTES_MAX, Mode};

@@ -13,6 +13,7 @@ use greenroom_domain::practice::career::CareerStageKind;
 use super::features::EmitFeature;
 use super::layout::{CvDate, CvPage, CvUnit, Gap};
 use crate::text::lexicon::Fnv;
+use crate::weights_row::WeightsRow;
 
 /// The label of a segment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -259,13 +260,16 @@ impl CvModels {
     pub(super) fn parse(file: &str) -> CvModels {
         let mut models = CvModels::default();
         for line in file.lines() {
-            let mut cells = line.split('\t');
-            let model = cells.next().and_then(|model| model.parse::<usize>().ok()).unwrap_or(1);
-            let name = cells.next().unwrap_or_default();
-            let mut numbers = cells.map(|cell| cell.parse().unwrap_or(0));
-            let weights = std::array::from_fn(|_| numbers.next().unwrap_or(0));
+            let Some((model, row)) = line.split_once('\t') else { continue };
+            let Some(row) = WeightsRow::parse(row) else { continue };
+            let model = model.parse::<usize>().unwrap_or(1);
+
+            let mut weights = LabelScores::default();
+            for (place, weight) in weights.iter_mut().zip(row.weights()) {
+                *place = i32::try_from(*weight).unwrap_or(0);
+            }
             if let Some(model) = model.checked_sub(1).and_then(|at| models.0.get_mut(at)) {
-                model.0.insert(key(format_args!("{name}")), weights);
+                model.0.insert(key(format_args!("{}", row.name)), weights);
             }
         }
         models

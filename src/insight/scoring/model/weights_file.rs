@@ -6,6 +6,7 @@ use super::features::FeatureKey;
 use super::linear::{FeatureWeights, OUTPUTS_MAX};
 use super::{ANSWER_OUTPUTS, ATTRIBUTED_SIGNALS, ScoringModels, VerdictBonus};
 use crate::text::lexicon::{Lexicon, stem_hash};
+use crate::weights_row::WeightsRow;
 
 impl ScoringModels {
     /// Parses the weights.
@@ -31,9 +32,9 @@ impl ScoringModels {
     }
 
     fn take(&mut self, lexicon: &Lexicon, section: &str, line: &str) -> Option<()> {
-        let (name, weights) = line.split_once('\t')?;
-        let mut weights: Vec<i64> =
-            weights.split('\t').map(str::parse).collect::<Result<_, _>>().ok()?;
+        let row = WeightsRow::parse(line)?;
+        let name = row.name;
+        let weights = row.weights();
         let first = *weights.first()?;
         let kind = || QuestionType::ALL.into_iter().find(|kind| kind.name() == name);
         let model = match section {
@@ -59,7 +60,7 @@ impl ScoringModels {
                 match name {
                     "" => side.usual = weights.try_into().ok()?,
                     _ => {
-                        let place = weights.split_off(1).try_into().ok()?;
+                        let place = weights[1..].try_into().ok()?;
                         side.add(stem_of(lexicon, name), first, place);
                     }
                 }
@@ -86,11 +87,11 @@ impl ScoringModels {
             _ => return None,
         };
         if name.is_empty() {
-            model.bias.get_mut(..weights.len())?.copy_from_slice(&weights);
+            model.bias.get_mut(..weights.len())?.copy_from_slice(weights);
             return Some(());
         }
         let mut of = [0; OUTPUTS_MAX];
-        for (place, weight) in of.iter_mut().zip(&weights) {
+        for (place, weight) in of.iter_mut().zip(weights) {
             *place = i16::try_from(*weight).ok()?;
         }
         let signal = name.split_once('/').map_or("wording", |(signal, _)| signal);
