@@ -19,6 +19,9 @@ use crate::scale::seed::{department, in_hours, organisation};
 /// Relative to the package, in which tests run.
 const RECIPES: &str = "../../tests/it/scale/work/examples.toml";
 
+/// The start of every id in the examples. In a recipe, `$0a71` stands for the one that ends in `0a71`.
+const EXAMPLE_ID: &str = "019a0b1c-2d3e-7f40-8a5b-6c7d8e9f0";
+
 /// What `examples.toml` says about one command.
 #[derive(Clone, Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
@@ -50,7 +53,7 @@ impl Commands {
         self.recipes.get(name).cloned().unwrap_or_default()
     }
 
-    fn envelope(&self, name: &str) -> Envelope {
+    fn envelope(&self, name: &str) -> Result<Envelope, String> {
         let Recipe { like, by, set, .. } = self.recipe(name);
         let mut example = self.examples[like.as_deref().unwrap_or(name)].clone();
         let ids = [
@@ -59,6 +62,8 @@ impl Commands {
             ("person", "$candidate"),
             ("people", "$candidate"),
             ("by", "$admin"),
+            ("group", "$0a71"),
+            ("assignment", "$0a72"),
         ];
         use_ids(&mut example, &ids);
         let sender = if name.starts_with("room") { "$interviewer" } else { "$admin" };
@@ -66,15 +71,17 @@ impl Commands {
         example["at"] = json!("$now");
         for (pointer, value) in set {
             let (parent, field) = pointer.rsplit_once('/').unwrap();
-            let parent = example["command"].pointer_mut(parent).expect(name);
-            parent[field] = if value == "null" { Value::Null } else { value };
+            let parent = example["command"].pointer_mut(parent).and_then(Value::as_object_mut);
+            let parent = parent.ok_or_else(|| format!("{name} has no object for {pointer}"))?;
+            parent.insert(field.to_owned(), if value == "null" { Value::Null } else { value });
         }
 
-        let mut text = example.to_string();
+        let mut text = example.to_string().replace("\"$0", &format!("\"{EXAMPLE_ID}"));
         for (variable, value) in &self.values {
             text = text.replace(&format!("\"${variable}\""), &format!("\"{value}\""));
         }
-        Envelope { once: None, ..Envelope::from_json(&text).expect(name) }
+        let envelope = Envelope::from_json(&text).map_err(|error| format!("{name}: {error}"))?;
+        Ok(Envelope { once: None, ..envelope })
     }
 
     /// Adds a command to the list, after those that it needs.
@@ -98,7 +105,7 @@ impl Commands {
 
         let mut steps = 0;
         for name in list {
-            let envelope = self.envelope(&name);
+            let envelope = self.envelope(&name)?;
             let counter = step_count::start(&state).unwrap();
             let entry = StateEntry { log_id: vec![1], what: StatePayload::Command(&envelope) };
             let mut applied =
