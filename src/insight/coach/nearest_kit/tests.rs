@@ -95,6 +95,12 @@ fn a_teacher_gets_the_childcare_kit_only_if_the_ad_leaves_no_doubt() {
 }
 
 #[test]
+fn a_support_manager_in_social_care_does_not_get_the_customer_support_kit() {
+    let ad = "Support Manager\n\nReview each client's care plan with their family.";
+    assert_eq!(Job::default().nearest(&Engine::built_in(), ad), NO_ROLE);
+}
+
+#[test]
 fn the_keywords_name_only_kits_that_exist() {
     let replaced = KEYWORDS.values().flat_map(|it| &it.in_place_of.roles);
     for id in KEYWORDS.keys().chain(replaced) {
