@@ -32,6 +32,8 @@ struct Recipe {
     after: Vec<String>,
     /// Who sends it, if not the admin or, in a room, the interviewer.
     by: Option<String>,
+    /// When it is sent, if not now.
+    at: Option<String>,
     /// Fields of the stored example to replace, by JSON pointer. The string `null` stands for null.
     set: BTreeMap<String, Value>,
     /// Why it is not measured.
@@ -54,7 +56,7 @@ impl Commands {
     }
 
     fn envelope(&self, name: &str) -> Result<Envelope, String> {
-        let Recipe { like, by, set, .. } = self.recipe(name);
+        let Recipe { like, by, at, set, .. } = self.recipe(name);
         let mut example = self.examples[like.as_deref().unwrap_or(name)].clone();
         let ids = [
             ("position", "$position"),
@@ -68,7 +70,7 @@ impl Commands {
         use_ids(&mut example, &ids);
         let sender = if name.starts_with("room") { "$interviewer" } else { "$admin" };
         example["by"] = json!(by.as_deref().unwrap_or(sender));
-        example["at"] = json!("$now");
+        example["at"] = json!(at.as_deref().unwrap_or("$now"));
         for (pointer, value) in set {
             let (parent, field) = pointer.rsplit_once('/').unwrap();
             let parent = example["command"].pointer_mut(parent).and_then(Value::as_object_mut);
