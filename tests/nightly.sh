@@ -369,7 +369,7 @@ step_pages() {
   use_release_build
   python3 tests/bench/pages.py "$binary" --allow-known
   python3 tests/bench/screening.py "$binary"
-  python3 tests/bench/full_scans.py "$binary"
+  python3 tests/bench/waits.py "$binary"
 }
 
 step_etcd() {
