@@ -174,7 +174,7 @@ pub fn keywords(kit_id: &str) -> Vec<String> {
 /// titles and can take "Premier Cleaners" for one.
 pub fn title_in(engine: &Engine, ad: &str) -> Option<String> {
     let ad = after_employer(ad);
-    let parsed = engine.job(ad).title.map(|title| terms::without(&title).to_owned());
+    let parsed = engine.job_title(ad).map(|title| terms::without(&title).to_owned());
     if let Some(field) = parsed.as_deref().and_then(|title| field_above(ad, title)) {
         return Some(field.to_owned());
     }

@@ -44,6 +44,11 @@ impl Engine {
         job_description::read(self.call().lexicon(), self.skills(), text).job
     }
 
+    /// The title of [`Engine::job`].
+    pub(crate) fn job_title(&self, text: &str) -> Option<String> {
+        job_description::read_title(self.call().lexicon(), text)
+    }
+
     /// Parses a CV and applies its owner's corrections.
     pub fn told_profile(&self, text: &str, career: &Career) -> CvProfile {
         self.reviewed_profile(text, Some(career)).profile

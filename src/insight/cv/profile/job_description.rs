@@ -107,6 +107,13 @@ const ITEM_WORDS_MAX: usize = 40;
 /// Words of a title that is recognised by its first word alone.
 const TITLE_WORDS_MAX: usize = 3;
 
+/// The title that [`read`] finds, without the work of reading the rest.
+pub(crate) fn read_title(lexicon: &Lexicon, text: &str) -> Option<String> {
+    let document = Document::read(lexicon, text);
+    let lines = Lines::read(&document);
+    title::find(&lines).map(|at| lines.text(&at))
+}
+
 pub(crate) fn read(lexicon: &Lexicon, skills: &SkillIndex, text: &str) -> Ad {
     let document = Document::read(lexicon, text);
     let lines = Lines::read(&document);

@@ -188,12 +188,25 @@ impl Words {
     /// Whether one of the phrases is in here. Bars separate them, and `*` at the end of one stands
     /// for any ending.
     pub(crate) fn has(&self, phrases: &str) -> bool {
-        phrases.split('|').any(|phrase| self.find(phrase).is_some())
+        // Most phrases are ruled out by their first two bytes, which is far cheaper than a search.
+        let mut openings = [0_u32; 32];
+        for run in self.0.as_bytes().windows(3).filter(|run| run[0] == b' ') {
+            openings[usize::from(run[1] % 32)] |= 1_u32 << (run[2] % 32);
+        }
+        let may_occur = |phrase: &&str| match *phrase.as_bytes() {
+            [first, second, ..] if second != b'*' => {
+                (openings[usize::from(first % 32)] >> (second % 32)) & 1 == 1
+            }
+            _ => true,
+        };
+        phrases.split('|').filter(may_occur).any(|phrase| self.find(phrase).is_some())
     }
 
     /// Whether the words begin with one of the phrases.
     pub(crate) fn starts_with(&self, phrases: &str) -> bool {
-        phrases.split('|').any(|phrase| self.find(phrase) == Some(1))
+        let first = self.0.as_bytes().get(1);
+        let may_open = |phrase: &&str| phrase.as_bytes().first() == first;
+        phrases.split('|').filter(may_open).any(|phrase| self.find(phrase) == Some(1))
     }
 
     /// The single words.
