@@ -45,7 +45,13 @@ pub struct Candidates(Vec<Candidate>);
 struct Candidate {
     id: StoryId,
     /// The story itself, and questions that it was chosen for, which name its theme better.
-    texts: Vec<String>,
+    texts: Vec<Text>,
+}
+
+/// A text with its stems, which every question is compared with.
+struct Text {
+    text: String,
+    stems: BTreeSet<String>,
 }
 
 /// How near a story is to a question.
@@ -68,23 +74,25 @@ impl Candidates {
             let own = shortened(&format!("{}. {}", story.title, story.text()), TEXT_BYTES_MAX);
             let questions = library.questions_with(story.id).take(QUESTIONS_MAX);
             let questions = questions.map(|entry| entry.wording.text.clone());
-            Candidate { id: story.id, texts: [own].into_iter().chain(questions).collect() }
+            let texts = [own].into_iter().chain(questions);
+            let texts = texts.map(|text| Text { stems: stems(&text), text });
+            Candidate { id: story.id, texts: texts.collect() }
         };
         Candidates(stories.into_iter().take(COMPARED_MAX).map(candidate).collect())
     }
 
     /// The texts that need a vector.
     pub fn texts(&self) -> impl Iterator<Item = String> {
-        self.0.iter().flat_map(|candidate| candidate.texts.iter().cloned())
+        self.0.iter().flat_map(|candidate| candidate.texts.iter().map(|one| one.text.clone()))
     }
 
     /// All of them, the closest first.
     pub fn ranked(&self, question: &str, vectors: &Vectors) -> Vec<Nearness> {
         let wanted: BTreeSet<String> = &stems(question) - &stems(ASKING);
-        let compare = |story: StoryId, text: &str| {
-            let shared = stems(text).intersection(&wanted).count();
+        let compare = |story: StoryId, one: &Text| {
+            let shared = one.stems.intersection(&wanted).count();
             let overlap = shared as f32 / wanted.len().max(1) as f32;
-            match vectors.cosine(question, text) {
+            match vectors.cosine(question, &one.text) {
                 Some(cosine) => {
                     let score = cosine + OVERLAP_WEIGHT * overlap;
                     Nearness { story, score, may_fit: score >= FIT_SCORE }

@@ -1,8 +1,7 @@
 //! The words by which a need and a line of a CV are compared.
 
-use std::collections::BTreeSet;
-
-use super::cv_lines::is_in;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::LazyLock;
 
 /// Words that begin with this many equal letters count as one: "schedules" and "scheduling".
 const STEM_CHARS: usize = 6;
@@ -31,16 +30,20 @@ const QUALIFICATIONS: [(&str, &str); 3] = [
 
 /// The stems of the words that say what a text is about.
 pub(crate) fn stems(text: &str) -> BTreeSet<String> {
+    static SKIPPED: LazyLock<BTreeSet<&str>> = LazyLock::new(|| EMPTY.split(' ').collect());
+    static NAMES: LazyLock<BTreeMap<&str, &str>> = LazyLock::new(|| {
+        let mut names = BTreeMap::new();
+        for (name, words) in QUALIFICATIONS {
+            names.extend(words.split(' ').map(|word| (word, name)));
+        }
+        names
+    });
+
     // Without its full stops, "B.Sc." is one word.
     let lower = text.to_lowercase().replace('.', "");
     let words = lower.split(|c: char| !c.is_alphabetic());
-    let words = words.filter(|word| !word.is_empty() && !is_in(EMPTY, word));
-
-    let named = |word| {
-        let qualification = QUALIFICATIONS.iter().find(|(_, names)| is_in(names, word));
-        qualification.map_or(word, |(name, _)| name)
-    };
-    words.map(named).map(stem).collect()
+    let words = words.filter(|word| !word.is_empty() && !SKIPPED.contains(*word));
+    words.map(|word| stem(NAMES.get(word).copied().unwrap_or(word))).collect()
 }
 
 /// The qualifications among some stems.
