@@ -11,9 +11,9 @@ use axum::Json;
 use axum::extract::{Query, State};
 use greenroom_domain::accounts::person::Person;
 use greenroom_domain::error_key::ErrorKey;
-use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::limit;
-use greenroom_domain::permission::{AccessRequest, CardPermission, may};
+use greenroom_domain::permission::{AccessRequest, CardPermission, Permission, may};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Time;
 use greenroom_http::auth::caller::Caller;
@@ -22,6 +22,7 @@ use greenroom_insight::StopSignal;
 use greenroom_insight::stats::{Agreement, Estimate, RaterSeverity, RatingRow, RatingTable};
 use greenroom_services::app::SharedApp;
 use greenroom_store::Fault;
+use greenroom_store::query::hiring::position_access;
 use greenroom_store::query::hiring::scorecard::{StoredCard, TimeRange};
 use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
@@ -182,6 +183,7 @@ fn rows(
     let mut remaining = latest.map_or(usize::MAX, NonZeroUsize::get);
     let mut page = Vec::<InterviewId>::new().into_iter();
     let mut last = None;
+    let mut managed = BTreeSet::new();
     for count in 0..=limit::RATED_INTERVIEWS_MAX {
         if page.as_slice().is_empty() {
             page = rated(last)?.into_iter();
@@ -192,10 +194,7 @@ fn rows(
         }
         last = Some(interview);
 
-        if query::hiring::position_access::hides_interview(db, interview, viewer.id)? {
-            continue;
-        }
-        let viewer = &query::hiring::position_access::acting_in(db, interview, viewer.clone())?;
+        let Some(viewer) = &acting_in(db, viewer, interview, &mut managed)? else { continue };
         let Some(room) = query::interviews::room::load(db, interview)? else { continue };
         let progress = query::hiring::scorecard::standing(db, interview)?;
         if may(viewer, AccessRequest::Cards(CardPermission::Read, &room, &progress)).is_err() {
@@ -215,6 +214,29 @@ fn rows(
         }
     }
     Ok((found, false))
+}
+
+/// The viewer with their role in an interview, unless it is hidden from them. `managed` remembers
+/// the positions of their hiring teams, which hide nothing and change no role.
+fn acting_in(
+    db: &Connection,
+    viewer: &Person,
+    interview: InterviewId,
+    managed: &mut BTreeSet<Option<PositionId>>,
+) -> Result<Option<Person>, Fault> {
+    let position = position_access::position_of(db, interview)?;
+    let may_manage = may(viewer, AccessRequest::In(Permission::ManageHiring)).is_ok();
+    if managed.contains(&position)
+        || may_manage && position_access::manages(db, viewer.id, position)?
+    {
+        managed.insert(position);
+        return Ok(Some(viewer.clone()));
+    }
+
+    if position_access::hides_interview(db, interview, viewer.id)? {
+        return Ok(None);
+    }
+    position_access::acting_in(db, interview, viewer.clone()).map(Some)
 }
 
 fn ratings(card: &StoredCard) -> RatingRows {

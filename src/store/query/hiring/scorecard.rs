@@ -254,7 +254,8 @@ pub fn rated(
     let (from, to) = (period.from.map_or(i64::MIN, |t| t.0), period.to.map_or(i64::MAX, |t| t.0));
     let found = db
         .prepare_cached(
-            "SELECT i.id FROM interview AS i WHERE +i.kind = 'live' AND i.id < coalesce(?4, 'g')
+            "SELECT i.id FROM interview AS i WHERE i.kind <> 'practice'
+             AND i.id < coalesce(?4, 'g')
              AND coalesce(i.finished_at, i.created_at) >= ?1
              AND coalesce(i.finished_at, i.created_at) < ?2
              AND EXISTS (SELECT 1 FROM scorecard AS s
