@@ -26,7 +26,7 @@ jobs:
         ~/.cargo/git/db
         target
     steps:
-      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
 
@@ -38,14 +38,14 @@ jobs:
           rustup default "$version"
           echo "RUST_RELEASE=$(rustc --version | cut -d ' ' -f 2)" >> "$GITHUB_ENV"
 
-      - uses: actions/setup-node@249970729cb0ef3589644e2896645e5dc5ba9c38 # v6.5.0
+      - uses: actions/setup-node@8fccf151e3ba8038c300f83b40c8fd1e94f9c5ce # v7.2.0
         with:
           node-version: 26
 
       # Compiled dependencies are most of a build. Another compiler cannot use them, so its release
       # is in the key; the cache of an older lock file is still a good start.
       - id: cache
-        uses: actions/cache/restore@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+        uses: actions/cache/restore@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
         with:
           path: ${{ env.CACHED }}
           key: cargo-${{ runner.os }}-${{ env.RUST_RELEASE }}-${{ hashFiles('Cargo.lock') }}-success
@@ -65,14 +65,14 @@ jobs:
         run: sudo chown -R "$USER:" . ~/.cargo
 
       # A cache never changes, and that of a failed job may be incomplete. So each has its own key.
-      - uses: actions/cache/save@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+      - uses: actions/cache/save@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
         if: ${{ !cancelled() && steps.cache.outputs.cache-hit != 'true' }}
         with:
           path: ${{ env.CACHED }}
           key: cargo-${{ runner.os }}-${{ env.RUST_RELEASE }}-${{ hashFiles('Cargo.lock') }}-${{ job.status }}
 
       # What the pages looked like matters most when a test has failed.
-      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+      - uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
         if: always()
         with:
           name: shots
@@ -80,7 +80,7 @@ jobs:
           if-no-files-found: warn
           retention-days: 14
 
-      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+      - uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
         if: always()
         with:
           name: gates
