@@ -81,12 +81,11 @@ use_release_build() {
   binary=${given_binary:-$PWD/target/release/greenroom}
 }
 
-# The last release before this commit. Until there is one, the commit of a week ago stands in for it.
+# The last release before this commit. Release 0.6.0 has no tag, so its commit is named.
 former_commit() {
-  local commit=${FORMER:-}
-  commit=${commit:-$(git describe --tags --abbrev=0 --match 'v*' HEAD~1 2>/dev/null || true)}
-  commit=${commit:-$(git rev-list -1 --before='7 days ago' HEAD~1)}
-  echo "${commit:-HEAD~1}"
+  local tag
+  tag=$(git describe --tags --abbrev=0 --match 'v*' HEAD~1 2>/dev/null || true)
+  echo "${FORMER:-${tag:-65491d4}}"
 }
 
 use_chromium() {
@@ -291,7 +290,6 @@ step_speech() {
   local folder=$PWD/target/speech/parakeet python=target/speech/venv/bin/python
   local data=$folder/data corpus=target/speech/corpus source file
   use_release_build
-  unset GREENROOM_BIN
   install_speech base
   install_commands curl:curl
   install_pip target/speech/venv tests/speech/requirements.txt
@@ -314,7 +312,6 @@ step_speech() {
 step_voice() {
   local data=$PWD/target/speech/parakeet/data
   use_release_build
-  unset GREENROOM_BIN
   install_pip target/speech/venv tests/speech/requirements.txt
   "$binary" --data-dir "$data" model install speech parakeet
   "$binary" --data-dir "$data" model install voice
@@ -328,7 +325,6 @@ step_voice() {
 step_conversation() {
   local data=$PWD/target/speech/parakeet/data corpus=target/speech/corpus
   use_release_build
-  unset GREENROOM_BIN
   use_chromium
   install_speech tiny
   install_commands flite:flite
@@ -358,7 +354,6 @@ step_mail() {
 step_class() {
   local folder=target/models/content status=0
   use_release_build
-  unset GREENROOM_BIN
   python3 tests/bench/class_roster.py "$binary" || status=$?
   [ -f "$folder/model.json" ] || "$binary" --data-dir target/models model install content large
   python3 tests/bench/class_checks.py "$binary" "$folder/$(node -p "require('./$folder/model.json').folder")"
@@ -367,7 +362,7 @@ step_class() {
 
 step_pages() {
   use_release_build
-  python3 tests/bench/pages.py "$binary" --allow-known
+  python3 tests/bench/pages.py "$binary"
   python3 tests/bench/screening.py "$binary"
   python3 tests/bench/waits.py "$binary"
 }
