@@ -149,12 +149,12 @@ class Steps:
 
 
 def failures(figures: Figures, bounds: dict[str, dict[str, float]]) -> list[str]:
-    """The names of the figures that are missing or out of bounds."""
+    """The names of the figures that are missing or out of bounds, to the published precision."""
     return [
         name
         for name, bound in bounds.items()
-        if figures.get(name) is None
-        or not bound.get("least", -math.inf) <= figures[name] <= bound.get("most", math.inf)
+        if (figure := figures.get(name)) is None
+        or not bound.get("least", -math.inf) <= round(figure, 3) <= bound.get("most", math.inf)
     ]
 
 
