@@ -85,7 +85,7 @@ impl<'a, T> BestMatches<'a, T> {
             }
 
             let mask = shortlist.as_ref().and_then(Shortlist::mask);
-            self.read_list(db, rank, &rarest(db, words)?, mask)?;
+            self.read_list(db, rank, &narrowest(db, words)?, mask)?;
             if self.is_full() {
                 return Ok(self.found);
             }
@@ -144,8 +144,9 @@ impl<'a, T> BestMatches<'a, T> {
     }
 }
 
-/// The starts of the word under which the fewest people are listed.
-fn rarest(db: &Connection, mut words: Vec<Vec<String>>) -> Result<Vec<String>, Fault> {
+/// The starts of the word with the shortest list. A single letter comes first, because the
+/// shortlist narrows its list by the other words, but no other list by it.
+fn narrowest(db: &Connection, mut words: Vec<Vec<String>>) -> Result<Vec<String>, Fault> {
     if words.len() < 2 {
         return Ok(words.pop().unwrap_or_default());
     }
@@ -158,9 +159,10 @@ fn rarest(db: &Connection, mut words: Vec<Vec<String>>) -> Result<Vec<String>, F
     for starts in words {
         let list = serde_json::to_string(&starts)?;
         let count: i64 = statement.query_row(params![list, COUNTED_MAX], |row| row.get(0))?;
-        counted.push((count, starts));
+        let is_longer = starts.iter().any(|start| start.trim_end().len() > 1);
+        counted.push((is_longer, count, starts));
     }
-    Ok(counted.into_iter().min().map(|(_, starts)| starts).unwrap_or_default())
+    Ok(counted.into_iter().min().map(|(_, _, starts)| starts).unwrap_or_default())
 }
 
 /// The next rows under each start. The first [`PAGE_ROWS`] of them have no gap.
