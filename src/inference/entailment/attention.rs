@@ -19,6 +19,13 @@ pub(super) struct DisentangledHead {
     size: usize,
 }
 
+/// A row of numbers for each of some positions, which ascend.
+#[derive(Clone, Copy)]
+pub(super) struct Rows<'a> {
+    pub(super) numbers: &'a [f32],
+    pub(super) positions: &'a [usize],
+}
+
 /// The position embedding for each distance from a key to a query, in descending order.
 pub(super) struct PositionBuckets(Vec<usize>);
 
@@ -32,43 +39,60 @@ impl DisentangledHead {
         DisentangledHead { projections, position_queries, position_keys, size }
     }
 
-    /// For each query of a sequence, its attention to each key. There may be fewer queries.
+    /// For each query of a sequence, its attention to each key.
     pub(super) fn weights(
         &self,
-        queries: &[f32],
-        keys: &[f32],
+        queries: Rows<'_>,
+        keys: Rows<'_>,
         buckets: &PositionBuckets,
     ) -> Vec<f32> {
-        let (m, n) = (queries.len() / self.size, keys.len() / self.size);
-        let queries = LinearInput::new(queries, self.size);
-        let mut scores = Linear::temporary(keys, self.size).apply_prepared(&queries);
-        let keys = LinearInput::new(keys, self.size);
-        for band in bands(n) {
-            let used = buckets.used(&(0..m), &band);
-            let by_key = self.position_queries.apply_part(&keys, band.clone(), used.clone());
-            for (query, row) in scores.chunks_exact_mut(n).enumerate() {
+        let count = keys.positions.len();
+        let query_input = LinearInput::new(queries.numbers, self.size);
+        let mut scores = Linear::temporary(keys.numbers, self.size).apply_prepared(&query_input);
+
+        let key_input = LinearInput::new(keys.numbers, self.size);
+        for band in bands(count) {
+            let positions = &keys.positions[band.clone()];
+            let used = buckets.used(queries.positions, positions);
+            let by_key = self.position_queries.apply_part(&key_input, band.clone(), used.clone());
+            for (query, row) in queries.positions.iter().zip(scores.chunks_exact_mut(count)) {
+                let buckets = buckets.row(*query);
                 let mut start = 0;
-                for (score, bucket) in
-                    row[band.clone()].iter_mut().zip(buckets.row(query, band.start))
-                {
-                    *score += by_key[start + bucket - used.start];
+                for (score, key) in row[band.clone()].iter_mut().zip(positions) {
+                    *score += by_key[start + buckets[*key] - used.start];
                     start += used.len();
                 }
             }
         }
+
         let scale = 1.0 / ((3 * self.size) as f32).sqrt();
-        for band in bands(m) {
-            let used = buckets.used(&band, &(0..n));
-            let by_query = self.position_keys.apply_part(&queries, band.clone(), used.clone());
+        for band in bands(queries.positions.len()) {
+            let used = buckets.used(&queries.positions[band.clone()], keys.positions);
+            let by_query = self.position_keys.apply_part(&query_input, band.clone(), used.clone());
             for (query, by_query) in band.zip(by_query.chunks_exact(used.len())) {
-                let row = &mut scores[query * n..][..n];
-                for (score, bucket) in row.iter_mut().zip(buckets.row(query, 0)) {
-                    *score = (*score + by_query[bucket - used.start]) * scale;
+                let buckets = buckets.row(queries.positions[query]);
+                let row = &mut scores[query * count..][..count];
+                for (score, key) in row.iter_mut().zip(keys.positions) {
+                    *score = (*score + by_query[buckets[*key] - used.start]) * scale;
                 }
                 vector::softmax(row);
             }
         }
         scores
+    }
+}
+
+impl Rows<'_> {
+    /// A row for each of `count` positions: one of these, or else the one in `others`.
+    pub(super) fn over(self, others: &[f32], count: usize) -> Vec<f32> {
+        let size = self.numbers.len() / self.positions.len();
+        let mut all = Vec::with_capacity(others.len().max(count * size));
+        all.extend(others);
+        all.resize(count * size, 0.0);
+        for (at, row) in self.positions.iter().zip(self.numbers.chunks_exact(size)) {
+            all[at * size..][..size].copy_from_slice(row);
+        }
+        all
     }
 }
 
@@ -79,16 +103,16 @@ impl PositionBuckets {
         PositionBuckets(distances.map(|distance| bucket(config, distance)).collect())
     }
 
-    /// The buckets of a query with this key and the following ones.
+    /// The buckets of a query, by the position of the key.
     #[inline]
-    fn row(&self, query: usize, key: usize) -> &[usize] {
-        &self.0[self.0.len() / 2 + key - query..]
+    fn row(&self, query: usize) -> &[usize] {
+        &self.0[self.0.len() / 2 - query..]
     }
 
-    /// The buckets of these queries and keys, from the start of a panel.
-    fn used(&self, queries: &Range<usize>, keys: &Range<usize>) -> Range<usize> {
-        let first = self.row(queries.start, keys.end - 1)[0];
-        first - first % PANEL..self.row(queries.end - 1, keys.start)[0] + 1
+    /// The buckets of the queries and keys at these positions, from the start of a panel.
+    fn used(&self, queries: &[usize], keys: &[usize]) -> Range<usize> {
+        let first = self.row(queries[0])[keys[keys.len() - 1]];
+        first - first % PANEL..self.row(queries[queries.len() - 1])[keys[0]] + 1
     }
 }
 

@@ -1,6 +1,7 @@
 //! A model's `config.json`: its sizes and labels, and whether this code can run it.
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -45,6 +46,11 @@ impl DebertaConfig {
     pub(super) fn label(&self, name: &str) -> Option<usize> {
         let found = self.id2label.iter().find(|(_, label)| label.eq_ignore_ascii_case(name));
         found.map(|(index, _)| *index)
+    }
+
+    /// The middle layers, in which the model aligns the hypothesis with the premise.
+    pub(super) fn aligning_layers(&self) -> Range<usize> {
+        self.num_hidden_layers / 3..self.num_hidden_layers * 3 / 4 + 1
     }
 
     /// The upper bounds are those of DeBERTa-v3-large.

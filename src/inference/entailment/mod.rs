@@ -12,6 +12,8 @@ mod attention;
 mod charsmap;
 pub(crate) mod config;
 mod encoder;
+mod estimate;
+mod pass;
 pub(crate) mod tokenizer;
 pub(crate) mod weights;
 mod windows;
@@ -20,12 +22,14 @@ use std::fs::File;
 use std::path::Path;
 
 use config::DebertaConfig;
-use encoder::{ClassifierOutput, DebertaEncoder, Sequence};
+use encoder::{ClassifierOutput, DebertaEncoder};
 pub use error::ModelError;
+pub use estimate::TextCache;
 use greenroom_config::models::read_json;
 use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::interviews::content_check::Content;
 use greenroom_insight::{AnswerInput, Engine, EntailmentVerdict, StopSignal};
+use pass::Sequence;
 use tokenizer::{Tokenizer, UnigramToken};
 
 use crate::tensor::transformer::{BATCH_TOKENS_MAX, batches};
@@ -161,9 +165,9 @@ impl EntailmentModel {
 
         let mut found = Vec::new();
         for batch in batches(&sequences, |sequence: &Sequence| sequence.ids.len()) {
-            for output in self.encoder.classify(batch)? {
+            for (output, values) in self.encoder.classify_with_features(batch)? {
                 let entailed = self.inference(&output, &[], &[]).verdict.entailed;
-                found.push(SentenceFeatures { entailed, values: output.features });
+                found.push(SentenceFeatures { entailed, values });
             }
         }
         Ok(found)
@@ -221,11 +225,7 @@ impl EntailmentModel {
         let sequences: Vec<Sequence> =
             batch.iter().map(|test| self.sequence(test.window, test.statement)).collect();
         for (test, output) in batch.iter().zip(self.encoder.classify(&sequences)?) {
-            let new = self.inference(&output, test.window, sentences);
-            let kept = &mut found[test.result];
-            if windows::stronger(kept.verdict, new.verdict) != kept.verdict {
-                *kept = new;
-            }
+            found[test.result].merge(self.inference(&output, test.window, sentences));
         }
         Ok(())
     }
@@ -258,6 +258,15 @@ impl EntailmentModel {
         let attended = windows::by_attention(window, &output.attention[1..], sentences);
         let quote = attended.first().copied();
         Inference { verdict: EntailmentVerdict { entailed, contradicted, quote }, attended }
+    }
+}
+
+impl Inference {
+    /// Takes the result for another window if that is the deciding one.
+    fn merge(&mut self, other: Inference) {
+        if windows::stronger(self.verdict, other.verdict) != self.verdict {
+            *self = other;
+        }
     }
 }
 
