@@ -1,6 +1,6 @@
 //! Checks a practice answer with the content models.
 //!
-//! The reader takes the whole answer once for each key point, because people show a point through
+//! The reader tests each key point against the whole answer, because people show a point through
 //! events and seldom in one sentence. `warnings` then looks for wrong facts and red flags, `quotes`
 //! for the words behind each verdict, and `relevance` for an answer to another question. `job_fit`
 //! keeps a point about the job to words that fit it, and `figures` a measurable one to a figure.
@@ -13,6 +13,7 @@ mod quotes;
 mod recall;
 mod relevance;
 mod sentences;
+mod series;
 mod stages;
 mod warnings;
 
@@ -27,6 +28,7 @@ pub use stages::{CheckStage, PausedCheck, check_stage};
 use utoipa::ToSchema;
 
 use self::job_fit::JobFit;
+use self::series::{Series, is_close};
 use crate::clauses::{self, Span};
 use crate::job::JobBrief;
 use crate::judgement::{drop_quotes, withhold_credit};
@@ -34,6 +36,12 @@ use crate::models::ContentModels;
 use crate::notes::JobLink;
 use crate::thresholds::{LIKELY, SHORT_WORDS_MAX, Verdicts, WITHHELD};
 use crate::{gap, notes, words};
+
+/// A key point gets a full pass if its estimate is this near to the bar for a tick,
+const TICK_MARGIN: Milli = Milli(750);
+
+/// or this near to another threshold. The large model's estimates err by 0.4 on average.
+const MARGIN: Milli = Milli(500);
 
 /// The result of a check.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -80,6 +88,8 @@ struct Checker<'a> {
     models: &'a ContentModels,
     input: &'a AnswerInput,
     task: ContentTask,
+    /// The reader's tests of key points or facts.
+    series: Series<'a>,
     sentences: Vec<Span>,
     /// What can be quoted: the sentences, with long ones cut.
     passages: Vec<Span>,
@@ -127,7 +137,8 @@ pub fn locate_points(
     let mut found = Vec::new();
     for at in 0..checker.task.without_model().points.len() {
         pause();
-        found.push(checker.read(checker.statement(at))?);
+        let statement = checker.statement(at);
+        found.push(checker.read_again(statement, checker.series.test_in_full(statement)?)?);
     }
     pause();
     let place = |(best, found): (Option<(Milli, Span)>, &Inference)| {
@@ -137,7 +148,7 @@ pub fn locate_points(
         (whole >= models.thresholds.long.confirmed || odds >= models.thresholds.beyond_doubt)
             .then_some(PointPlace { span: AnswerSpan { from, to }, log_odds: whole + odds })
     };
-    Ok(checker.best_passages(&found)?.into_iter().zip(&found).map(place).collect())
+    Ok(checker.best_passages(&found, &|_| true)?.into_iter().zip(&found).map(place).collect())
 }
 
 impl<'a> Checker<'a> {
@@ -159,6 +170,7 @@ impl<'a> Checker<'a> {
             models,
             input,
             task,
+            series: Series::new(&*models.reader, input.answer.clone(), passages.clone()),
             sentences,
             passages,
             admissions,
@@ -274,10 +286,30 @@ impl<'a> Checker<'a> {
     }
 
     fn read(&self, statement: &str) -> Result<Inference, ModelError> {
+        // The small model's estimates are too rough for verdicts.
+        if self.models.thresholds.is_literal {
+            return self.read_again(statement, self.series.test_in_full(statement)?);
+        }
+
+        // A check that resumes at a later point must estimate from the same pass.
+        let mut points = 0..self.task.without_model().points.len();
+        let first = points.find(|at| !self.is_withheld(*at) && !self.needs_figure(*at));
+        self.series.start_with(self.statement(first.unwrap_or_default()))?;
+
+        let Verdicts { confirmed, unsure, .. } = *self.limits();
+        let found = self.series.test(statement, |estimate| {
+            is_close(estimate.entailed, confirmed, TICK_MARGIN)
+                || is_close(estimate.entailed, unsure, MARGIN)
+                || is_close(estimate.entailed, LIKELY.max(confirmed), MARGIN)
+        })?;
+        self.read_again(statement, found)
+    }
+
+    /// Gives a point that the answer does not confirm its other chances.
+    fn read_again(&self, statement: &str, mut found: Inference) -> Result<Inference, ModelError> {
         let infer = |text: &str, sentences: &[Span]| -> Result<Inference, ModelError> {
             Ok(self.models.reader.infer(text, sentences, &[statement])?.pop().unwrap_or_default())
         };
-        let mut found = infer(&self.input.answer, &self.passages)?;
         // The model lets "I have never done this" outweigh the nearest experience that follows.
         if !self.admissions.is_empty() && self.verdict(&found) != Verdict::Confirmed {
             let rest = infer(&gap::without(&self.input.answer, &self.admissions), &self.passages)?;
@@ -336,7 +368,14 @@ impl<'a> Checker<'a> {
 
     /// Gives each point its status, with its quote or the words that may make it.
     fn mark_points(&self, checked: &mut Checked, found: &[Inference]) -> Result<(), ModelError> {
-        for (at, best) in self.best_passages(found)?.into_iter().enumerate() {
+        // Below the lowest bar for a tick, a passage only shows where the point may be.
+        let may_be_quoted = |at: usize| {
+            found[at].verdict.entailed >= self.models.thresholds.long.confirmed
+                || checked.content.points[at].status == PointStatus::Covered
+        };
+        let best = self.best_passages(found, &may_be_quoted)?;
+
+        for (at, best) in best.into_iter().enumerate() {
             let best = best.map(|(odds, passage)| (odds, self.whole_sentence(passage)));
             let reaching = |needed| best.filter(|(odds, _)| *odds >= needed).map(|(_, span)| span);
             let (point, verdict) = (&mut checked.content.points[at], self.verdict(&found[at]));

@@ -15,6 +15,15 @@ use crate::thresholds::{self, Thresholds};
 /// The subfolder of the model that finds wrong facts and red flags.
 const CONTRADICTION_FOLDER: &str = "contradiction";
 
+/// The fingerprints of the two recommended models, for which the error of estimates is known.
+const ESTIMATING_MODELS: [&str; 2] = [
+    "8c8359258591a5aceafc610c5ca895cfb6ba45c7622b539bf1327d0fa6d3e2d5",
+    "c99903237da5a13a941cedca0ef5adfca7defd808682309d5fe2dd2e62713645",
+];
+
+/// Estimates the result for a further statement about one text; `None` if it cannot.
+pub(crate) type Estimator<'a> = Box<dyn Fn(&str) -> Result<Option<Inference>, ModelError> + 'a>;
+
 /// A natural language inference model.
 pub(crate) trait Entailment: Send + Sync {
     /// Tests each statement against a text with these sentences.
@@ -24,6 +33,15 @@ pub(crate) trait Entailment: Send + Sync {
         sentences: &[Span],
         statements: &[&str],
     ) -> Result<Vec<Inference>, ModelError>;
+
+    /// Tests one statement and keeps the text for others. `None`, at no cost, if the model has no
+    /// estimates for this text.
+    fn infer_with_estimator(
+        &self,
+        text: &str,
+        sentences: &[Span],
+        statement: &str,
+    ) -> Result<Option<(Inference, Estimator<'_>)>, ModelError>;
 
     /// Tests pairs of a short passage and a statement.
     fn infer_pairs(&self, pairs: &[(&str, &str)]) -> Result<Vec<EntailmentVerdict>, ModelError>;
@@ -125,6 +143,22 @@ impl Entailment for EntailmentModel {
         statements: &[&str],
     ) -> Result<Vec<Inference>, ModelError> {
         Ok(self.test(text, sentences, statements, &StopSignal::default())?.unwrap_or_default())
+    }
+
+    fn infer_with_estimator(
+        &self,
+        text: &str,
+        sentences: &[Span],
+        statement: &str,
+    ) -> Result<Option<(Inference, Estimator<'_>)>, ModelError> {
+        if !ESTIMATING_MODELS.contains(&self.fingerprint()?.as_str()) {
+            return Ok(None);
+        }
+        let Some((found, cache)) = self.test_and_cache(text, sentences, statement)? else {
+            return Ok(None);
+        };
+        let estimate: Estimator<'_> = Box::new(move |other: &str| cache.estimate(other));
+        Ok(Some((found, estimate)))
     }
 
     fn infer_pairs(&self, pairs: &[(&str, &str)]) -> Result<Vec<EntailmentVerdict>, ModelError> {

@@ -1,5 +1,5 @@
 //! Finds the words behind a verdict. A cheap prior picks a few passages for each key point, and
-//! the reader tests each by itself.
+//! the reader tests them one by one, until it has a good one.
 
 use std::sync::LazyLock;
 
@@ -23,7 +23,10 @@ const CANDIDATES: usize = 4;
 const FEW_CANDIDATES: usize = 3;
 
 /// No other passage is tried after one that reaches this.
-const SURE: Milli = Milli::whole(4);
+pub(super) const SURE: Milli = Milli::whole(4);
+
+/// The same for passages with a prior. A later one seldom beats it.
+const GOOD_WITH_PRIOR: Milli = Milli::whole(-2);
 
 /// The key points that one sentence is quoted for. A quote under every point explains none.
 const SHARED_MAX: usize = 2;
@@ -42,10 +45,12 @@ const ANNOUNCEMENT_WORDS_MAX: usize = 18;
 type Scored = (Milli, Span);
 
 impl Checker<'_> {
-    /// For each key point that may be made, the best passage and its log-odds.
+    /// For each key point that may be made, the best passage and its log-odds. For one that
+    /// cannot be quoted, the prior's choice is enough, and gets the lowest log-odds.
     pub(super) fn best_passages(
         &self,
         found: &[Inference],
+        may_be_quoted: &dyn Fn(usize) -> bool,
     ) -> Result<Vec<Option<Scored>>, ModelError> {
         let is_wanted =
             |at: usize| self.verdict(&found[at]) != Verdict::NotHeard || self.has_second_try(at);
@@ -60,7 +65,13 @@ impl Checker<'_> {
                 (None, Some(fitting)) => first_few(&Vec::from_iter(fitting.into_iter().rev())),
                 (None, None) => first_few(&found.attended),
             };
-            best[at] = self.best_for_point(at, &candidates)?;
+            best[at] = if cosines.is_none() {
+                self.best_for_point(at, &candidates, SURE)?
+            } else if may_be_quoted(at) {
+                self.best_for_point(at, &candidates, GOOD_WITH_PRIOR)?
+            } else {
+                candidates.first().map(|(_, span)| (-Milli::MOST, *span))
+            };
         }
         Ok(best)
     }
@@ -134,36 +145,35 @@ impl Checker<'_> {
         &self,
         point: usize,
         passages: &[Scored],
+        enough: Milli,
     ) -> Result<Option<Scored>, ModelError> {
         let mut statements = self.wordings(point);
         statements.extend(self.second_statement(point));
-        self.best_of(&*self.models.reader, passages, &statements, |found| found.entailed)
+        self.best_of(&*self.models.reader, passages, &statements, |found| found.entailed, enough)
     }
 
-    /// The passage that scores highest for any of the statements, with its prior. The first is
-    /// tried alone, because it is often enough.
+    /// The passage that scores highest for any of the statements, with its prior. The search ends
+    /// at the first that scores `enough`.
     pub(super) fn best_of(
         &self,
         model: &dyn Entailment,
         passages: &[Scored],
         statements: &[&str],
         score: fn(&EntailmentVerdict) -> Milli,
+        enough: Milli,
     ) -> Result<Option<Scored>, ModelError> {
-        let texts = passages.iter().map(|(_, span)| wording::slice(&self.input.answer, *span));
-        let texts: Vec<String> = texts.collect();
-        let pairs = texts.iter().flat_map(|text| statements.iter().map(|one| (&text[..], *one)));
-        let pairs: Vec<(&str, &str)> = pairs.collect();
-        let (first, rest) = pairs.split_at(pairs.len().min(1));
-        let mut verdicts = model.infer_pairs(first)?;
-        if verdicts.iter().all(|verdict| score(verdict) < SURE) {
-            verdicts.extend(model.infer_pairs(rest)?);
+        let mut best: Option<Scored> = None;
+        for (prior, span) in passages {
+            let text = wording::slice(&self.input.answer, *span);
+            for statement in statements {
+                let found = model.infer_pairs(&[(text.as_str(), *statement)])?;
+                best = best.max(found.first().map(|found| (score(found) + *prior, *span)));
+                if best.is_some_and(|(log_odds, _)| log_odds >= enough) {
+                    return Ok(best);
+                }
+            }
         }
-        let tried = passages.iter().flat_map(|passage| statements.iter().map(|_| *passage));
-        Ok(verdicts
-            .iter()
-            .zip(tried)
-            .map(|(found, (prior, span))| (score(found) + prior, span))
-            .max())
+        Ok(best)
     }
 
     /// Quotes a clause where one sentence is quoted for several points. A sentence that is still
@@ -174,7 +184,7 @@ impl Checker<'_> {
             let is_shared = quotes.iter().filter(|other| *other == quote).count() > 1;
             let Some(sentence) = quote.filter(|_| is_shared) else { continue };
             let clauses = clauses::ranked(&self.input.answer, sentence, &self.wordings(at));
-            let best = self.best_for_point(at, &first_few(&clauses))?;
+            let best = self.best_for_point(at, &first_few(&clauses), SURE)?;
             let clause = best.filter(|(score, _)| *score >= self.models.thresholds.clause);
             let earlier = content.points[..at].iter().filter(|p| p.from.zip(p.to) == *quote);
             let whole = quote.filter(|_| earlier.count() < SHARED_MAX);

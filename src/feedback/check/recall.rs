@@ -11,7 +11,8 @@ use greenroom_domain::interviews::content_detail::{AnswerSpan, ContentDetail, Po
 use greenroom_inference::entailment::{Inference, ModelError};
 use greenroom_insight::{AnswerInput, Engine, RetoldFact};
 
-use super::{Checked, Checker, Verdict};
+use super::series::is_close;
+use super::{Checked, Checker, TICK_MARGIN, Verdict};
 use crate::clauses::{self, Span};
 use crate::models::ContentModels;
 use crate::wording;
@@ -67,12 +68,18 @@ impl ContentModels {
 impl Checker<'_> {
     fn hear(&self, fact: &RetoldFact) -> Result<Heard, ModelError> {
         let needed = self.models.thresholds.long.confirmed;
-        let found = self.read_fact(&fact.statement)?;
+        // Two wordings are compared by their full passes, and the small model has only those.
+        let is_compared = fact.change.as_ref().is_some_and(|change| !change.is_sure);
+        let found = if is_compared || self.models.thresholds.is_literal {
+            self.series.test_in_full(&fact.statement)?
+        } else {
+            self.series.test(&fact.statement, |it| is_close(it.entailed, needed, TICK_MARGIN))?
+        };
         let log_odds = found.verdict.entailed;
 
         if let Some(change) = &fact.change {
             let is_changed = change.is_sure || {
-                let changed = self.read_fact(&change.statement)?.verdict.entailed;
+                let changed = self.series.test_in_full(&change.statement)?.verdict.entailed;
                 changed >= needed && changed > log_odds
             };
             if is_changed {
@@ -86,12 +93,6 @@ impl Checker<'_> {
         let is_told = log_odds >= needed && found.verdict.quote.is_some();
         let quote = if is_told { self.words_of(&fact.statement, &found)? } else { None };
         Ok(Heard { is_told, quote, detail: PointDetail { log_odds, maybe: None } })
-    }
-
-    fn read_fact(&self, statement: &str) -> Result<Inference, ModelError> {
-        let mut found =
-            self.models.reader.infer(&self.input.answer, &self.passages, &[statement])?;
-        Ok(found.pop().unwrap_or_default())
     }
 
     /// The passage that tells a fact by itself.

@@ -25,9 +25,6 @@ struct FirstPass<'a> {
     estimate: Estimator<'a>,
 }
 
-/// The large model's estimates are seldom further than this from the result of its full pass.
-const MARGIN: Milli = Milli(500);
-
 impl<'a> Series<'a> {
     pub(super) fn new(model: &'a dyn Entailment, text: String, sentences: Vec<Span>) -> Self {
         Series { model, text, sentences, first: OnceCell::new() }
@@ -71,7 +68,7 @@ impl<'a> Series<'a> {
     }
 }
 
-/// Whether a full pass may be on the other side of a threshold than this estimate.
-pub(super) fn is_close(estimate: Milli, threshold: Milli) -> bool {
-    (estimate.0 - threshold.0).abs() < MARGIN.0
+/// Whether a full pass may be on the other side of a threshold, if estimates err by this margin.
+pub(super) fn is_close(estimate: Milli, threshold: Milli, margin: Milli) -> bool {
+    (estimate.0 - threshold.0).abs() < margin.0
 }

@@ -9,10 +9,11 @@ use greenroom_insight::EntailmentVerdict;
 
 use super::*;
 use crate::heads::HEAD_STATEMENT;
-use crate::models::{Encoder, Entailment};
+use crate::models::{Encoder, Entailment, Estimator};
 use crate::thresholds::{LARGE, SMALL, Thresholds};
 use crate::{AnswerContext, NextKind, decide, wording};
 
+mod estimates;
 mod findings;
 mod jobs;
 
@@ -43,6 +44,15 @@ impl Entailment for Scripted {
             Inference { verdict: EntailmentVerdict { entailed, contradicted, quote }, attended }
         };
         Ok(statements.iter().map(infer).collect())
+    }
+
+    fn infer_with_estimator(
+        &self,
+        _: &str,
+        _: &[Span],
+        _: &str,
+    ) -> Result<Option<(Inference, Estimator<'_>)>, ModelError> {
+        Ok(None)
     }
 
     fn infer_pairs(&self, pairs: &[(&str, &str)]) -> Result<Vec<EntailmentVerdict>, ModelError> {

@@ -9,13 +9,18 @@ use greenroom_inference::entailment::{Inference, ModelError};
 use greenroom_insight::EntailmentVerdict;
 
 use super::Checker;
-use super::quotes::first_few;
+use super::quotes::{SURE, first_few};
+use super::series::{Series, is_close};
 use crate::clauses::Span;
 use crate::thresholds::{OPPOSITE, OPPOSITE_SENTENCE, RED_FLAG, RED_FLAG_ALONE, SMALL};
 use crate::{gap, notes};
 
 /// Words above which the model often finds what no sentence says.
 const LONG_WORDS: usize = 80;
+
+/// The small model's estimates are seldom further than this from its full pass. A warning always
+/// rests on a full pass.
+const MARGIN: Milli = Milli::whole(2);
 
 impl Checker<'_> {
     /// The content with its score and warnings, from the reader's results for the key points.
@@ -26,11 +31,13 @@ impl Checker<'_> {
         let is_half_made = 2 * read.iter().filter(is_sure).count() >= read.len().max(1);
         let statements: Vec<&str> = self.task.statements().collect();
         let (points, flags) = statements.split_at(read.len());
-        let found = match &self.models.contradiction {
-            Some(model) if self.task.can_be_contradicted() || !is_half_made => {
-                model.infer(&self.without_admissions(), &self.sentences, points)?
-            }
-            _ => read.to_vec(),
+        let text = self.without_admissions();
+        let series = Series::new(self.models.for_warnings(), text, self.sentences.clone());
+        let is_doubted = self.task.can_be_contradicted() || !is_half_made;
+        let found: Vec<Inference> = if self.models.contradiction.is_some() && is_doubted {
+            points.iter().map(|point| self.test_point(&series, point)).collect::<Result<_, _>>()?
+        } else {
+            read.to_vec()
         };
         let first = self.task.conclude(&Vec::from_iter(found.iter().map(|one| one.verdict)));
         let is_confirmed = is_half_made && !has_contradiction(&first) || first.is_confirmed();
@@ -47,11 +54,11 @@ impl Checker<'_> {
             self.mark_contradictions(&mut content, &found, is_confirmed, looks_sound)?;
         }
 
-        content.red_flags = self.red_flags(flags, looks_sound)?;
+        content.red_flags = self.red_flags(&series, flags, looks_sound)?;
         let mistakes = notes::of(&content).into_iter().flat_map(|notes| &notes.mistakes);
         for mistake in mistakes.filter_map(|mistake| mistake.says.as_deref()) {
             if content.red_flags.is_empty() && !flags.contains(&mistake) {
-                content.red_flags = self.red_flags(&[mistake], looks_sound)?;
+                content.red_flags = self.red_flags(&series, &[mistake], looks_sound)?;
             }
         }
         // A wrong fact already counts against the score.
@@ -59,6 +66,17 @@ impl Checker<'_> {
             content.score = content.score.map(|score| Milli(score.0 / 4));
         }
         Ok(content)
+    }
+
+    /// The score of facts follows their log-odds. For other points only the thresholds count.
+    fn test_point(&self, series: &Series<'_>, point: &str) -> Result<Inference, ModelError> {
+        if self.task.can_be_contradicted() {
+            return series.test_in_full(point);
+        }
+        series.test(point, |estimate| {
+            estimate.contradicted + MARGIN >= OPPOSITE
+                || is_close(estimate.entailed, SMALL.long.confirmed, Milli(MARGIN.0 / 2))
+        })
     }
 
     /// An admitted gap is never a warning, so the model that warns does not get to read it.
@@ -80,17 +98,24 @@ impl Checker<'_> {
     ) -> Result<Option<(Milli, Span)>, ModelError> {
         let mut sentences = found.attended.clone();
         sentences.retain(|sentence| !gap::is_admitted(&self.admissions, *sentence));
-        self.best_of(self.models.for_warnings(), &first_few(&sentences), &[statement], score)
+        self.best_of(self.models.for_warnings(), &first_few(&sentences), &[statement], score, SURE)
     }
 
     /// The statements that the answer entails. One that no sentence says spans the whole answer.
-    fn red_flags(&self, flags: &[&str], looks_sound: bool) -> Result<Vec<RedFlag>, ModelError> {
-        let found =
-            self.models.for_warnings().infer(&self.without_admissions(), &self.sentences, flags)?;
-        let tested = flags.iter().zip(&found);
+    fn red_flags(
+        &self,
+        series: &Series<'_>,
+        flags: &[&str],
+        looks_sound: bool,
+    ) -> Result<Vec<RedFlag>, ModelError> {
         let mut raised = Vec::new();
-        for (&text, found) in tested.filter(|(_, found)| found.verdict.entailed >= RED_FLAG) {
-            let best = self.best_sentence(found, text, |verdict| verdict.entailed)?;
+        for &text in flags {
+            let found = series.test(text, |estimate| estimate.entailed + MARGIN >= RED_FLAG)?;
+            if found.verdict.entailed < RED_FLAG {
+                continue;
+            }
+
+            let best = self.best_sentence(&found, text, |verdict| verdict.entailed)?;
             let reaching = |needed| best.filter(|(score, _)| *score >= needed);
             let is_doubtful = looks_sound && found.verdict.entailed < RED_FLAG_ALONE;
             if is_doubtful && reaching(RED_FLAG).is_none() {

@@ -167,6 +167,28 @@ fn a_pair_has_the_same_verdict_alone_and_in_a_batch() {
 }
 
 #[test]
+fn an_estimate_follows_its_own_statement_and_every_window_of_the_text() {
+    let model = open_model(&tiny::marker());
+    let plain = "the lazy dog ".repeat(35);
+    let marked = format!("{plain}{AGREES}");
+    for (text, statement, expected) in
+        [(&plain, "it runs", false), (&plain, AGREES, true), (&marked, "it runs", true)]
+    {
+        let sentences = [(0, text.len() as u32)];
+        let (first, cache) = model.test_and_cache(text, &sentences, "a").unwrap().unwrap();
+        let full = model.test(text, &sentences, &["a"], &Default::default()).unwrap();
+        assert_eq!(Some(vec![first]), full);
+
+        let estimate = cache.estimate(statement).unwrap().unwrap();
+        assert_eq!(estimate.verdict.entailed > Milli::ZERO, expected, "{statement}");
+        assert_eq!(cache.estimate(&plain).unwrap(), None, "this statement is too long");
+    }
+    for text in ["a dog".to_owned(), plain.repeat(2)] {
+        assert!(model.test_and_cache(&text, &[], "a").unwrap().is_none());
+    }
+}
+
+#[test]
 fn a_long_premise_is_read_whole_and_an_unchecked_pair_is_not_entailed() {
     let long = format!("{}{AGREES}", "word ".repeat(300));
     let pairs = [("", "a"), (AGREES, ""), (AGREES, &long), (&long, "a"), ("b", "a")];
