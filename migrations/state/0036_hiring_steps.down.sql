@@ -76,3 +76,6 @@ DROP TABLE name_search;
 
 ALTER TABLE erasure DROP COLUMN is_partial;
 DROP INDEX application_event_reasons;
+DROP INDEX invitation_cancelled;
+DROP INDEX interview_move_by_author;
+DROP INDEX room_usage_of_person;

@@ -97,6 +97,11 @@ CREATE TABLE list_import_part (
 ) STRICT;
 CREATE INDEX list_import_part_by_person ON list_import_part (person);
 
+-- Each erasure looks in the first two, and each change of an interview in the third.
+CREATE INDEX room_usage_of_person ON room_usage (person);
+CREATE INDEX interview_move_by_author ON interview_move (by);
+CREATE INDEX invitation_cancelled ON invitation (starts_at) WHERE event = 'cancelled';
+
 -- Finds the reasons that a person under a legal hold has written.
 CREATE INDEX application_event_reasons ON application_event (by, position) WHERE reason <> '';
 
