@@ -30,7 +30,7 @@ struct Recipe {
     like: Option<String>,
     /// The commands that run first, each after its own.
     after: Vec<String>,
-    /// Who sends it, if not the admin or, in a room, the interviewer.
+    /// Who sends it, if not the admin or, in a room, the interviewer: a person, or `server`.
     by: Option<String>,
     /// When it is sent, if not now.
     at: Option<String>,
@@ -69,7 +69,8 @@ impl Commands {
         ];
         use_ids(&mut example, &ids);
         let sender = if name.starts_with("room") { "$interviewer" } else { "$admin" };
-        example["by"] = json!(by.as_deref().unwrap_or(sender));
+        let sender = by.as_deref().unwrap_or(sender);
+        example["by"] = json!((sender != "server").then_some(sender));
         example["at"] = json!(at.as_deref().unwrap_or("$now"));
         for (pointer, value) in set {
             let (parent, field) = pointer.rsplit_once('/').unwrap();
@@ -231,7 +232,7 @@ fn surprises(commands: &Commands, states: &[PathBuf; 2]) -> Vec<String> {
 
         let line = format!("{name}: {usual} steps, then {large}");
         eprintln!("{line}");
-        if (large > usual + usual / 10 + SLACK_STEPS) != grows.is_some() {
+        if (large > usual + SLACK_STEPS) != grows.is_some() {
             wrong.push(line);
         }
     }
