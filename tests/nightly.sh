@@ -36,6 +36,7 @@
 #   voice                the interviewer's voice: words that Parakeet reads back wrongly, CPU time, first sound
 #   conversation         the wait for the next question of a mock interview; a call of 45 minutes
 #   pages                server time of the hiring pages with 20,000 candidates
+#   waits                other writes, and a live interview, during large imports and deletions
 #   attempts             server time of the Questions page with 2,000 attempts
 #   class                a roster of 400; 40 answers at once on one node and three, with real models
 #   mail                 115 emails through a server that takes five a minute
@@ -64,7 +65,7 @@ unset RELEASE_BINARY RUSTC_WORKSPACE_WRAPPER
 
 steps=(clippy rust browser content schema packages upgrade advisories sizes stress soak)
 steps+=(pad-network call-network call-failover technical-interview faults files accuracy questions)
-steps+=(speech voice conversation pages attempts class mail etcd benchmarks speed first-build)
+steps+=(speech voice conversation pages waits attempts class mail etcd benchmarks speed first-build)
 steps+=(seeds simulation fuzz)
 logs=target/nightly pending=target/nightly-pending strict=yes rerun=""
 export PATH="$PATH:$PWD/target/tools/bin"
@@ -364,7 +365,15 @@ step_pages() {
   use_release_build
   python3 tests/bench/pages.py "$binary"
   python3 tests/bench/screening.py "$binary"
-  python3 tests/bench/waits.py "$binary"
+}
+
+step_waits() {
+  local status=0
+  use_release_build
+  use_chromium
+  GREENROOM_BIN=$binary node tests/bench/busy_room.mjs || status=$?
+  python3 tests/bench/waits.py "$binary" || status=$?
+  return "$status"
 }
 
 step_etcd() {
