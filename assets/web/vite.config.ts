@@ -30,8 +30,19 @@ export default defineConfig({
     // of it.
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
-    // The shell is always needed whole, so it is one request.
-    rolldownOptions: { output: { codeSplitting: { groups: [{ name: 'shell', tags: ['$initial'] }] } } },
+    rolldownOptions: {
+      output: {
+        codeSplitting: {
+          groups: [
+            // The shell is always needed whole, so it is one request.
+            { name: 'shell', tags: ['$initial'] },
+            // Each control that many pages use would be a script and a style sheet of its own. A lower
+            // count saves more requests, but adds bytes to the room, which is the largest page.
+            { name: 'controls', test: /\/src\/(ui|parts|lib)\/|\/@lucide\//, minShareCount: 14 },
+          ],
+        },
+      },
+    },
   },
   // What runs beside the page is a file of its own, under a name that an upgrade does not change.
   worker: { format: 'es', rolldownOptions: { output: { entryFileNames: '[name].js' } } },
