@@ -215,13 +215,19 @@ impl<'a> Checker<'a> {
     }
 
     fn run(&self, progress: &dyn Fn(usize, Verdict)) -> Result<Checked, ModelError> {
-        self.conclude(&self.read_points(progress)?)
+        self.conclude(&self.read_points(Vec::new(), progress)?)
     }
 
-    fn read_points(&self, progress: &dyn Fn(usize, Verdict)) -> Result<Vec<Inference>, ModelError> {
-        let mut found = Vec::new();
+    /// Reports every key point. `found` has the first ones, if they were read ahead.
+    fn read_points(
+        &self,
+        mut found: Vec<Inference>,
+        progress: &dyn Fn(usize, Verdict),
+    ) -> Result<Vec<Inference>, ModelError> {
         for at in 0..self.task.without_model().points.len() {
-            found.push(self.read_point(at)?);
+            if at == found.len() {
+                found.push(self.read_point(at)?);
+            }
             progress(at, self.verdict_before_quotes(&found[at]));
         }
         Ok(found)

@@ -59,18 +59,12 @@ pub fn check_stage(
     };
     let points = &checker.task.without_model().points;
     let paused = paused.filter(|paused| paused.points.len() <= points.len()).unwrap_or_default();
-    let mut found = Vec::from_iter(paused.points.into_iter().map(PointResult::into_inference));
+    let found = Vec::from_iter(paused.points.into_iter().map(PointResult::into_inference));
     if paused.has_first_stage && found.len() == points.len() {
         return Ok(CheckStage::Done(Some(checker.conclude(&found)?)));
     }
 
-    for at in 0..points.len() {
-        if at == found.len() {
-            found.push(checker.read_point(at)?);
-        }
-        progress(at, checker.verdict_before_quotes(&found[at]));
-    }
-
+    let found = checker.read_points(found, progress)?;
     let may_rise = |at: usize| {
         checker.verdict(&found[at]) != Verdict::Confirmed
             && (checker.has_second_try(at) || points[at].status == PointStatus::Covered)
