@@ -22,6 +22,8 @@ const FLAGS = [
   '--disable-component-update',
   '--disable-sync',
 ];
+// run.sh sets this. A test with flags of its own ignores it, because most of those play sound.
+const JS_FLAGS = process.env.CHROMIUM_JS_FLAGS ? [`--js-flags=${process.env.CHROMIUM_JS_FLAGS}`] : [];
 // Full Chromium renders the popups of an address bar, and starts a spare process, for each person.
 const UNUSED_FEATURES = [
   'WebUIOmniboxPopup',
@@ -114,9 +116,10 @@ export class Browser {
   // `flags` and `env` are for a browser that trusts or finds what others do not.
   // `full` asks for the whole browser, with its devices, certificate store and PDF viewer.
   static async open(origin, { flags = [], env = {}, full = flags.length > 0 } = {}) {
+    const extra = flags.length > 0 ? flags : JS_FLAGS;
     const options = {
       executablePath: executable(full),
-      args: [...FLAGS, `--disable-features=${UNUSED_FEATURES}`, ...flags],
+      args: [...FLAGS, `--disable-features=${UNUSED_FEATURES}`, ...extra],
       env: { ...process.env, ...env },
     };
     // A failed launch says nothing about Greenroom, so it is reported and tried once more.

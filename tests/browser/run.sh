@@ -87,7 +87,8 @@ trap 'rm -rf "$scratch"' EXIT
 export scratch AXE_CHECKED=$scratch/axe-checked NODE_COMPILE_CACHE=$scratch/compiled
 export -f run_file
 
-run_files "$(nproc)" "${together[@]}"
+# Their pages are too short-lived to repay V8's optimising compilers.
+CHROMIUM_JS_FLAGS=--max-opt=1 run_files "$(nproc)" "${together[@]}"
 together_status=$?
 run_files 1 "${alone[@]}"
 # xargs exits with 123 if it has run every file and some failed.
