@@ -27,6 +27,7 @@ SESSIONS = 2_000
 IDLE_SECONDS = 10
 PAUSE_SECONDS = 0.01
 COLLEAGUE = {"email": "mona@example.org", "display_name": "Mona Marsh", "role": "manager"}
+RULES = {"staff_requirement": "none", "single_sign_on_seconds": None, "password_seconds": 86_400}
 COMMENT = "Baked rye on the night shift, and trained others. " * 10
 ADD_COMMENTS = """INSERT INTO candidate_comment (id, person, position, by, at, text)
     SELECT person, person, position, ?1, at, ?2 || iif(row_number() OVER () % 1000, '', ?3)
@@ -112,11 +113,10 @@ def measure(binary: str, data: str, colleague: str) -> list[float]:
     sql(data, ADD_SESSIONS, admin, SESSIONS)
     sql(data, CLOSE, position)
 
-    rules = {"staff_requirement": "none", "single_sign_on_seconds": None, "password_seconds": 86_400}
     with Node(binary, data) as node:
         node.sign_in()
         changes: dict[str, Callable[[], object]] = {
-            "shorten all sessions": lambda: send(node, "PUT", "/admin/sign-in-policy", rules),
+            "shorten all sessions": lambda: send(node, "PUT", "/admin/sign-in-policy", RULES),
             "expire a position": lambda: expire(node, position),
             "erase a colleague": lambda: send(node, "DELETE", f"/people/{colleague}"),
         }
@@ -126,8 +126,9 @@ def measure(binary: str, data: str, colleague: str) -> list[float]:
     with Node(binary, data) as node:
         node.sign_in()
         today = {"date": time.strftime("%Y-%m-%d", time.gmtime())}
+        path = "/admin/clock/confirm"
         # It is one command by design, so it has no target.
-        compare(node, "correct the clock", lambda: send(node, "POST", "/admin/clock/confirm", today))
+        compare(node, "correct the clock", lambda: send(node, "POST", path, today))
     return ratios
 
 
