@@ -60,6 +60,7 @@ export default defineConfig(
       'assets/web/src/**',
       'assets/web/public/**',
       'tests/browser/**',
+      'tests/bench/busy_room.mjs',
       'tests/bench/first_sound.mjs',
       'tests/bench/next_question.mjs',
       'tests/speech/microphone.mjs',
