@@ -5,7 +5,8 @@
 //
 // FOLDER is the `content` folder of a data directory, which the nodes share. The answers are
 // model-written. All but the last sentence is pasted. That sentence is typed, or spoken by Flite,
-// and Done follows after each of the `--pauses`, in seconds.
+// and Done follows after each of the `--pauses`, in seconds. Without a speech model, a mock
+// transcribes at once.
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { loadavg, tmpdir } from 'node:os';
@@ -14,6 +15,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { Browser, screenshot } from '../browser/browser.mjs';
 import { button, PASSWORD, request } from '../browser/call.mjs';
+import { ScriptedTranscriber } from '../browser/scripted-transcriber.mjs';
 import { Server } from '../browser/server.mjs';
 import { play, scriptedMicrophone } from '../speech/microphone.mjs';
 import { samplesOf, scene } from '../speech/sound.mjs';
@@ -38,11 +40,16 @@ const { values: options, positionals: binaries } = parseArgs({
 });
 const folder = mkdtempSync(join(tmpdir(), 'greenroom-key-points-'));
 const nodes = [];
+const transcriber = new ScriptedTranscriber();
+const settings = options.speech ? {} : { GREENROOM_SPEECH_URL: await transcriber.start() };
 
 // One answer to each question, nearest in length to `WORDS`.
 function chooseAnswers(count) {
   const file = new URL('../eval/data/content/long.ndjson', import.meta.url);
-  const rows = readFileSync(file, 'utf8').trim().split('\n').map((line) => JSON.parse(line));
+  const rows = readFileSync(file, 'utf8')
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line));
   const distance = ({ answer }) => Math.abs(answer.split(' ').length - WORDS);
   const sorted = rows.filter((row) => row.kit_id).toSorted((a, b) => distance(a) - distance(b));
   const byQuestion = Map.groupBy(sorted, ({ question }) => question);
@@ -51,7 +58,7 @@ function chooseAnswers(count) {
 
 async function start(binary) {
   process.env.GREENROOM_BIN = binary;
-  const server = new Server();
+  const server = new Server(settings);
   const node = { server };
   nodes.push(node);
   await server.start();
@@ -81,9 +88,12 @@ async function type(page, box, sentence) {
 async function speak(page, _, sentence) {
   const file = join(folder, 'answer.wav');
   execFileSync('flite', ['-voice', 'rms', '-t', sentence, '-o', file]);
+  const sound = scene(1, samplesOf(file));
+  transcriber.expect({ sound, text: sentence.trim() });
+
   await button(page, 'Speak').click();
   await page.locator('[data-speech="listening"]').waitFor();
-  await play(page, scene(1, samplesOf(file)));
+  await play(page, sound);
 }
 
 // Runs in the page. Resolves to the seconds from the click until no key point is being checked.
@@ -140,7 +150,7 @@ function report(title, waits) {
 
 try {
   const rows = chooseAnswers(Number(options.answers));
-  const ways = Object.entries({ typed: type, ...(options.speech && { spoken: speak }) });
+  const ways = Object.entries({ typed: type, spoken: speak });
   const chosen = ways.filter(([name]) => name === (options.only ?? name));
 
   for (const binary of binaries) await start(binary);
@@ -151,12 +161,14 @@ try {
     for (const pause of options.pauses.split(',').map(Number)) {
       const waits = nodes.map(() => []);
       for (const row of rows) {
-        for (const [n, node] of nodes.entries()) waits[n].push(await measure(node, row, enter, pause));
+        for (const [n, node] of nodes.entries())
+          waits[n].push(await measure(node, row, enter, pause));
       }
       report(`${name}, Done after ${pause} s`, waits);
     }
   }
 } finally {
+  transcriber.stop();
   rmSync(folder, { recursive: true });
   for (const { browser, server } of nodes) {
     await browser?.close();
