@@ -62,6 +62,7 @@ export default defineConfig(
       'tests/browser/**',
       'tests/bench/busy_room.mjs',
       'tests/bench/first_sound.mjs',
+      'tests/bench/key_points.mjs',
       'tests/bench/next_question.mjs',
       'tests/speech/microphone.mjs',
     ],
