@@ -365,6 +365,7 @@ step_pages() {
   use_release_build
   python3 tests/bench/pages.py "$binary"
   python3 tests/bench/screening.py "$binary"
+  python3 tests/bench/search.py "$binary"
 }
 
 step_waits() {

@@ -91,6 +91,7 @@ def main():
             multiply(data, size // SAMPLE)
             node = nodes.enter_context(Node(binary, data))
             node.sign_in()
+            node.wait_for_index()
             listed = node.call("GET", "/positions")["items"]
             assert sum(one["candidates"] for one in listed) == size, listed
             last = size // len(positions) - 50

@@ -74,6 +74,15 @@ class Node:
             time.sleep(1)
         raise TimeoutError("a finished interview has no report")
 
+    def wait_for_index(self):
+        """Until then the node works in the background, and a search compares more people."""
+        with contextlib.closing(sqlite3.connect(Path(self.data, "state.db"))) as db:
+            for _ in range(TIMEOUT_SECONDS):
+                if not db.execute("SELECT 1 FROM person_entry WHERE keys IS NULL").fetchone():
+                    return
+                time.sleep(1)
+        raise TimeoutError("some people are not indexed")
+
     def cpu_ms(self):
         # The clock id that clock_getcpuclockid(3) returns on Linux.
         return time.clock_gettime(~self.process.pid << 3 | 2) * 1_000
