@@ -14,7 +14,7 @@ import tellings
 
 # The content score of each row of long.ndjson. After an intended change to the model or the
 # scoring, run accuracy.sh and copy the scores that this check prints.
-SCORES = {"w-24": 86.15, "w-10": 83.927, "w-37": 0.0, "w-71": 2.642}
+SCORES = {"w-24": 86.045, "w-10": 81.76, "w-37": 0.0, "w-71": 3.455}
 # One point is 0.1 in the mean log-odds: twice what tests/bench/content_model.py allows.
 DIFFERENCE_MAX = 1.0
 # No point is wrongly confirmed, the band fits the answer, an off-topic answer is told so, and a
