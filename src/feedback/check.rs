@@ -38,10 +38,10 @@ use crate::thresholds::{LIKELY, SHORT_WORDS_MAX, Verdicts, WITHHELD};
 use crate::{gap, notes, words};
 
 /// A key point gets a full pass if its estimate is this near to the bar for a tick,
-const TICK_MARGIN: Milli = Milli(750);
+const TICK_MARGIN: Milli = Milli(1_250);
 
 /// or this near to another threshold. The large model's estimates err by 0.4 on average.
-const MARGIN: Milli = Milli(500);
+const MARGIN: Milli = Milli(750);
 
 /// The result of a check.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
