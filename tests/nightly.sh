@@ -352,12 +352,17 @@ step_mail() {
   python3 tests/bench/mail.py "$binary"
 }
 
+# CONTROL_BIN may name an older binary to compare a check's CPU time and verdicts with.
 step_class() {
-  local folder=target/models/content status=0
+  local folder=target/models/content model status=0
   use_release_build
   python3 tests/bench/class_roster.py "$binary" || status=$?
   [ -f "$folder/model.json" ] || "$binary" --data-dir target/models model install content large
-  python3 tests/bench/class_checks.py "$binary" "$folder/$(node -p "require('./$folder/model.json').folder")"
+  model=$folder/$(node -p "require('./$folder/model.json').folder")
+  python3 tests/bench/class_checks.py "$binary" "$model"
+  if [ -n "${CONTROL_BIN:-}" ]; then
+    python3 tests/bench/check_cost.py "$binary" "$CONTROL_BIN" "$model"
+  fi
   return "$status"
 }
 
