@@ -24,6 +24,7 @@ import long
 import models
 import outline
 import scripted_llm
+import tellings
 from stats import share
 
 Figures = dict[str, float | None]
@@ -69,6 +70,10 @@ class Steps:
     def feedback(self) -> Figures:
         cases = feedback.measure(self._with_model(), engine.read_rows(feedback.ROWS))
         return {name: share(flags) for name, flags in cases.items()}
+
+    def tellings(self) -> Figures:
+        found = tellings.results(self._with_model(), engine.read_rows(tellings.ROWS))
+        return {name: share(flags) for name, flags in tellings.count(found).items()}
 
     def content(self) -> Figures:
         return self._content(self._with_model(), engine.DATA / "content")

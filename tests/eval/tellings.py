@@ -48,6 +48,14 @@ def mistakes(found: list[tuple[str, str, dict]]) -> list[str]:
     ]
 
 
+def count(found: list[tuple[str, str, dict]]) -> dict[str, list[bool]]:
+    """For each figure, whether each of its facts fits the description."""
+    return {
+        name: [bool(fact.get(field)) for _, given, fact in found if given == label]
+        for name, label, field in FIGURES
+    }
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--cmd", required=True, help="greenroom score --content-model DIR")
@@ -56,9 +64,8 @@ def main() -> None:
 
     found = results(args.cmd, engine.read_rows(args.rows))
     print(*mistakes(found), sep="\n")
-    for name, label, field in FIGURES:
-        counted = [bool(fact.get(field)) for _, given, fact in found if given == label]
-        print(f"{name}: {sum(counted)} of {len(counted)}")
+    for name, flags in count(found).items():
+        print(f"{name}: {sum(flags)} of {len(flags)}")
 
 
 if __name__ == "__main__":
