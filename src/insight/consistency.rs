@@ -9,7 +9,6 @@
 //!
 //! **Invariant:** caching never changes a result.
 
-mod cache;
 mod changed_figures;
 mod clauses;
 mod degrees;
@@ -30,7 +29,6 @@ mod workplace_counts;
 
 use std::sync::Arc;
 
-pub(super) use cache::StatementCache;
 use changed_figures::MetricChanges;
 use degrees::Degrees;
 use denials::Denials;
@@ -47,6 +45,7 @@ use workplace_counts::WorkplaceCounts;
 
 use super::cv::parser;
 use super::scoring::signals::AnswerDocument;
+use super::text::cache::TextCache;
 use super::text::lexicon::Lexicon;
 use super::text::{Document, cut};
 use super::{AnswerInput, Calibration};
@@ -86,6 +85,22 @@ struct Clash {
 }
 
 impl Statements {
+    /// A text's statements, from the cache or freshly extracted.
+    fn cached(cache: &TextCache, lexicon: &Lexicon, text: &str, cv: bool) -> Arc<Statements> {
+        let mut is_hit = true;
+        let extract = || {
+            is_hit = false;
+            Statements::read(lexicon, text, cv)
+        };
+        let kind = if cv { "cv" } else { "answer" };
+        let statements = cache.read(&[kind, text], lexicon.effort().stop(), extract);
+
+        if is_hit {
+            lexicon.effort().take(statements.steps);
+        }
+        statements
+    }
+
     fn read(lexicon: &Lexicon, text: &str, cv: bool) -> Statements {
         let before = lexicon.effort().steps();
         let document = Document::read(lexicon, text);
@@ -166,7 +181,7 @@ fn sources(input: &AnswerInput) -> impl Iterator<Item = SourceText<'_>> {
 /// Finds an answer's contradictions, and returns whether everything was compared.
 pub(super) fn find(
     lexicon: &Lexicon,
-    kept: &StatementCache,
+    cache: &TextCache,
     calibration: &Calibration,
     reading: &AnswerDocument,
     input: &AnswerInput,
@@ -186,7 +201,7 @@ pub(super) fn find(
         }
     }
     let read = sources(input)
-        .map(|source| (kept.read(lexicon, source.text, source.index.is_none()), source));
+        .map(|source| (Statements::cached(cache, lexicon, source.text, source.index.is_none()), source));
     compare(lexicon, calibration, read, &input.answer, &now)
 }
 
@@ -245,16 +260,16 @@ pub struct Ledger {
 /// Finds every conflict across a CV and answers, oldest first, with its current state.
 pub(super) fn ledger(
     lexicon: &Lexicon,
-    kept: &StatementCache,
+    cache: &TextCache,
     calibration: &Calibration,
     cv: Option<&str>,
     answers: &[&str],
 ) -> Ledger {
-    let cv = cv.map(|text| (kept.read(lexicon, text, true), text));
+    let cv = cv.map(|text| (Statements::cached(cache, lexicon, text, true), text));
     let whole = cv.as_ref().is_none_or(|(read, _)| read.whole);
     let mut ledger = Ledger { entries: Vec::new(), whole };
     let read: Vec<Arc<Statements>> =
-        answers.iter().map(|text| kept.read(lexicon, text, false)).collect();
+        answers.iter().map(|text| Statements::cached(cache, lexicon, text, false)).collect();
     for (at, answer) in answers.iter().enumerate() {
         let cv = cv
             .iter()

@@ -5,6 +5,7 @@ mod profile;
 
 mod parsed_answer;
 
+use std::any::Any;
 use std::collections::BTreeMap;
 use std::sync::{Arc, LazyLock, OnceLock};
 
@@ -21,11 +22,12 @@ pub(crate) use parsed_answer::ParsedAnswer;
 use serde::Deserialize;
 
 use super::calibration::{Calibration, ScoreBreakdown, built_in};
-use super::consistency::{ConflictResolver, Ledger, StatementCache};
+use super::consistency::{ConflictResolver, Ledger};
 use super::content::ContentTask;
 use super::cv::profile::skills::SkillIndex;
 use super::scoring::model::{PredictedGrade, ScoringModels};
 use super::scoring::signals::{self, AnswerDocument};
+use super::text::cache::TextCache;
 use super::text::lexicon::{Lexicon, WordClass};
 use super::work_budget::StopSignal;
 use super::{
@@ -78,7 +80,7 @@ pub struct Engine {
     /// Parsed on first use, since a node may never score with a given calibration.
     learned: Arc<OnceLock<ScoringModels>>,
     skills: Arc<SkillIndex>,
-    statement_cache: StatementCache,
+    cache: TextCache,
     calibration: Arc<Calibration>,
 }
 
@@ -102,7 +104,7 @@ impl Engine {
             Engine::new(calibration.expect("invariant: the built-in calibration is valid"))
         });
         // Each engine gets its own cache.
-        Engine { statement_cache: StatementCache::default(), ..ENGINE.clone() }
+        Engine { cache: TextCache::default(), ..ENGINE.clone() }
     }
 
     /// An engine with this calibration.
@@ -111,7 +113,7 @@ impl Engine {
             learned: Arc::default(),
             lexicon: Lexicon::new(),
             skills: Arc::new(SkillIndex::new()),
-            statement_cache: StatementCache::default(),
+            cache: TextCache::default(),
             calibration: Arc::new(calibration),
         }
     }
@@ -152,11 +154,22 @@ impl Engine {
         self.until(self.lexicon.effort().stop())
     }
 
+    /// The result of `parse` for these texts, which is cached. It must depend on nothing else, not
+    /// even the calibration, and no other function may be cached with the same result type.
+    pub fn cached<T: Any + Send + Sync>(&self, texts: &[&str], parse: impl FnOnce() -> T) -> Arc<T> {
+        self.cache.read(texts, self.lexicon.effort().stop(), parse)
+    }
+
+    /// Drops the cached results that were not used since the last call.
+    pub fn drop_unused_texts(&self) {
+        self.cache.drop_unused();
+    }
+
     /// Every conflict across a CV and answers, oldest first, with its current state.
     pub fn ledger(&self, cv: Option<&str>, answers: &[&str]) -> Ledger {
         consistency::ledger(
             &self.call().lexicon,
-            &self.statement_cache,
+            &self.cache,
             &self.calibration,
             cv,
             answers,
@@ -222,7 +235,7 @@ impl Engine {
         let answered = if is_foreign { Responsiveness::default() } else { self.answered(&whole) };
         let sentences = signals::label_sentences(reading, &read.labels);
         let (mut conflicts, compared) =
-            consistency::find(lexicon, &self.statement_cache, &self.calibration, reading, input);
+            consistency::find(lexicon, &self.cache, &self.calibration, reading, input);
         if let (Some(cv), Some(career), false) = (&input.cv, &input.career, conflicts.is_empty()) {
             let corrected = self.corrected(cv, career);
             conflicts.retain(|conflict| !corrected.holds(conflict));
@@ -296,7 +309,7 @@ impl Engine {
     /// Only the contradictions with earlier texts, without a full analysis.
     pub(super) fn conflicts(&self, input: &AnswerInput) -> Vec<Conflict> {
         let reading = AnswerDocument::new(&self.lexicon, &input.answer);
-        consistency::find(&self.lexicon, &self.statement_cache, &self.calibration, &reading, input)
+        consistency::find(&self.lexicon, &self.cache, &self.calibration, &reading, input)
             .0
     }
 

@@ -5,6 +5,7 @@
 //!
 //! **Invariant:** the work is proportional to the length of the text.
 
+pub(crate) mod cache;
 pub(crate) mod dates;
 pub(crate) mod inverted_index;
 pub(crate) mod language_detection;

@@ -10,6 +10,8 @@ pub mod matching;
 pub(crate) mod ranking;
 pub(crate) mod words;
 
+use std::sync::Arc;
+
 use greenroom_domain::id::{JobAdId, PersonId};
 use greenroom_domain::practice::job_ad::{JobAd, JobQuestion, Reason};
 use greenroom_domain::practice::needs::{
@@ -96,13 +98,12 @@ impl StoredJob {
     pub fn read(self, engine: &Engine) -> JobNeeds {
         let is_stored = self.needs.is_some();
         let StoredNeeds { items, cv_match } = self.needs.unwrap_or_default();
-        let ad = needs::read(engine, &self.ad.text);
+        let ad = summary(engine, &self.ad.text);
         let items = if is_stored { items } else { undecided(&ad.needs) };
 
-        let mut texts = cv_lines::read(&self.cv);
-        let has_more_lines = texts.len() > cv_lines::LINES_MAX;
-        texts.truncate(cv_lines::LINES_MAX);
-        let lines = texts.into_iter().map(|text| CvLine { id: text_id(&text), text }).collect();
+        let all_lines = engine.cached(&[self.cv.as_str()], || lines_of(&self.cv));
+        let has_more_lines = all_lines.len() > cv_lines::LINES_MAX;
+        let lines = all_lines.iter().take(cv_lines::LINES_MAX).cloned().collect();
 
         let (title, has_cv) = (self.ad.title, !self.cv.trim().is_empty());
         JobNeeds { title, ad, items, is_stored, has_cv, lines, has_more_lines, cv_match }
@@ -145,7 +146,7 @@ impl JobNeeds {
 
 /// The stored needs, or the ad's for a job that was saved without them.
 pub fn or_in_ad(engine: &Engine, stored: Option<Vec<JobNeed>>, ad: &str) -> Vec<JobNeed> {
-    stored.unwrap_or_else(|| undecided(&needs::read(engine, ad).needs))
+    stored.unwrap_or_else(|| undecided(&summary(engine, ad).needs))
 }
 
 /// The question that practises a need.
@@ -170,6 +171,14 @@ pub fn text_id(text: &str) -> TextId {
     let words = text.split_whitespace().collect::<Vec<_>>().join(" ").to_lowercase();
     let hash = Sha256::digest(words.trim_end_matches(['.', ';', ',', '!']));
     hash[..ID_BYTES].iter().map(|byte| format!("{byte:02x}")).collect::<Vec<_>>().concat()
+}
+
+fn summary(engine: &Engine, ad: &str) -> AdSummary {
+    Arc::unwrap_or_clone(engine.cached(&[ad], || needs::read(engine, ad)))
+}
+
+fn lines_of(cv: &str) -> Vec<CvLine> {
+    cv_lines::read(cv).into_iter().map(|text| CvLine { id: text_id(&text), text }).collect()
 }
 
 fn undecided(in_ad: &[(String, Reason)]) -> Vec<JobNeed> {

@@ -73,6 +73,7 @@ fn spawn(app: &SharedApp, settings: &Settings, to_report: mpsc::Receiver<Intervi
     tokio::spawn(token_usage::run(replica.clone(), app.token_usage.clone()));
     tokio::spawn(erasure_cleanup::run(replica, backups.clone()));
     tokio::spawn(greenroom_services::public_address::run(app.clone()));
+    tokio::spawn(greenroom_services::jobs::text_cache::run(app.clone()));
     tokio::spawn(greenroom_api::watch_system(app.clone()));
     tokio::spawn(greenroom_api::warm_question_indexes(app.clone()));
     if !app.is_drill {

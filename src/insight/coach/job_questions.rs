@@ -9,6 +9,8 @@ mod phrases;
 mod role_fit;
 mod templates;
 
+use std::sync::Arc;
+
 use greenroom_domain::interviews::kit::{Kit, KitQuestion};
 use greenroom_domain::practice::career::Career;
 use greenroom_domain::practice::job_ad::{JobQuestion, Reason};
@@ -62,6 +64,11 @@ pub struct Ranked {
     pub on_cv: Vec<JobQuestion>,
 }
 
+/// The lines of an ad, which are parsed once for all its uses.
+pub(super) fn read_ad(engine: &Engine, ad: &str) -> Arc<AdLines> {
+    engine.cached(&[ad], || AdLines::read(engine, ad))
+}
+
 /// Whether a text is in English and has a requirement or a duty.
 pub fn is_ad(engine: &Engine, text: &str) -> bool {
     let engine = engine.call();
@@ -72,12 +79,12 @@ pub fn is_ad(engine: &Engine, text: &str) -> bool {
     let pasted = job_description::read(engine.lexicon(), engine.skills(), text);
     !pasted.job.requirements.is_empty()
         || !pasted.duties.is_empty()
-        || !AdLines::read(&engine, text).needs().is_empty()
+        || !read_ad(&engine, text).needs().is_empty()
 }
 
 /// The lines of an ad that can be asked about, each once: its requirements, then its duties.
 pub fn requirements(engine: &Engine, ad: &str) -> Vec<(String, Reason)> {
-    AdLines::read(engine, ad).listed().map(|(text, reason)| (text.to_owned(), reason)).collect()
+    read_ad(engine, ad).listed().map(|(text, reason)| (text.to_owned(), reason)).collect()
 }
 
 /// The lines of an ad that a new job starts with. A trade's kit asks better questions, so with one
@@ -88,7 +95,7 @@ pub fn first_needs(engine: &Engine, title: &str, ad: &str) -> Vec<Need> {
     }
 
     // A duty calls for a story more often than a requirement does.
-    let mut needs = AdLines::read(engine, ad).needs();
+    let mut needs = read_ad(engine, ad).needs();
     needs.sort_by_key(|need| need.reason != Reason::Duty);
     needs.truncate(TICKED_MAX);
     needs
@@ -108,7 +115,7 @@ pub fn choose_for(
     job: Job<'_>,
     lines: Option<&[String]>,
 ) -> Vec<JobQuestion> {
-    let ad = AdLines::read(engine, sources.ad);
+    let ad = read_ad(engine, sources.ad);
     let mut questions = in_turn(engine, sources, &to_ask(&ad, job, lines), &[]);
     questions.truncate(QUESTIONS_MAX);
     if questions.is_empty() {
@@ -136,7 +143,7 @@ pub fn unasked(
     lines: Option<&[String]>,
     recent: &[String],
 ) -> Vec<JobQuestion> {
-    let ad = AdLines::read(engine, sources.ad);
+    let ad = read_ad(engine, sources.ad);
     let mut questions = in_turn(engine, sources, &to_ask(&ad, job, lines), recent);
 
     let mut on_cv = cv_claims::questions(&engine.call(), sources, &ad.job, &questions);
@@ -147,12 +154,12 @@ pub fn unasked(
 
 /// The nearest role, with those of its questions that suit the job.
 pub fn role(engine: &Engine, sources: &Sources<'_>, job: Job<'_>) -> Option<Kit> {
-    role_fit::role(engine, sources, job, &AdLines::read(engine, sources.ad))
+    role_fit::role(engine, sources, job, &read_ad(engine, sources.ad))
 }
 
 /// All questions for a job's list.
 pub fn rank(engine: &Engine, sources: &Sources<'_>, job: Job<'_>) -> Ranked {
-    let ad = AdLines::read(engine, sources.ad);
+    let ad = read_ad(engine, sources.ad);
     let ask =
         |need: &Need| needs::question(engine, &need.text, need.reason, need.has_no_experience);
     let on_ad: Vec<JobQuestion> = to_ask(&ad, job, None).iter().map(ask).collect();

@@ -8,7 +8,7 @@ use greenroom_domain::practice::job_ad::Reason;
 use super::job_questions::{self, Sources};
 use super::kit_library::{self, JOB_SKILLS, LibraryEntry, words_of};
 use super::nearest_kit::{Job, NO_ROLE, heading, title_in};
-use super::needs::{self, AdLines, Need};
+use super::needs::{self, Need};
 use crate::engine::Engine;
 
 /// The questions of the phone screen. They share the draft's first competency.
@@ -89,7 +89,7 @@ pub fn draft<'a>(engine: &Engine, sources: &Sources<'a>, job: Job<'_>) -> KitDra
         own.iter().filter_map(|it| library.iter().find(|one| one.question.text == it.text));
     let mut suggestions: Vec<Suggestion<'a>> = of_role.map(without_need).collect();
 
-    for need in AdLines::read(engine, sources.ad).needs() {
+    for need in job_questions::read_ad(engine, sources.ad).needs() {
         let question = needs::question(engine, &need.text, need.reason, false).question;
         let entry = LibraryEntry::for_need(question);
         suggestions.extend(entry.map(|entry| Suggestion { entry, need: Some(need) }));

@@ -26,7 +26,7 @@ pub struct WorkHistory {
 impl WorkHistory {
     /// Reads a CV. `today` begins with the year and the month, as in `2027-01-09`.
     pub fn read(engine: &Engine, cv: &str, career: Option<&Career>, today: &str) -> WorkHistory {
-        let reviewed = engine.reviewed_profile(cv, career);
+        let reviewed = engine.cached_profile(cv, career);
         let stages = &reviewed.profile.stages;
         // An entry that was missed could fill a gap.
         if stages.is_empty() || !reviewed.unread.is_empty() || !reviewed.profile.complete {

@@ -1,5 +1,7 @@
 //! The engine's entry points for parsing CVs and job descriptions.
 
+use std::sync::Arc;
+
 use greenroom_domain::interviews::analysis::Analysis;
 use greenroom_domain::practice::career::Career;
 
@@ -20,6 +22,12 @@ impl Engine {
     /// A CV in parts, with what its owner should check. Their own `career` leaves nothing to check.
     pub fn reviewed_profile(&self, text: &str, career: Option<&Career>) -> ReviewedProfile {
         review::read(&Document::read(self.call().lexicon(), text), self.skills(), text, career)
+    }
+
+    /// [`Engine::reviewed_profile`] for a CV that will be read again.
+    pub(crate) fn cached_profile(&self, text: &str, career: Option<&Career>) -> Arc<ReviewedProfile> {
+        let corrections = format!("{career:?}");
+        self.cached(&[text, corrections.as_str()], || self.reviewed_profile(text, career))
     }
 
     /// Finds the entries of a CV that must not cause a contradiction warning.

@@ -62,7 +62,7 @@ pub async fn run(
     Ok(Some(app.analyser.pool.compute(Some(person), work).await?))
 }
 
-/// A vector for each text. None is kept, so that nothing of a CV stays in memory.
+/// A vector for each text. None is kept, because the result of the comparison is stored.
 async fn encode(app: &SharedApp, person: PersonId, texts: Vec<String>) -> Option<Vec<Vec<f32>>> {
     let mut encoder = CachingEncoder::new(encoder::folder(app)?);
     let read = encoder.encode(app, Requester::of(RequesterId::Person(person)), texts);

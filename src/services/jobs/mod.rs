@@ -10,4 +10,5 @@ pub mod metrics_history;
 pub mod pipeline_backlog;
 pub mod report;
 pub mod retention;
+pub mod text_cache;
 pub mod token_usage;

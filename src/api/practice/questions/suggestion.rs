@@ -2,6 +2,8 @@
 //!
 //! **Invariant:** no question here has words of the CV, because a stored list outlasts the CV.
 
+use std::sync::Arc;
+
 use greenroom_domain::id::{JobAdId, PersonId, QuestionKey};
 use greenroom_domain::interviews::kit::KitQuestion;
 use greenroom_domain::practice::career::Career;
@@ -41,7 +43,7 @@ const NOT_FOR_EVERYONE: [&str; 4] = [GAP, LEAVING, "liked-least", "leadership-st
 type Stored = (Option<JobAd>, String, Option<Career>, Option<Vec<Need>>);
 
 /// What suits a job.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(super) struct Suggested {
     /// The list that it starts with, and then the spare questions.
     pub(super) questions: Vec<ListedQuestion>,
@@ -126,7 +128,10 @@ pub(super) async fn for_role(
     job: JobAdId,
     role: Option<String>,
 ) -> Result<Suggested, Fault> {
-    let (shared, today) = (app.clone(), app.replica.now().to_string());
+    let shared = app.clone();
+    let mut month = app.replica.now().to_string();
+    month.truncate("2027-01".len());
+
     let read = move |db: &query::Connection| {
         let cv = query::accounts::person::context(db, person)?.unwrap_or_default().cv_text;
         Ok((
@@ -150,12 +155,19 @@ pub(super) async fn for_role(
         let ticked = needs.as_deref().unwrap_or_default();
         let job = Job { title: &ad.title, role: role.as_deref(), needs: ticked };
 
-        let mut ranked = rank(&engine, &sources, job);
-        if needs.as_ref().is_some_and(Vec::is_empty) {
-            ranked.on_ad.clear();
-        }
-        let history = WorkHistory::read(&engine, &cv, career.as_ref(), &today);
-        arrange(ranked, history, role.is_none())
+        let suggest = || {
+            let mut ranked = rank(&engine, &sources, job);
+            if needs.as_ref().is_some_and(Vec::is_empty) {
+                ranked.on_ad.clear();
+            }
+            let history = WorkHistory::read(&engine, &cv, career.as_ref(), &month);
+            arrange(ranked, history, role.is_none())
+        };
+
+        // Three requests of the job's page need the same result.
+        let choices = format!("{:?}", (&ad.title, &role, &needs, &career, &month));
+        let texts = [ad.text.as_str(), cv.as_str(), choices.as_str()];
+        Arc::unwrap_or_clone(engine.cached(&texts, suggest))
     };
     app.analyser.pool.compute_from(Some(person), read, work).await
 }

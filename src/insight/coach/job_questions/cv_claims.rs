@@ -1,6 +1,7 @@
 //! Chooses the claims of a CV to ask about: a post, a quantified achievement and a skill.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use greenroom_domain::interviews::kit::KitQuestion;
 use greenroom_domain::practice::career::CareerStageKind;
@@ -26,7 +27,7 @@ pub(super) fn questions(
     on_ad: &[JobQuestion],
 ) -> Vec<JobQuestion> {
     let read = |text: &str| Document::read(engine.lexicon(), text);
-    let reviewed = engine.reviewed_profile(sources.cv, sources.career);
+    let reviewed = engine.cached_profile(sources.cv, sources.career);
     let document = read(sources.cv);
     let cv = Cv { lines: Lines::read(&document), reviewed, asked_before: sources.asked_before };
 
@@ -45,7 +46,7 @@ fn for_quote(question: KitQuestion, reason: Reason, quote: &str) -> JobQuestion 
 
 struct Cv<'a> {
     lines: Lines<'a>,
-    reviewed: ReviewedProfile,
+    reviewed: Arc<ReviewedProfile>,
     asked_before: &'a [String],
 }
 
