@@ -200,8 +200,9 @@ pub(super) fn find(
             now.denials = Denials::default();
         }
     }
-    let read = sources(input)
-        .map(|source| (Statements::cached(cache, lexicon, source.text, source.index.is_none()), source));
+    let read = sources(input).map(|source| {
+        (Statements::cached(cache, lexicon, source.text, source.index.is_none()), source)
+    });
     compare(lexicon, calibration, read, &input.answer, &now)
 }
 

@@ -156,7 +156,11 @@ impl Engine {
 
     /// The result of `parse` for these texts, which is cached. It must depend on nothing else, not
     /// even the calibration, and no other function may be cached with the same result type.
-    pub fn cached<T: Any + Send + Sync>(&self, texts: &[&str], parse: impl FnOnce() -> T) -> Arc<T> {
+    pub fn cached<T: Any + Send + Sync>(
+        &self,
+        texts: &[&str],
+        parse: impl FnOnce() -> T,
+    ) -> Arc<T> {
         self.cache.read(texts, self.lexicon.effort().stop(), parse)
     }
 
@@ -167,13 +171,7 @@ impl Engine {
 
     /// Every conflict across a CV and answers, oldest first, with its current state.
     pub fn ledger(&self, cv: Option<&str>, answers: &[&str]) -> Ledger {
-        consistency::ledger(
-            &self.call().lexicon,
-            &self.cache,
-            &self.calibration,
-            cv,
-            answers,
-        )
+        consistency::ledger(&self.call().lexicon, &self.cache, &self.calibration, cv, answers)
     }
 
     /// A resolver that checks whether these answers settle earlier conflicts.
@@ -309,8 +307,7 @@ impl Engine {
     /// Only the contradictions with earlier texts, without a full analysis.
     pub(super) fn conflicts(&self, input: &AnswerInput) -> Vec<Conflict> {
         let reading = AnswerDocument::new(&self.lexicon, &input.answer);
-        consistency::find(&self.lexicon, &self.cache, &self.calibration, &reading, input)
-            .0
+        consistency::find(&self.lexicon, &self.cache, &self.calibration, &reading, input).0
     }
 
     /// Live meters for an unfinished answer. Signals that do not apply to this kind of question are

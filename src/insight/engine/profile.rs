@@ -25,7 +25,11 @@ impl Engine {
     }
 
     /// [`Engine::reviewed_profile`] for a CV that will be read again.
-    pub(crate) fn cached_profile(&self, text: &str, career: Option<&Career>) -> Arc<ReviewedProfile> {
+    pub(crate) fn cached_profile(
+        &self,
+        text: &str,
+        career: Option<&Career>,
+    ) -> Arc<ReviewedProfile> {
         let corrections = format!("{career:?}");
         self.cached(&[text, corrections.as_str()], || self.reviewed_profile(text, career))
     }
