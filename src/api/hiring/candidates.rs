@@ -123,11 +123,12 @@ pub(crate) async fn add(
     let people = candidate_rows(&rows, parts.first().map_or(0, |first| first.len()))?;
     let is_long = people.len() > DIRECT_ROWS_MAX && app.has_schema(LIST_IMPORTS).await?;
     let target = (viewer.id, position);
+    let list = ListImportId(fresh());
     let mut attempts = 1..limit::UPLOAD_ATTEMPTS_MAX;
     let done = loop {
         let command = async || {
             if is_long {
-                queue(&app, target, people.clone()).await
+                queue(&app, target, list, people.clone()).await
             } else {
                 add_directly(&app, &write, target, people.clone()).await
             }
@@ -140,7 +141,7 @@ pub(crate) async fn add(
         }
     };
     if is_long {
-        warnings.extend(finish(&app, target, people, started_at + DETAILS_TIMEOUT).await?);
+        warnings.extend(finish(&app, position, list, started_at + DETAILS_TIMEOUT).await?);
     }
     pipeline_backlog::drain(&app.replica).await?;
     for part in parts.iter().skip(1) {
@@ -312,9 +313,9 @@ async fn add_directly(
 async fn queue(
     app: &SharedApp,
     (by, position): (PersonId, PositionId),
+    list: ListImportId,
     rows: Vec<CandidateRow>,
 ) -> Result<Command, ApiError> {
-    let list = ListImportId(fresh());
     let read = move |db: &query::Connection| {
         let RowCounts { added, created } = list_import::counts(db, by, position, &rows)?;
         Ok(ListImportCommand::Queue { position, list, rows, added, created })
@@ -322,23 +323,35 @@ async fn queue(
     Ok(app.replica.read(read).await?.into())
 }
 
-/// Adds a list that was accepted, until a deadline. Returns a warning if some rows are missing.
+/// Adds a list that was accepted, until a deadline. Returns warnings about the rows that are missing.
+///
+/// It does not compare the list with the position, which lacks those who were erased or removed
+/// meanwhile.
 async fn finish(
     app: &SharedApp,
-    (by, position): (PersonId, PositionId),
-    rows: Vec<CandidateRow>,
+    position: PositionId,
+    list: ListImportId,
     deadline: Instant,
-) -> Result<Option<Explanation>, ApiError> {
+) -> Result<Vec<Explanation>, ApiError> {
     let drained = tokio::time::timeout_at(deadline.into(), list_imports::drain(&app.replica)).await;
     drained.unwrap_or(Ok(()))?;
 
-    let read = move |db: &query::Connection| list_import::counts(db, by, position, &rows);
-    let count = app.replica.read(read).await?.added as usize;
-    let detail = format!(
-        "{count} rows have not been added; if they do not appear within a minute, import the same \
-         file again"
-    );
-    Ok((count > 0).then(|| ErrorKey::ImportIncomplete { count }.explain(detail)))
+    let mut warnings = Vec::new();
+    let count = app.replica.read(move |db| list_import::waiting_rows(db, position)).await?;
+    if count > 0 {
+        let detail = format!("{count} rows are still being added; no second import is needed");
+        warnings.push(ErrorKey::ImportIncomplete { count }.explain(detail));
+    }
+
+    let count = list_imports::refused_rows(list);
+    if count > 0 {
+        let detail = format!(
+            "{count} rows could not be added, for example because the position filled up during \
+             the import; check who is missing"
+        );
+        warnings.push(ErrorKey::ImportRefused { count }.explain(detail));
+    }
+    Ok(warnings)
 }
 
 /// Whether the state refused a new account because its email address is in use.

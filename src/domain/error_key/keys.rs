@@ -288,6 +288,7 @@ error_keys! {
     AddressUnusual { line: usize, email: String, character: String } = "address_unusual",
     MoreAddressesUnusual { count: usize } = "more_addresses_unusual",
     ImportIncomplete { count: usize } = "import_incomplete",
+    ImportRefused { count: usize } = "import_refused",
     DetailsIncomplete { email: String } = "details_incomplete",
     RowHidden = "row_hidden",
     RowValueSkipped { column: String } = "row_value_skipped",

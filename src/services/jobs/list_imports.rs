@@ -1,11 +1,13 @@
 //! Adds the stored parts of long lists of candidates, one command each.
 
+use std::collections::VecDeque;
+use std::sync::PoisonError;
 use std::time::Duration;
 
 use greenroom_cluster::{LeaderLocation, Replica};
 use greenroom_domain::command::{Command, CommandOutcome, Envelope};
-use greenroom_domain::hiring::list_import::{ListImportCommand, PART_ROWS, PartKey};
-use greenroom_domain::id::PersonId;
+use greenroom_domain::hiring::list_import::{ListImportCommand, PART_ROWS};
+use greenroom_domain::id::ListImportId;
 use greenroom_domain::limit;
 use greenroom_store::Fault;
 use greenroom_store::query::Connection;
@@ -23,6 +25,10 @@ const ATTEMPTS_MAX: usize = 3;
 
 /// Keeps a request and the job from proposing the same part.
 static TURN: Mutex<()> = Mutex::const_new(());
+
+/// The list and the number of rows of the latest parts that were dropped.
+static DROPPED: std::sync::Mutex<VecDeque<(ListImportId, usize)>> =
+    std::sync::Mutex::new(VecDeque::new());
 
 /// Adds all stored parts. What a failure leaves, the job completes.
 pub async fn drain(replica: &Replica) -> Result<(), Fault> {
@@ -48,35 +54,50 @@ pub async fn run(replica: Replica) {
     }
 }
 
+/// The rows of a list that this node had to drop, for the request that imports it.
+pub fn refused_rows(list: ListImportId) -> usize {
+    let dropped = DROPPED.lock().unwrap_or_else(PoisonError::into_inner);
+    dropped.iter().filter(|(of, _)| *of == list).map(|(_, rows)| rows).sum()
+}
+
 /// Adds the next part, or drops one that is always refused, as for a position that has filled up.
 /// Returns whether to go on.
 async fn add_next(replica: &Replica) -> Result<bool, Fault> {
-    let mut refused: Option<PartKey> = None;
+    let mut refused: Option<StoredPart> = None;
     for _ in 0..ATTEMPTS_MAX {
-        let Some((part, by, command)) = replica.read(next_command).await? else { return Ok(false) };
-        if refused.is_some_and(|earlier| earlier != part) {
+        let Some((part, command)) = replica.read(next_command).await? else { return Ok(false) };
+        if refused.as_ref().is_some_and(|earlier| earlier.key != part.key) {
             return Ok(true);
         }
-        let envelope = Envelope { by: Some(by), ..Envelope::own(replica.now(), command) };
+        let envelope = Envelope { by: Some(part.by), ..Envelope::own(replica.now(), command) };
         match replica.propose_command(envelope).await {
             Ok(CommandOutcome::Refused { .. }) => refused = Some(part),
             outcome => return Ok(outcome.is_ok()),
         }
     }
 
-    let Some(part) = refused else { return Ok(false) };
-    let take = Envelope::own(replica.now(), ListImportCommand::Take { part }.into());
+    let Some(StoredPart { key, rows, .. }) = refused else { return Ok(false) };
+    let take = Envelope::own(replica.now(), ListImportCommand::Take { part: key }.into());
     let is_dropped = matches!(replica.propose_command(take).await, Ok(CommandOutcome::Done));
     if is_dropped {
-        tracing::warn!(position = %part.position, "a part of an imported list was refused");
+        tracing::warn!(position = %key.position, "a part of an imported list was refused");
+        note_dropped(key.list, rows.len());
     }
     Ok(is_dropped)
 }
 
-/// The next part, its importer, and the batch that adds and deletes it.
-fn next_command(db: &Connection) -> Result<Option<(PartKey, PersonId, Command)>, Fault> {
-    let Some(StoredPart { key, by, rows }) = list_import::next_part(db)? else { return Ok(None) };
-    let mut batch = list_import::commands(db, by, key.position, rows)?;
-    batch.before.insert(0, ListImportCommand::Take { part: key }.into());
-    Ok(Some((key, by, Command::Batch(Box::new(batch)))))
+fn note_dropped(list: ListImportId, rows: usize) {
+    let mut dropped = DROPPED.lock().unwrap_or_else(PoisonError::into_inner);
+    if dropped.len() >= PARTS_MAX {
+        dropped.pop_front();
+    }
+    dropped.push_back((list, rows));
+}
+
+/// The next part, and the batch that adds and deletes it.
+fn next_command(db: &Connection) -> Result<Option<(StoredPart, Command)>, Fault> {
+    let Some(part) = list_import::next_part(db)? else { return Ok(None) };
+    let mut batch = list_import::commands(db, part.by, part.key.position, part.rows.clone())?;
+    batch.before.insert(0, ListImportCommand::Take { part: part.key }.into());
+    Ok(Some((part, Command::Batch(Box::new(batch)))))
 }

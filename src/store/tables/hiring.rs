@@ -135,7 +135,9 @@ pub(super) const CANDIDATES: &[Table] = &[
     table("pipeline_count", &[Via("pipeline_entry")]).export(Derived),
     table("pipeline_missing_cards", &[Via("applicant")]).export(Derived),
     table("pipeline_missing_total", &[Via("pipeline_missing_cards")]).export(Derived),
-    table("list_import_part", &[Position, PERSON])
+    // `person` is the importer. An erasure takes a candidate's rows out of `body`.
+    table("list_import_part", &[Position])
+        .erasure(&[Reassign("person")])
         .retention(Temporary)
         .texts(&[Own("body"), Structured("list")])
         .export(Internal),

@@ -150,6 +150,72 @@ async fn a_long_list_is_added_whole_and_once_with_its_details() {
     manager.post(&closed, list(110)).await.refused(409, "conflict.state");
 }
 
+/// A list that takes many commands to add.
+fn long_list() -> Value {
+    let lines = (0..300).map(|n| format!("Kim {n:03},{},Fair\n", fresh_email("kim")));
+    json!({"csv": format!("Name,Email,Source\n{}", String::from_iter(lines))})
+}
+
+/// Waits for the first candidate of an import, and returns their id.
+async fn first_added(api: &Api, path: &str) -> String {
+    let position = path.trim_end_matches("/candidates");
+    let first = async || {
+        let position = api.get(position).await.ok(200);
+        position["people"][0]["id"].as_str().map(str::to_owned)
+    };
+    crate::deadline::until("the first candidate", first).await
+}
+
+#[tokio::test]
+async fn an_import_goes_on_without_a_candidate_who_is_erased_meanwhile() {
+    let org = Org::start().await;
+    let admin = &org.admin.api;
+    let path = position(admin).await;
+    let erase = async {
+        let person = first_added(admin, &path).await;
+        admin.delete(&format!("/api/v1/people/{person}")).await.ok(204);
+    };
+
+    let (import, ()) = tokio::join!(admin.post(&path, long_list()), erase);
+
+    assert_eq!(import.ok(200), json!({"added": 300, "known": 0, "wrong": []}));
+    assert_eq!(names(admin, &path).await.len(), 299);
+}
+
+#[tokio::test]
+async fn an_import_goes_on_when_its_importer_is_erased() {
+    let org = Org::start().await;
+    let admin = &org.admin.api;
+    let manager = org.person("manager").await;
+    let path = position(&manager.api).await;
+    let erase = async {
+        first_added(admin, &path).await;
+        admin.delete(&format!("/api/v1/people/{}", manager.id)).await.ok(204);
+    };
+
+    let (import, ()) = tokio::join!(manager.api.post(&path, long_list()), erase);
+
+    import.ok(200);
+    assert_eq!(names(admin, &path).await.len(), 300);
+}
+
+#[tokio::test]
+async fn rows_that_an_accepted_list_cannot_add_are_reported() {
+    let mut org = Org::start().await;
+    let path = position(&org.admin.api).await;
+    // This stands for a position that fills up after the list was accepted.
+    let refuse = "CREATE TRIGGER is_full BEFORE INSERT ON applicant
+        WHEN (SELECT count(*) FROM applicant) = 299 BEGIN SELECT raise(ABORT, 'full'); END";
+    crate::scale::seed::edit(&mut org, |db| db.execute_batch(refuse).unwrap());
+
+    let done = org.admin.api.post(&path, long_list()).await.ok(200);
+
+    let missing = 300 - names(&org.admin.api, &path).await.len();
+    let warning = &done["keyed_warnings"][0];
+    assert_eq!(warning["key"], "import_refused");
+    assert_eq!(warning["args"], json!({"count": missing}));
+}
+
 #[tokio::test]
 async fn a_list_that_was_accepted_is_completed_after_a_restart() {
     let mut org = Org::start().await;

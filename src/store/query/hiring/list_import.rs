@@ -24,7 +24,7 @@ use crate::query::{Fault, schema_version};
 pub struct StoredPart {
     /// Its key.
     pub key: PartKey,
-    /// Who imported the list.
+    /// Who imported the list, or the placeholder account after their erasure.
     pub by: PersonId,
     /// Its rows.
     pub rows: Vec<CandidateRow>,
@@ -64,6 +64,14 @@ pub(crate) fn is_running(db: &Connection, position: PositionId) -> Result<bool, 
     let sql = "SELECT 1 FROM list_import_part WHERE position = ?1";
     Ok(schema_version::current(db)? >= LIST_IMPORTS
         && db.prepare_cached(sql)?.exists([position])?)
+}
+
+/// The rows that have yet to be added to a position.
+pub fn waiting_rows(db: &Connection, position: PositionId) -> Result<usize, Fault> {
+    let sql = "SELECT coalesce(sum(json_array_length(body)), 0) FROM list_import_part
+               WHERE position = ?1";
+    let rows: u32 = db.prepare_cached(sql)?.query_row([position], |row| row.get(0))?;
+    Ok(rows as usize)
 }
 
 fn stored_part(row: &Row<'_>) -> Result<StoredPart, Fault> {
