@@ -76,6 +76,15 @@ DROP TABLE name_search;
 
 ALTER TABLE erasure DROP COLUMN is_partial;
 DROP INDEX application_event_reasons;
+DROP INDEX adjustment_request_by_position;
+DROP INDEX retired_booking_link_by_position;
+DROP INDEX booking_link_by_position;
+DROP INDEX alert_by_position;
+DROP INDEX interview_of_kit;
+DROP INDEX story_by_deletion;
+DROP INDEX story_by_age;
+DROP INDEX alert_done_by_assignee;
+DROP INDEX demographics_by_reader;
 DROP INDEX invitation_cancelled;
 DROP INDEX interview_move_by_author;
 DROP INDEX room_usage_of_person;

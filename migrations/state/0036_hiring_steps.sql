@@ -102,6 +102,22 @@ CREATE INDEX room_usage_of_person ON room_usage (person);
 CREATE INDEX interview_move_by_author ON interview_move (by);
 CREATE INDEX invitation_cancelled ON invitation (starts_at) WHERE event = 'cancelled';
 
+-- A password reset and a new sign-in method look in the first, each erasure in the second, and each
+-- retention sweep in the others.
+CREATE INDEX demographics_by_reader ON demographics (reader) WHERE reader IS NOT NULL;
+CREATE INDEX alert_done_by_assignee ON alert (assignee) WHERE done;
+CREATE INDEX story_by_age ON story (updated_at);
+CREATE INDEX story_by_deletion ON story (deleted_at) WHERE deleted_at IS NOT NULL;
+
+-- For deleting a kit, and a position's last applications. Only a query that repeats the condition
+-- uses them, so other queries keep their plans.
+CREATE INDEX interview_of_kit ON interview (kit_id) WHERE kit_id <> '';
+CREATE INDEX alert_by_position ON alert (position) WHERE position <> '';
+CREATE INDEX booking_link_by_position ON booking_link (position) WHERE position <> '';
+CREATE INDEX retired_booking_link_by_position ON retired_booking_link (position)
+WHERE position <> '';
+CREATE INDEX adjustment_request_by_position ON adjustment_request (position) WHERE position <> '';
+
 -- Finds the reasons that a person under a legal hold has written.
 CREATE INDEX application_event_reasons ON application_event (by, position) WHERE reason <> '';
 

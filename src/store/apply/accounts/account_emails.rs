@@ -11,6 +11,7 @@ use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::IDENTITY;
 use rusqlite::{Connection, params};
 
+use crate::apply::accounts::sign_in_methods::hide_survey_answers;
 use crate::apply::accounts::{address, people};
 use crate::apply::operations::outbox::emails::queue;
 use crate::apply::{ApplyResult, accounts};
@@ -68,7 +69,7 @@ pub(in crate::apply) fn reset_password(
         return Err(Refusal::not_found("reset link").into());
     }
     // An admin can redirect the email, so its link must not open answers that were given before.
-    db.execute("UPDATE demographics SET reader = '' WHERE ?1 IN (person, reader)", [id])?;
+    hide_survey_answers(db, id)?;
     people::revoke_all(db, id, envelope.at)?;
 
     if query::schema_version::current(db)? >= IDENTITY {

@@ -282,6 +282,6 @@ pub(super) fn end_invitation(db: &Connection, person: PersonId) -> ApplyResult<(
 
 /// A sign-in method that an admin can arrange must not open earlier survey answers.
 pub(super) fn hide_survey_answers(db: &Connection, person: PersonId) -> ApplyResult<()> {
-    db.execute("UPDATE demographics SET reader = '' WHERE ?1 IN (person, reader)", [person])?;
+    db.execute("UPDATE demographics SET reader = '' WHERE person = ?1 OR reader = ?1", [person])?;
     Ok(())
 }

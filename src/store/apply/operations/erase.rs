@@ -159,7 +159,8 @@ fn redact_runs(db: &Connection, person: &str, counts: &mut DeletionCounts) -> Re
 fn redact_speech(db: &Connection, person: &str, counts: &mut DeletionCounts) -> Result<(), Fault> {
     // A line whose speaker is uncertain may be theirs, and a candidate's dispute may repeat it.
     let uncertain = query::interviews::uncertain_lines::OF_PERSON;
-    if has(db, "contest")? {
+    let disputes = format!("SELECT 1 FROM contest WHERE interview IN ({JOINED})");
+    if has(db, "contest")? && db.prepare_cached(&disputes)?.exists([person])? {
         let passages = format!(
             "UPDATE contest SET passage = ?2 WHERE (interview, seq) IN ({uncertain}
              UNION SELECT interview, seq FROM event WHERE interview IN ({JOINED})

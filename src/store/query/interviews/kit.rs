@@ -94,7 +94,7 @@ pub fn creator(db: &Connection, kit: &str) -> Result<Option<PersonId>, Fault> {
 pub fn is_used(db: &Connection, kit: &str) -> Result<bool, Fault> {
     let used = db
         .prepare_cached(
-            "SELECT EXISTS (SELECT 1 FROM interview WHERE kit_id = ?1)
+            "SELECT EXISTS (SELECT 1 FROM interview WHERE kit_id = ?1 AND kit_id <> '')
                  OR EXISTS (SELECT 1 FROM pinned_kit WHERE sha256 IN (SELECT kit FROM position)
                             AND json_extract(body, '$.id') = ?1)",
         )?

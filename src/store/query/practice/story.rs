@@ -31,13 +31,14 @@ pub fn find(db: &Connection, person: PersonId, id: StoryId) -> Result<Option<Sto
 /// The deleted stories that can no longer be restored, and those that the retention rule for
 /// practices deletes. A hold keeps both, and a job keeps the evidence for its needs.
 pub fn due(db: &Connection, now: Time) -> Result<Vec<(PersonId, StoryId)>, Fault> {
+    // Without the `+`, SQLite reads all stories in the order of an index.
     let sql = "SELECT person, id FROM story AS s
         WHERE (deleted_at <= ?1 - ?4
             OR updated_at <= ?1 - (SELECT days FROM retention WHERE kind = ?2) * 86400000
             AND NOT EXISTS (SELECT 1 FROM job_ad AS a JOIN job_plan AS p ON p.job_ad = a.id
                 WHERE a.person = s.person AND instr(p.needs, s.id)))
           AND NOT EXISTS (SELECT 1 FROM hold WHERE ended_at IS NULL AND person = s.person)
-        ORDER BY updated_at, id LIMIT ?3";
+        ORDER BY +updated_at, id LIMIT ?3";
     let values = (now.0, RetentionKind::Practice.as_str(), EXPIRED_MAX, RESTORABLE_MS);
     rows(db, sql, values, |row| Ok((row.get("person")?, row.get("id")?)))
 }

@@ -12,6 +12,7 @@ use rusqlite::{Connection, params};
 use super::revoke_all;
 use crate::apply::ApplyResult;
 use crate::apply::accounts::existing;
+use crate::apply::accounts::sign_in_methods::hide_survey_answers;
 use crate::apply::hiring::booking_links;
 use crate::query;
 use crate::query::hiring::booking::LinkScope;
@@ -126,8 +127,7 @@ pub(in crate::apply) fn password_set_by_link(db: &Connection, before: &Person) -
     let by_interview = (before.invite_expires_at == Some(BY_INTERVIEW)).then_some(1);
     db.execute("UPDATE person SET password_by_link = ?2 WHERE id = ?1", params![id, by_interview])?;
     // An admin can copy such a link, so it must not open answers that were given before.
-    db.execute("UPDATE demographics SET reader = '' WHERE ?1 IN (person, reader)", [&id])?;
-    Ok(())
+    hide_survey_answers(db, before.id)
 }
 
 /// Invalidates a guest's link to one interview, or to all, and ends the sessions opened with it.

@@ -13,7 +13,9 @@ pub(super) fn of_person(db: &Connection, person: &str) -> Result<(), Fault> {
         "DELETE FROM adjustment_request WHERE person = ?1",
         "DELETE FROM alert WHERE person = ?1",
         "UPDATE alert SET assignee = (SELECT owner FROM interview AS i
-         WHERE i.id = alert.interview AND alert.position IS NULL) WHERE assignee = ?1",
+         WHERE i.id = alert.interview AND alert.position IS NULL)
+         WHERE id IN (SELECT id FROM alert WHERE assignee = ?1 AND done
+                      UNION ALL SELECT id FROM alert WHERE assignee = ?1 AND NOT done)",
     ];
     run(db, &statements, &[person])
 }
@@ -39,12 +41,13 @@ pub(in crate::apply) fn of_application(
     run(db, &statements, &[&person.to_string(), &position.to_string()])
 }
 
+/// Each second condition selects a partial index.
 pub(in crate::apply) fn of_position(db: &Connection, position: &str) -> Result<(), Fault> {
     let statements = [
-        "DELETE FROM retired_booking_link WHERE position = ?1",
-        "DELETE FROM booking_link WHERE position = ?1",
-        "DELETE FROM adjustment_request WHERE position = ?1",
-        "DELETE FROM alert WHERE position = ?1",
+        "DELETE FROM retired_booking_link WHERE position = ?1 AND position <> ''",
+        "DELETE FROM booking_link WHERE position = ?1 AND position <> ''",
+        "DELETE FROM adjustment_request WHERE position = ?1 AND position <> ''",
+        "DELETE FROM alert WHERE position = ?1 AND position <> ''",
     ];
     run(db, &statements, &[position])
 }
