@@ -6,6 +6,8 @@
 //! which is never purged beyond a durable snapshot (`crash_recovery`).
 
 mod account_cache;
+mod checkpoints;
+mod connections;
 mod frozen_view;
 mod install;
 mod scrub;
@@ -15,19 +17,21 @@ use std::borrow::Cow;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
 use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
-use std::time::{Duration, Instant};
+use std::time::Instant;
 
 pub(crate) use account_cache::AccountCache;
+use checkpoints::CHECKPOINT_ENTRIES;
+pub(crate) use connections::{open_for_queries, open_reader};
+use connections::{open_readers, open_writer};
 pub(crate) use frozen_view::open_view;
 use greenroom_domain::command::{ClusterCommand, Command, CommandOutcome, Envelope, KeyCommand};
-use greenroom_domain::limit::pools;
 use greenroom_domain::time::Time;
 pub use install::open_or_recover;
-use rusqlite::{Connection, OpenFlags, OptionalExtension, params};
+use rusqlite::{Connection, OptionalExtension, params};
 
 pub use super::apply::Applied;
 use super::apply::{RollbackMode, RoomCache};
-use super::schema::empty_views::{self, Reader};
+use super::schema::empty_views::Reader;
 use super::{Fault, apply, crash_recovery, query, schema};
 
 /// A log entry, as the state sees it.
@@ -57,8 +61,8 @@ pub struct StateDb {
     writer: Mutex<Connection>,
     /// The writer's room cache; lock it after `writer`.
     rooms: Mutex<RoomCache>,
-    /// The connection for background checkpoints.
-    checkpointer: Mutex<Connection>,
+    /// The connection for background checkpoints. After the file is replaced, the next one opens it.
+    checkpointer: Mutex<Option<Connection>>,
     /// Entries applied since the last checkpoint.
     entries_since_checkpoint: AtomicUsize,
     /// The number of entries that triggers the next checkpoint.
@@ -79,32 +83,6 @@ pub struct StateDb {
     backlog: Mutex<Option<Vec<scrub::AppliedBatch>>>,
 }
 
-/// Read connections. `Replica::read` shares out those for requests.
-const READERS: usize = pools::READERS.units + pools::READERS_OF_NODE;
-
-/// WAL pages between checkpoints (16 MiB), so that a hot page is copied only once.
-const CHECKPOINT_PAGES: usize = 4_096;
-
-/// Entries before the first checkpoint, at up to about 60 KiB each. Later intervals are estimated
-/// from what recent entries wrote.
-const CHECKPOINT_ENTRIES: usize = 64;
-
-/// Caps that estimate, because every entry writes at least a few pages.
-const CHECKPOINT_ENTRIES_MAX: usize = 2_048;
-
-/// WAL pages (32 MiB) after which the writer checkpoints itself, if the background one lags.
-const CHECKPOINT_PAGES_MAX: u32 = 8_192;
-
-/// How long a disk error may go undetected while snapshots are built.
-const SYNC_AFTER: Duration = Duration::from_secs(60);
-
-/// How long a shutdown waits for active readers.
-const SHUTDOWN_BUSY_TIMEOUT: Duration = Duration::from_secs(1);
-
-/// The writer's page cache. A batch of a thousand commands in as many rooms touches about 2,500
-/// pages; with less, SQLite spills them and reads them back before the commit.
-const CACHE_KIB: i64 = 16 << 10;
-
 const LOG_ID: &str = "log_id";
 const MEMBERSHIP: &str = "membership";
 
@@ -118,7 +96,7 @@ impl StateDb {
             path: path.to_owned(),
             writer: Mutex::new(writer),
             rooms: Mutex::default(),
-            checkpointer: Mutex::new(open_writer(path)?),
+            checkpointer: Mutex::new(Some(open_writer(path)?)),
             entries_since_checkpoint: AtomicUsize::new(0),
             due: AtomicUsize::new(CHECKPOINT_ENTRIES),
             synced: Mutex::new(Instant::now()),
@@ -182,45 +160,6 @@ impl StateDb {
     pub(super) fn damage_error(&self) -> Fault {
         crash_recovery::mark_damaged(&self.path);
         Fault::damaged("the state is damaged; it will be rebuilt at the next start")
-    }
-
-    /// Syncs the file and marks a clean shutdown, so that the next start skips its check. Call it
-    /// last.
-    pub fn close_cleanly(&self) -> Result<(), Fault> {
-        let writer = guard(&self.writer);
-        // Queries take milliseconds. If a reader takes longer, the next start checks the file.
-        writer.busy_timeout(SHUTDOWN_BUSY_TIMEOUT)?;
-        let busy: i64 =
-            writer.query_row("PRAGMA wal_checkpoint(TRUNCATE)", [], |row| row.get(0))?;
-        if busy != 0 {
-            return Ok(());
-        }
-        self.sync()?;
-        crash_recovery::mark_clean_shutdown(&self.path)
-    }
-
-    /// Syncs periodically to detect disk errors. Not every time, because it delays the journal's
-    /// fsync.
-    pub(super) fn sync_if_due(&self) -> Result<(), Fault> {
-        let mut synced = guard(&self.synced);
-        if synced.elapsed() >= SYNC_AFTER {
-            self.sync()?;
-            *synced = Instant::now();
-        }
-        Ok(())
-    }
-
-    /// Syncs the state. This also reports errors from earlier background writeback.
-    pub(super) fn sync(&self) -> Result<(), Fault> {
-        let sync = || -> std::io::Result<()> {
-            match std::fs::File::open(crash_recovery::with_suffix(&self.path, "-wal")) {
-                Ok(wal) => wal.sync_all()?,
-                Err(error) if error.kind() == std::io::ErrorKind::NotFound => {}
-                Err(error) => return Err(error),
-            }
-            std::fs::File::open(&self.path)?.sync_all()
-        };
-        sync().map_err(|e| Fault::new(format!("cannot write {}", self.path.display()), e))
     }
 
     fn apply_all(&self, entries: &[StateEntry<'_>]) -> Result<Vec<Applied>, Fault> {
@@ -294,47 +233,6 @@ impl StateDb {
         mark(&guard(&self.writer), MEMBERSHIP, membership)?;
         Ok(())
     }
-
-    /// Whether [`StateDb::checkpoint`] has something to do.
-    pub fn is_checkpoint_due(&self) -> bool {
-        self.entries_since_checkpoint.load(Ordering::Relaxed) >= self.due.load(Ordering::Relaxed)
-    }
-
-    /// Checkpoints the write-ahead log without blocking the writer. A concurrent call returns at
-    /// once.
-    pub fn checkpoint(&self) -> Result<(), Fault> {
-        let Ok(checkpointer) = self.checkpointer.try_lock() else { return Ok(()) };
-        let entries = self.entries_since_checkpoint.swap(0, Ordering::Relaxed);
-        let pages: i64 =
-            checkpointer.query_row("PRAGMA wal_checkpoint(PASSIVE)", [], |row| row.get("log"))?;
-        // Pages that a reader held back count again, so the next checkpoint comes sooner.
-        let pages = usize::try_from(pages).unwrap_or(0).max(1);
-        let due = entries.saturating_mul(CHECKPOINT_PAGES) / pages;
-        self.due.store(due.clamp(1, CHECKPOINT_ENTRIES_MAX), Ordering::Relaxed);
-        Ok(())
-    }
-
-    /// Runs a read on a consistent view of the state. Waits for a free connection.
-    pub fn read<T>(&self, read: impl FnOnce(&Connection) -> Result<T, Fault>) -> Result<T, Fault> {
-        let mut reader = self.take();
-        let result = match reader.begin() {
-            Ok(tx) => read(&tx),
-            Err(error) => Err(error.into()),
-        };
-        guard(&self.readers).push(reader);
-        self.returned.notify_one();
-        self.mark_if_damaged(result)
-    }
-
-    fn take(&self) -> Reader {
-        let mut readers = guard(&self.readers);
-        loop {
-            if let Some(reader) = readers.pop() {
-                return reader;
-            }
-            readers = self.returned.wait(readers).unwrap_or_else(PoisonError::into_inner);
-        }
-    }
 }
 
 /// The state's time after a command. It never decreases, except by a clock rewind.
@@ -356,41 +254,6 @@ pub(super) fn markers(db: &Connection) -> Result<RaftMarkers, Fault> {
             .optional()
     };
     Ok((get(LOG_ID)?, get(MEMBERSHIP)?))
-}
-
-fn open_readers(path: &Path) -> Result<Vec<Reader>, Fault> {
-    (0..READERS).map(|_| open_reader(path).map(Reader::new)).collect()
-}
-
-/// Opens a state that is not in use, such as a backup's, for the functions of `query`.
-pub(super) fn open_for_queries(path: &Path) -> Result<Connection, Fault> {
-    let db = open_reader(path)?;
-    empty_views::renew(&db)?;
-    Ok(db)
-}
-
-/// Opens a state without empty views, to copy or check the file.
-pub(super) fn open_reader(path: &Path) -> Result<Connection, Fault> {
-    let flags = OpenFlags::SQLITE_OPEN_READ_ONLY | OpenFlags::SQLITE_OPEN_NO_MUTEX;
-    let db = Connection::open_with_flags(path, flags)
-        .map_err(|e| Fault::new(format!("cannot read {}", path.display()), e))?;
-    db.set_prepared_statement_cache_capacity(128);
-    Ok(db)
-}
-
-fn open_writer(path: &Path) -> Result<Connection, Fault> {
-    let db = Connection::open(path)
-        .map_err(|e| Fault::new(format!("cannot open {}", path.display()), e))?;
-    db.pragma_update(None, "journal_mode", "wal")?;
-    // Without a boot id a machine crash cannot be detected, so the state must be synced.
-    let synchronous = if crash_recovery::boot_id().is_some() { "off" } else { "normal" };
-    db.pragma_update(None, "synchronous", synchronous)?;
-    db.pragma_update(None, "wal_autocheckpoint", CHECKPOINT_PAGES_MAX)?;
-    db.pragma_update(None, "cache_size", -CACHE_KIB)?;
-    db.pragma_update(None, "foreign_keys", true)?;
-    // One erasure runs several hundred different statements, and retention repeats it.
-    db.set_prepared_statement_cache_capacity(768);
-    Ok(db)
 }
 
 /// Raises a command's time to that of the previous one. A new leader's clock may be behind, and it

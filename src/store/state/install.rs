@@ -2,12 +2,14 @@
 
 use std::fs::File;
 use std::path::{Path, PathBuf};
-use std::sync::PoisonError;
+use std::sync::{MutexGuard, PoisonError};
+use std::time::Duration;
 
 use rusqlite::Connection;
 
+use super::connections::{READERS, open_reader, open_readers, open_writer};
 use super::frozen_view::FILE_SWAP;
-use super::{READERS, StateDb, guard, open_reader, open_readers, open_writer};
+use super::{StateDb, guard};
 use crate::schema::empty_views::{self, Reader};
 use crate::{Fault, chunked_write, crash_recovery, schema};
 
@@ -19,25 +21,23 @@ impl StateDb {
         let fresh = crash_recovery::with_suffix(&self.path, ".new");
         chunked_write::file(snapshot, &fresh)?;
         let mut writer = guard(&self.writer);
-        self.exchange(&mut writer, |own, writer, checkpointer| {
-            own.swap(&fresh, writer, checkpointer)
-        })
+        let readers = self.idle_readers(Duration::MAX);
+        let readers = readers.ok_or_else(|| Fault::plain("the state is still being read"))?;
+        self.exchange(&mut writer, readers, |writer| self.swap(&fresh, writer))
     }
 
-    /// Runs `work` with all read connections closed.
+    /// Runs `work` with all connections closed, except the writer.
     pub(super) fn exchange<T>(
         &self,
         writer: &mut Connection,
-        work: impl FnOnce(&StateDb, &mut Connection, &mut Connection) -> Result<T, Fault>,
+        mut readers: MutexGuard<'_, Vec<Reader>>,
+        work: impl FnOnce(&mut Connection) -> Result<T, Fault>,
     ) -> Result<T, Fault> {
         guard(&self.rooms).clear();
         let mut checkpointer = guard(&self.checkpointer);
-        let mut readers = guard(&self.readers);
-        while readers.len() < READERS {
-            readers = self.returned.wait(readers).unwrap_or_else(PoisonError::into_inner);
-        }
+        *checkpointer = None;
         readers.clear();
-        let done = work(self, writer, &mut checkpointer);
+        let done = work(writer);
         // Also after a failure, which may have replaced the file.
         let renewed = empty_views::renew(writer);
         self.accounts.clear();
@@ -58,13 +58,8 @@ impl StateDb {
         Ok(done)
     }
 
-    fn swap(
-        &self,
-        fresh: &Path,
-        writer: &mut Connection,
-        checkpointer: &mut Connection,
-    ) -> Result<(), Fault> {
-        if self.rename_into_place(fresh, writer, checkpointer)?.is_none() {
+    fn swap(&self, fresh: &Path, writer: &mut Connection) -> Result<(), Fault> {
+        if self.rename_into_place(fresh, writer)?.is_none() {
             // A snapshot build or an external tool is reading the file, so replace its pages in one
             // transaction instead of renaming.
             let copied = install_through(writer, fresh);
@@ -75,28 +70,27 @@ impl StateDb {
     }
 
     /// Renames another file over the state; `None` if another connection is reading it. Returns the
-    /// old file, whose blocks are freed when the caller closes it.
+    /// old file and its log, whose blocks are freed when the caller closes them.
     pub(super) fn rename_into_place(
         &self,
         fresh: &Path,
         writer: &mut Connection,
-        checkpointer: &mut Connection,
-    ) -> Result<Option<File>, Fault> {
+    ) -> Result<Option<Vec<File>>, Fault> {
         let _swapping = FILE_SWAP.write().unwrap_or_else(PoisonError::into_inner);
         let busy: i64 =
-            writer.query_row("PRAGMA wal_checkpoint(TRUNCATE)", [], |row| row.get(0))?;
+            writer.query_row("PRAGMA wal_checkpoint(RESTART)", [], |row| row.get(0))?;
         if busy != 0 {
             return Ok(None);
         }
         // The write-ahead log is fully checkpointed, and closing the last connection deletes it, so
         // it cannot be applied to the new file.
-        *checkpointer = Connection::open_in_memory()?;
+        let mut old = Vec::from_iter(File::open(crash_recovery::with_suffix(&self.path, "-wal")));
         *writer = Connection::open_in_memory()?;
         crash_recovery::mark_replacement_unsynced(&self.path, fresh)?;
-        let old = replace(fresh, &self.path)
+        let replaced = replace(fresh, &self.path)
             .map_err(|e| Fault::new(format!("cannot replace {}", self.path.display()), e))?;
+        old.push(replaced);
         *writer = open_writer(&self.path)?;
-        *checkpointer = open_writer(&self.path)?;
         Ok(Some(old))
     }
 }

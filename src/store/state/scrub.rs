@@ -11,7 +11,8 @@ use std::time::Duration;
 use greenroom_domain::command::Envelope;
 use rusqlite::Connection;
 
-use super::{CACHE_KIB, StateDb, StateEntry, StatePayload, guard, markers, open_reader};
+use super::connections::{CACHE_KIB, open_reader};
+use super::{StateDb, StateEntry, StatePayload, guard, markers};
 use crate::apply::{RollbackMode, RoomCache};
 use crate::schema::empty_views;
 use crate::{Fault, chunked_write, crash_recovery};
@@ -31,8 +32,11 @@ enum OwnedPayload {
 /// How long a statement waits for another process's lock; rusqlite's default.
 const BUSY: Duration = Duration::from_secs(5);
 
-/// The pause between attempts to swap the file while a snapshot or backup is reading it.
+/// The pause between attempts to swap the file while it is being read.
 const SWAP_PAUSE: Duration = Duration::from_millis(100);
+
+/// How long writes wait for running reads in one attempt. A page's reads are shorter.
+const READS_TIMEOUT: Duration = Duration::from_millis(10);
 
 /// The number of attempts.
 const SWAPS_MAX: usize = 50;
@@ -107,39 +111,48 @@ impl StateDb {
     }
 
     fn swap_in(&self, fresh: &Path) -> Result<bool, Fault> {
-        // No descriptor may outlive the rename: closing it would release SQLite's locks.
-        let sync = || {
-            let synced = File::open(fresh).and_then(|file| file.sync_all());
-            synced.map_err(|e| Fault::new(format!("cannot save {}", fresh.display()), e))
-        };
-        for _ in 0..SWAPS_MAX {
-            let mut copy = open_copy(fresh)?;
-            for _ in 0..ROUNDS_MAX {
-                sync()?;
-                self.checkpoint()?;
-                if self.replay(&mut copy)? <= LAST_ENTRIES_MAX {
-                    break;
-                }
-            }
-            let mut writer = guard(&self.writer);
-            self.replay(&mut copy)?;
-            drop(copy);
-            if crash_recovery::boot_id().is_none() {
-                sync()?;
-            }
-            // Our readers are blocked meanwhile, so do not wait for other connections.
-            writer.busy_timeout(Duration::ZERO)?;
-            let swapped = self.exchange(&mut writer, |own, writer, checkpointer| {
-                own.rename_into_place(fresh, writer, checkpointer)
-            });
-            writer.busy_timeout(BUSY)?;
-            drop(writer);
-            if swapped?.is_some() {
+        for attempt in 1..=SWAPS_MAX {
+            // The last attempt outwaits any read, so that a busy node still gets its rewrite.
+            let reads_timeout = if attempt < SWAPS_MAX { READS_TIMEOUT } else { Duration::MAX };
+            if self.try_swap(fresh, reads_timeout)? {
                 return Ok(true);
             }
             std::thread::sleep(SWAP_PAUSE);
         }
         Ok(false)
+    }
+
+    /// Brings the new file up to date, and swaps it in unless the state is being read.
+    fn try_swap(&self, fresh: &Path, reads_timeout: Duration) -> Result<bool, Fault> {
+        // No descriptor may outlive the rename: closing it would release SQLite's locks.
+        let sync = || {
+            let synced = File::open(fresh).and_then(|file| file.sync_all());
+            synced.map_err(|e| Fault::new(format!("cannot save {}", fresh.display()), e))
+        };
+        let mut copy = open_copy(fresh)?;
+        for _ in 0..ROUNDS_MAX {
+            sync()?;
+            self.checkpoint()?;
+            if self.replay(&mut copy)? <= LAST_ENTRIES_MAX {
+                break;
+            }
+        }
+
+        let mut writer = guard(&self.writer);
+        self.replay(&mut copy)?;
+        drop(copy);
+        if crash_recovery::boot_id().is_none() {
+            sync()?;
+        }
+        let Some(readers) = self.idle_readers(reads_timeout) else { return Ok(false) };
+
+        // Our readers are blocked meanwhile, so do not wait for other connections.
+        writer.busy_timeout(Duration::ZERO)?;
+        let old =
+            self.exchange(&mut writer, readers, |writer| self.rename_into_place(fresh, writer));
+        writer.busy_timeout(BUSY)?;
+        drop(writer);
+        Ok(old?.is_some())
     }
 
     /// Applies the backlog to the new file, and returns the number of its entries.
@@ -191,6 +204,17 @@ mod tests {
         let envelope = Envelope::own(Time(n as i64), AccountCommand::Create { person }.into());
         let (log_id, what) = (n.to_be_bytes().to_vec(), StatePayload::Command(&envelope));
         state.apply_entries(&[StateEntry { log_id, what }]).unwrap();
+    }
+
+    #[test]
+    fn a_long_read_postpones_the_swap_instead_of_blocking_writes() {
+        let dir = tempfile::tempdir().unwrap();
+        let state = StateDb::open(&dir.path().join("state.db")).unwrap();
+        let fresh = dir.path().join("state.db.new");
+        state.vacuum_into(&fresh).unwrap();
+
+        assert!(!state.read(|_| state.try_swap(&fresh, READS_TIMEOUT)).unwrap());
+        assert!(state.try_swap(&fresh, READS_TIMEOUT).unwrap());
     }
 
     #[test]
