@@ -161,7 +161,7 @@ async fn first_added(api: &Api, path: &str) -> String {
     let position = path.trim_end_matches("/candidates");
     let first = async || {
         let position = api.get(position).await.ok(200);
-        position["people"][0]["id"].as_str().map(str::to_owned)
+        position["people"][0]["person_id"].as_str().map(str::to_owned)
     };
     crate::deadline::until("the first candidate", first).await
 }
