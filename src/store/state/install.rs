@@ -77,8 +77,7 @@ impl StateDb {
         writer: &mut Connection,
     ) -> Result<Option<Vec<File>>, Fault> {
         let _swapping = FILE_SWAP.write().unwrap_or_else(PoisonError::into_inner);
-        let busy: i64 =
-            writer.query_row("PRAGMA wal_checkpoint(RESTART)", [], |row| row.get(0))?;
+        let busy: i64 = writer.query_row("PRAGMA wal_checkpoint(RESTART)", [], |row| row.get(0))?;
         if busy != 0 {
             return Ok(None);
         }

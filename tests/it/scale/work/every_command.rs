@@ -30,6 +30,8 @@ struct Recipe {
     like: Option<String>,
     /// The commands that run first, each after its own.
     after: Vec<String>,
+    /// SQL for the rows that it needs, if no example creates them.
+    sql: Option<String>,
     /// Who sends it, if not the admin or, in a room, the interviewer: a person, or `server`.
     by: Option<String>,
     /// When it is sent, if not now.
@@ -53,6 +55,15 @@ struct Commands {
 impl Commands {
     fn recipe(&self, name: &str) -> Recipe {
         self.recipes.get(name).cloned().unwrap_or_default()
+    }
+
+    /// Replaces each `$name` in a text.
+    fn with_values(&self, text: &str) -> String {
+        let mut text = text.replace("$0", EXAMPLE_ID);
+        for (variable, value) in &self.values {
+            text = text.replace(&format!("${variable}"), value);
+        }
+        text
     }
 
     fn envelope(&self, name: &str) -> Result<Envelope, String> {
@@ -79,10 +90,7 @@ impl Commands {
             parent.insert(field.to_owned(), if value == "null" { Value::Null } else { value });
         }
 
-        let mut text = example.to_string().replace("\"$0", &format!("\"{EXAMPLE_ID}"));
-        for (variable, value) in &self.values {
-            text = text.replace(&format!("\"${variable}\""), &format!("\"{value}\""));
-        }
+        let text = self.with_values(&example.to_string());
         let envelope = Envelope::from_json(&text).map_err(|error| format!("{name}: {error}"))?;
         Ok(Envelope { once: None, ..envelope })
     }
@@ -108,6 +116,11 @@ impl Commands {
 
         let mut steps = 0;
         for name in list {
+            if let Some(sql) = self.recipe(&name).sql {
+                let added = Connection::open(&copy).unwrap().execute_batch(&self.with_values(&sql));
+                added.map_err(|it| format!("{name}: {it}"))?;
+            }
+
             let envelope = self.envelope(&name)?;
             let counter = step_count::start(&state).unwrap();
             let entry = StateEntry { log_id: vec![1], what: StatePayload::Command(&envelope) };
