@@ -127,10 +127,10 @@ fn may_lose(status: &Value, yes: bool) -> Result<(), CliError> {
     let lost = losses
         .iter()
         .filter(|loss| loss["rows"] != 0)
-        .map(|loss| format!("{} ({} rows)", word(&loss["what"]), loss["rows"]));
+        .map(|loss| format!("{}: {}", word(&loss["what"]), loss["rows"]));
     let lost = lost.collect::<Vec<_>>().join("\n");
     let (cost, lost) = if lost.is_empty() {
-        ("loses nothing", "the older schema can store all existing rows".into())
+        ("loses nothing", "the previous release can store all of the data".into())
     } else {
         ("destroys data", lost)
     };
@@ -226,7 +226,7 @@ mod tests {
         status["undo"] = json!({"to": 1, "obstacle": null, "losses": [{"what": "node", "rows": 2},
             {"what": "file", "rows": 0}]});
         let error = may_lose(&status, false).unwrap_err().to_string();
-        assert!(error.contains("node (2 rows)") && error.contains("--yes"), "{error}");
+        assert!(error.contains("node: 2") && error.contains("--yes"), "{error}");
         assert!(!error.contains("file"), "nothing of it is there: {error}");
         assert!(may_lose(&status, true).is_ok());
     }

@@ -56,9 +56,9 @@ pub struct UpgradeStep {
 /// Data that lowering the schema version would delete.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DowngradeLoss {
-    /// The table, or `table.column`.
+    /// The kind of data, in words for an admin.
     pub what: String,
-    /// The number of affected rows.
+    /// The number of affected records.
     pub rows: u64,
 }
 

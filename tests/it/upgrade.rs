@@ -420,6 +420,14 @@ pub(crate) fn undo_in(org: &mut Org) {
     org.admin.api = org.admin.api.at(org.node.address());
 }
 
+/// The lines in which `upgrade undo` without `--yes` counts the losses that have this word.
+pub(crate) fn losses_of(node: &Node, word: &str) -> Vec<String> {
+    let (code, _, words) = upgrade(node, &["undo"]);
+    assert_eq!(code, 1, "{words}");
+    let lines = words.lines().map(|line| line.trim().trim_start_matches("why:").trim());
+    lines.filter(|line| line.contains(word)).map(str::to_owned).collect()
+}
+
 /// Checks that an undo is refused with this advice, and changes nothing.
 pub(crate) fn assert_undo_refused(node: &Node, advice: &str) {
     let (code, _, words) = upgrade(node, &["undo", "--yes"]);

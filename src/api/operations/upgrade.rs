@@ -133,7 +133,7 @@ pub(crate) async fn undo(
             let status = app.replica.upgrade_status().await?;
             let to = match check_can_undo(&status)? {
                 undo if write.body.accept_loss => undo.to,
-                undo => return Err(Refusal::field("accept_loss", describe_losses(undo)).into()),
+                undo => return Err(loss_not_accepted(undo).into()),
             };
             // Hold first, or a restart between the two steps would upgrade the schema again.
             app.replica.hold_schema_version().await?;
@@ -211,11 +211,13 @@ fn check_can_undo(status: &UpgradeStatus) -> Result<&UndoPreview, Refusal> {
     }
 }
 
-fn describe_losses(undo: &UndoPreview) -> String {
-    let descriptions = undo.losses.iter().map(|loss| format!("{} ({} rows)", loss.what, loss.rows));
-    let descriptions: Vec<String> = descriptions.collect();
-    let lost = if descriptions.is_empty() { "nothing".to_owned() } else { descriptions.join(", ") };
-    format!("must be true: going back to schema version {} destroys {lost}", undo.to)
+fn loss_not_accepted(undo: &UndoPreview) -> Refusal {
+    let detail = format!(
+        "must be true: going back to schema version {} deletes the data that GET \
+         /api/v1/admin/upgrade lists in `undo.losses`",
+        undo.to
+    );
+    Refusal::field("accept_loss", detail)
 }
 
 async fn status_reply(
@@ -264,7 +266,6 @@ fn view(status: &UpgradeStatus) -> UpgradeStatusResponse {
 #[cfg(test)]
 mod tests {
     use greenroom_cluster::{MemberBuild, NodeBuild};
-    use greenroom_store::schema::DowngradeLoss;
     use serde_json::json;
 
     use super::*;
@@ -298,17 +299,11 @@ mod tests {
     }
 
     #[test]
-    fn undo_reports_its_data_loss_or_its_blocker() {
+    fn undo_reports_its_blocker() {
         let mut status = upgrade_status(&[Some(2)]);
         assert!(check_can_undo(&status).unwrap_err().detail.contains("nothing to undo"));
-        let losses = vec![DowngradeLoss { what: "node".to_owned(), rows: 3 }];
-        status.undo = Some(UndoPreview { to: 1, losses, obstacle: Some("two nodes".to_owned()) });
+        let obstacle = Some("two nodes".to_owned());
+        status.undo = Some(UndoPreview { to: 1, losses: Vec::new(), obstacle });
         assert_eq!(check_can_undo(&status).unwrap_err().detail, "two nodes");
-        let undo = UndoPreview { obstacle: None, ..status.undo.unwrap() };
-        assert!(
-            describe_losses(&undo).contains("schema version 1 destroys node (3 rows)"),
-            "{}",
-            describe_losses(&undo)
-        );
     }
 }

@@ -6,14 +6,11 @@
 #[cfg(test)]
 mod tests;
 
-use std::sync::OnceLock;
-
 use greenroom_domain::schema_version::PREVIOUS;
 use rusqlite::Connection;
 
-use super::{DowngradeLoss, Migration, STATE, current_version, empty_views, opened, raise};
+use super::{DowngradeLoss, current_version, empty_views};
 use crate::Fault;
-use crate::tables::{self, Export};
 
 /// How to roll one migration back.
 struct Rollback {
@@ -22,6 +19,8 @@ struct Rollback {
     /// Restores the schema exactly, and removes the values that the previous release cannot read.
     /// Include it from `NNNN_name.down.sql`, beside the migration.
     sql: &'static str,
+    /// A query for what `sql` deletes. Each row has a description for the admin, and a count.
+    losses: &'static str,
     /// What the previous release would not enforce.
     blockers: &'static [Blocker],
 }
@@ -38,24 +37,18 @@ struct Blocker {
 pub(crate) struct Undo {
     /// The previous release's schema version.
     to: u32,
-    migrations: &'static [Migration],
     /// One for each migration above `to` that can be rolled back.
     rollbacks: &'static [Rollback],
-    /// The columns at `to`. They are cached, because finding them runs the migrations.
-    kept: OnceLock<Vec<Column>>,
 }
-
-/// A table's name and the name of one of its columns.
-type Column = (String, String);
 
 /// This release's way back. Delete its rollbacks when [`PREVIOUS`] is raised.
 pub(crate) static RELEASE: Undo = Undo {
     to: PREVIOUS,
-    migrations: STATE,
     rollbacks: &[
         Rollback {
             version: 34,
             sql: include_str!("../../../migrations/state/0034_safe_defaults.down.sql"),
+            losses: include_str!("undo/losses_34.sql"),
             blockers: &[
                 Blocker {
                     // The previous release had shown the kits that the upgrade itself hid.
@@ -82,6 +75,7 @@ pub(crate) static RELEASE: Undo = Undo {
         Rollback {
             version: 35,
             sql: include_str!("../../../migrations/state/0035_stories.down.sql"),
+            losses: include_str!("undo/losses_35.sql"),
             blockers: &[Blocker {
                 // Nodes' clocks differ, and all must agree on whether a link has expired. The time
                 // of the last audit entry is the same on each, so it is used as the present.
@@ -98,13 +92,13 @@ pub(crate) static RELEASE: Undo = Undo {
         Rollback {
             version: 36,
             sql: include_str!("../../../migrations/state/0036_hiring_steps.down.sql"),
+            losses: include_str!("undo/losses_36.sql"),
             blockers: &[Blocker {
                 rows: "SELECT 1 FROM list_import_part",
                 advice: "a list of candidates is still being imported; try again in a minute",
             }],
         },
     ],
-    kept: OnceLock::new(),
 };
 
 impl Undo {
@@ -133,26 +127,16 @@ impl Undo {
         Ok(None)
     }
 
-    /// The tables and columns that it would delete, except for what the node derives again.
+    /// Each kind of data that it deletes, with the number of such records in this state.
     pub(crate) fn losses(&self, db: &Connection) -> Result<Vec<DowngradeLoss>, Fault> {
-        let kept = self.kept_columns()?;
-        let mut losses: Vec<DowngradeLoss> = Vec::new();
-        for column in columns(db)?.iter().filter(|column| !kept.contains(column)) {
-            let (table, name) = column;
-            let (what, counted) = if kept.iter().any(|(known, _)| known == table) {
-                (format!("{table}.{name}"), format!("\"{name}\""))
-            } else {
-                (table.clone(), "*".to_owned())
-            };
-            let is_derived =
-                tables::all().any(|it| it.name == table && it.export == Export::Derived);
-            if is_derived || losses.iter().any(|loss| loss.what == what) {
-                continue;
+        let mut losses = Vec::new();
+        for rollback in self.steps_from(current_version(db)?) {
+            let mut statement = db.prepare(rollback.losses)?;
+            let mut found = statement.query([])?;
+            while let Some(row) = found.next()? {
+                let count: i64 = row.get(1)?;
+                losses.push(DowngradeLoss { what: row.get(0)?, rows: count.unsigned_abs() });
             }
-
-            let count = format!("SELECT count({counted}) FROM \"{table}\"");
-            let rows = db.query_row(&count, [], |row| row.get::<_, i64>(0))? as u64;
-            losses.push(DowngradeLoss { what, rows });
         }
         Ok(losses)
     }
@@ -171,26 +155,4 @@ impl Undo {
     fn steps_from(&self, version: u32) -> impl Iterator<Item = &Rollback> {
         self.rollbacks.iter().rev().filter(move |rollback| rollback.version <= version)
     }
-
-    fn kept_columns(&self) -> Result<&[Column], Fault> {
-        if let Some(kept) = self.kept.get() {
-            return Ok(kept);
-        }
-
-        let model = Connection::open_in_memory()?;
-        opened(&model, self.migrations)?;
-        raise(&model, self.migrations, 0, self.to as usize)?;
-        let kept = columns(&model)?;
-        Ok(self.kept.get_or_init(|| kept))
-    }
-}
-
-/// Tables with their columns, in order.
-fn columns(db: &Connection) -> Result<Vec<Column>, rusqlite::Error> {
-    db.prepare(
-        "SELECT t.name, c.name FROM sqlite_schema AS t, pragma_table_info(t.name) AS c
-         WHERE t.type = 'table' AND t.name NOT LIKE 'sqlite_%' ORDER BY t.name, c.cid",
-    )?
-    .query_map([], |row| Ok((row.get(0)?, row.get(1)?)))?
-    .collect()
 }

@@ -13,7 +13,7 @@ use crate::hiring::leaks::unpacked;
 use crate::job_ads::{AD, column, save};
 use crate::org::{Org, shared};
 use crate::privacy::access_request;
-use crate::upgrade::undo_in;
+use crate::upgrade::{losses_of, undo_in};
 
 const KEPT: &str = "Rye keeps well.\n\nIt also  tastes of something.";
 
@@ -90,8 +90,28 @@ async fn notes_kept_answers_and_evidence_become_stories_and_survive_an_undo() {
     assert_eq!(tables_with(&org, "Caraway"), ["story"]);
     assert_eq!(tables_with(&org, "I train dogs"), ["story"]);
 
+    assert_eq!(losses_of(&org.node, "stories"), [""; 0]);
     undo_in(&mut org);
     assert_eq!(prepared(&org.admin.api, &routes).await, before);
+}
+
+#[tokio::test]
+async fn an_undo_first_counts_the_stories_that_it_would_delete_or_shorten() {
+    let org = Org::start().await;
+    let api = &org.admin.api;
+    let question = own_question(api, "Why rye?").await;
+    let chosen = create(api, "Rye", "It keeps.").await;
+    api.put(&path(&question, "/story"), json!({"story_id": chosen["id"]})).await.ok(204);
+    create(api, "Oats", "They sell.").await;
+    create(api, "Spelt", "It rises.").await;
+
+    let expected = [
+        "stories that are not chosen for a question or a line of an ad: 2",
+        "stories that become a kept answer, without their title and cue words: 1",
+    ];
+    assert_eq!(losses_of(&org.node, "stories"), expected);
+    api.post("/api/v1/admin/upgrade/undo", json!({})).await.refused(400, "input.invalid");
+    assert_eq!(all(api).await.len(), 3);
 }
 
 #[tokio::test]

@@ -2,7 +2,8 @@
 
 use super::*;
 use crate::schema::tests::{memory, text};
-use crate::schema::{NEWEST, migrate};
+use crate::schema::{Migration, NEWEST, STATE, migrate};
+use crate::tables::{self, Export};
 
 const MIGRATIONS: &[Migration] = &[
     Migration { name: "1", sql: "CREATE TABLE note (text TEXT)", about: "" },
@@ -11,10 +12,16 @@ const MIGRATIONS: &[Migration] = &[
 ];
 
 const ROLLBACKS: &[Rollback] = &[
-    Rollback { version: 2, sql: "DROP TABLE tag", blockers: &[] },
+    Rollback {
+        version: 2,
+        sql: "DROP TABLE tag",
+        losses: "SELECT 'tags', count(*) FROM tag",
+        blockers: &[],
+    },
     Rollback {
         version: 3,
         sql: "ALTER TABLE note DROP COLUMN only_for",
+        losses: "SELECT 'restrictions', count(only_for) FROM note",
         blockers: &[Blocker {
             rows: "SELECT 1 FROM note WHERE only_for IS NOT NULL",
             advice: "everyone could read the restricted notes; delete them first",
@@ -23,7 +30,7 @@ const ROLLBACKS: &[Rollback] = &[
 ];
 
 fn undo(rollbacks: &'static [Rollback]) -> Undo {
-    Undo { to: 1, migrations: MIGRATIONS, rollbacks, kept: OnceLock::new() }
+    Undo { to: 1, rollbacks }
 }
 
 fn state(migrations: &[Migration], rows: &str) -> Connection {
@@ -48,13 +55,10 @@ fn an_undo_restores_the_previous_schema_and_keeps_its_rows() {
 }
 
 #[test]
-fn new_tables_and_columns_are_counted_as_losses() {
-    let rows = "INSERT INTO tag VALUES ('a', NULL), (NULL, NULL);
-                INSERT INTO note VALUES ('open', NULL), ('restricted', 'Ada')";
-    let losses = undo(ROLLBACKS).losses(&state(MIGRATIONS, rows)).unwrap();
-
-    let loss = |what: &str, rows| DowngradeLoss { what: what.to_owned(), rows };
-    assert_eq!(losses, [loss("note.only_for", 1), loss("tag", 2)]);
+fn losses_are_those_of_the_migrations_that_the_state_has() {
+    let db = state(&MIGRATIONS[..2], "INSERT INTO tag VALUES ('a', NULL), (NULL, NULL)");
+    let losses = undo(ROLLBACKS).losses(&db).unwrap();
+    assert_eq!(losses, [DowngradeLoss { what: "tags".to_owned(), rows: 2 }]);
 }
 
 #[test]
@@ -79,4 +83,28 @@ fn this_release_goes_back_to_exactly_the_previous_schema() {
     assert_eq!(RELEASE.obstacle(&db).unwrap(), None);
     RELEASE.run(&db).unwrap();
     assert_eq!(text(&db), text(&state(&STATE[..PREVIOUS as usize], "")));
+}
+
+/// Each table's name with that of each of its columns.
+fn columns(db: &Connection) -> Vec<(String, String)> {
+    let sql = "SELECT t.name, c.name FROM sqlite_schema AS t, pragma_table_info(t.name) AS c
+               WHERE t.type = 'table' AND t.name NOT LIKE 'sqlite_%'";
+    let mut statement = db.prepare(sql).unwrap();
+    let rows = statement.query_map([], |row| Ok((row.get(0)?, row.get(1)?))).unwrap();
+    rows.map(Result::unwrap).collect()
+}
+
+#[test]
+fn the_losses_of_this_release_name_every_new_table_and_column() {
+    let db = state(STATE, "");
+    assert!(RELEASE.losses(&db).unwrap().iter().all(|loss| loss.rows == 0));
+
+    let kept = columns(&state(&STATE[..PREVIOUS as usize], ""));
+    for (table, column) in columns(&db).iter().filter(|column| !kept.contains(column)) {
+        let is_new_table = kept.iter().all(|(known, _)| known != table);
+        let name = if is_new_table { table } else { column };
+        let is_named = RELEASE.rollbacks.iter().any(|step| step.losses.contains(name.as_str()));
+        let is_derived = tables::all().any(|it| it.name == table && it.export == Export::Derived);
+        assert!(is_named || is_derived, "no query for losses names {table}.{column}");
+    }
 }
