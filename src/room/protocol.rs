@@ -86,6 +86,8 @@ pub struct ListenRequest {
     pub sample_rate: u32,
     /// The offset in the stream at which the following audio starts.
     pub from_s: Milli,
+    /// Whether the microphone may differ from that of the connection's previous stream.
+    pub new_microphone: bool,
 }
 
 /// What a durable frame requests, before ids and an analysis are added.

@@ -116,8 +116,17 @@ step('speaking replaces the last answer, and a complete one is tried from memory
   assert.match(await box(phone).getAttribute('placeholder'), /from memory/);
 });
 
-// Runs in the page. It records the device that was opened last, and hides `window.unplugged`.
+// Runs in the page. It records the device that was opened last and what each audio stream says of
+// its microphone, and hides `window.unplugged`.
 function watchDevices() {
+  const { send } = WebSocket.prototype;
+  window.wasNew = [];
+  WebSocket.prototype.send = function (data) {
+    const frame = typeof data === 'string' ? JSON.parse(data) : {};
+    if (frame.type === 'listen') window.wasNew.push(frame.new_microphone === true);
+    send.call(this, data);
+  };
+
   const { getUserMedia, enumerateDevices } = MediaDevices.prototype;
   MediaDevices.prototype.getUserMedia = function (wanted) {
     window.opened = wanted.audio.deviceId?.exact ?? 'default';
@@ -141,8 +150,13 @@ step('the chosen microphone is used and remembered, and the default replaces it 
   await listensTo('default');
   const [headset] = await picker.selectOption({ index: 2 });
   await listensTo(headset);
+  await laptop.waitForFunction(() => window.wasNew.join() === 'false,true');
   await browser.look(laptop, 'practice-microphone');
   assert.equal(await laptop.evaluate(() => localStorage['greenroom.call.microphone']), headset);
+
+  // The system may have changed the device behind a microphone that stays open.
+  await laptop.evaluate(() => navigator.mediaDevices.dispatchEvent(new Event('devicechange')));
+  await laptop.waitForFunction(() => window.wasNew.join() === 'false,true,true');
 
   await laptop.evaluate((id) => {
     window.unplugged = id;

@@ -142,6 +142,8 @@ struct ListenFrame {
     sample_rate: Milli,
     #[serde(default)]
     from_s: Milli,
+    #[serde(default)]
+    new_microphone: bool,
 }
 
 #[derive(Deserialize)]
@@ -295,7 +297,7 @@ impl NoteFrame {
 impl ListenFrame {
     /// The speech module checks that the sample rate is supported.
     fn begin(self) -> Result<ListenRequest, Refusal> {
-        let ListenFrame { id, question_id, sample_rate, from_s, .. } = self;
+        let ListenFrame { id, question_id, sample_rate, from_s, new_microphone, .. } = self;
         if !(Milli::ZERO..=Milli::whole(86_400)).contains(&from_s) {
             return Err(Refusal::field("from_s", "must be between 0 and 86400 seconds"));
         }
@@ -303,7 +305,7 @@ impl ListenFrame {
             || text_validation::wrong("sample_rate", "must be a whole number of samples a second");
         let sample_rate = whole(sample_rate).ok_or_else(wrong)?;
         let question_id = question_id.map(question).transpose()?;
-        Ok(ListenRequest { id, question_id, sample_rate, from_s })
+        Ok(ListenRequest { id, question_id, sample_rate, from_s, new_microphone })
     }
 }
 

@@ -198,9 +198,10 @@ fn write(frame: &ClientFrame) -> String {
         ClientFrame::Partial { question_id, text } => {
             json!({"type": "partial", "question_id": question_id, "text": text})
         }
-        ClientFrame::Listen(ListenRequest { id, question_id, sample_rate, from_s }) => json!({
-            "type": "listen", "id": id, "question_id": question_id, "sample_rate": sample_rate,
-            "from_s": from_s,
+        ClientFrame::Listen(request) => json!({
+            "type": "listen", "id": request.id, "question_id": request.question_id,
+            "sample_rate": request.sample_rate, "from_s": request.from_s,
+            "new_microphone": request.new_microphone,
         }),
         ClientFrame::Hush { id } => json!({"type": "hush", "id": id}),
         ClientFrame::Edit(edit) => with_type("edit", json!(edit)),

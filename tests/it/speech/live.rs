@@ -29,6 +29,11 @@ async fn practice(org: &Org) -> Socket {
 /// Sends one stream. Returns the start and end of each stored passage, in whole seconds.
 async fn stored(socket: &mut Socket, id: &str, sound: &[Vec<i16>]) -> Vec<[u32; 2]> {
     socket.act(listen(id, None)).await;
+    finish(socket, id, sound).await
+}
+
+/// The same for a stream that is already open.
+async fn finish(socket: &mut Socket, id: &str, sound: &[Vec<i16>]) -> Vec<[u32; 2]> {
     speak(socket, &sound.concat()).await;
     socket.send_all([hush(id)]).await;
 
@@ -57,6 +62,17 @@ async fn background_talk_does_not_join_a_practice_answer() {
 
     // It was the speaker after all, who turns the microphone off and on.
     assert_eq!(stored(&mut socket, "c", &[talk(), pause(1.0)]).await, [[0, 3]]);
+}
+
+#[tokio::test]
+async fn a_quieter_microphone_is_heard_from_its_first_word() {
+    let mut socket = practice(org_with_model().await).await;
+    assert_eq!(stored(&mut socket, "a", &[voice(5.0), pause(1.0)]).await, [[0, 5]]);
+
+    let mut request = listen("b", None);
+    request["new_microphone"] = true.into();
+    socket.act(request).await;
+    assert_eq!(finish(&mut socket, "b", &[softer(3.0, 25.0), pause(1.0)]).await, [[0, 3]]);
 }
 
 #[tokio::test]

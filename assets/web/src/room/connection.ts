@@ -102,10 +102,11 @@ export class Connection implements SpeechLine {
     if (this.welcomed) speaker.opened();
   }
 
-  listen(id: string, question_id: Id | null, from_s: number): void {
+  listen(id: string, question_id: Id | null, from_s: number, isNewMicrophone: boolean): void {
     const about = question_id === null ? {} : { question_id };
     const from = from_s === 0 ? {} : { from_s };
-    this.write({ type: 'listen', id, sample_rate: RATE, ...about, ...from });
+    const microphone = isNewMicrophone ? { new_microphone: true } : {};
+    this.write({ type: 'listen', id, sample_rate: RATE, ...about, ...from, ...microphone });
   }
 
   sound(pcm: Pcm): boolean {

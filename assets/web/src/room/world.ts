@@ -78,7 +78,7 @@ export interface Speaker {
 // says it again after `opened`.
 export interface SpeechLine {
   attend(speaker: Speaker): void;
-  listen(id: string, question_id: Id | null, from_s: number): void;
+  listen(id: string, question_id: Id | null, from_s: number, isNewMicrophone: boolean): void;
   // False when it cannot leave now.
   sound(pcm: Pcm): boolean;
   hush(id: string): void;

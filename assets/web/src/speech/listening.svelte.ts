@@ -74,6 +74,9 @@ export class Listening {
   private readonly voice: Voice;
   private session: Session | null = null;
   private question: Id | null = null;
+  // The device that was opened last, and whether the server has yet to learn of a change.
+  private device: string | null = null;
+  private isNewMicrophone = false;
   // Counts the acts of the person: a microphone that is granted after the next one is closed again.
   private turn = 0;
   private up: AbortController | null = null;
@@ -116,6 +119,8 @@ export class Listening {
       return;
     }
     if (turn !== this.turn) return session.microphone.close();
+    this.isNewMicrophone ||= this.device !== null && this.device !== session.microphone.device;
+    this.device = session.microphone.device;
     this.session = session;
     this.phase = 'listening';
     session.microphone.mute(this.muted);
@@ -152,6 +157,12 @@ export class Listening {
     void this.start(this.question);
   }
 
+  // The system can put another device behind its default microphone, even while that is open.
+  devicesChanged(): void {
+    this.isNewMicrophone = true;
+    if (this.session) this.begin(this.session);
+  }
+
   // While muted nothing is taken, and so nothing is sent or kept.
   mute(on: boolean): void {
     if (on === this.muted) return;
@@ -183,7 +194,8 @@ export class Listening {
   // A stretch of speech for each question and between two mutes, so that each has a clock of its own.
   private begin(session: Session): void {
     if (session.talk) this.voice.end(session.talk);
-    session.talk = this.muted ? null : this.voice.begin(this.question);
+    session.talk = this.muted ? null : this.voice.begin(this.question, this.isNewMicrophone);
+    if (session.talk) this.isNewMicrophone = false;
   }
 
   private take(session: Session, pcm: Pcm, level: number): void {

@@ -7,6 +7,8 @@ import worklet from './microphone.worklet.ts?worker&url';
 import { lookUp } from '../lib/names.ts';
 
 export interface Microphone {
+  // Differs between devices, also if the browser chose one.
+  device: string;
   mute(on: boolean): void;
   close(): void;
 }
@@ -89,6 +91,7 @@ export async function openMicrophone(
     stalled: () => lost(s.interrupted),
   });
   return {
+    device: `${deviceId} ${track?.label ?? ''}`,
     mute: (on) => {
       if (track) track.enabled = !on;
     },

@@ -20,6 +20,8 @@ const WAIT_MS = 1_000;
 export interface Talk {
   readonly id: string;
   readonly question_id: Id | null;
+  // The server must then forget how loud the speaker was.
+  readonly isNewMicrophone: boolean;
   readonly kept: Kept;
   // How far its words are durable: the server's own figure, which goes back to it unchanged.
   heard_s: number;
@@ -69,10 +71,11 @@ export class Voice implements Speaker {
     return this.talks.length > 0;
   }
 
-  begin(question_id: Id | null): Talk {
+  begin(question_id: Id | null, isNewMicrophone = false): Talk {
     const talk: Talk = {
       id: freshId(),
       question_id,
+      isNewMicrophone,
       kept: new Kept(),
       heard_s: 0,
       sent: 0,
@@ -206,7 +209,7 @@ export class Voice implements Speaker {
       talk.told = 'listen';
       // The server begins anew too, and tells again what is wrong.
       this.on.hearing(0, '');
-      return this.to.listen(talk.id, talk.question_id, talk.heard_s);
+      return this.to.listen(talk.id, talk.question_id, talk.heard_s, talk.isNewMicrophone);
     }
     const isAhead = talk.sent - talk.kept.begin > AHEAD;
     const piece = talk.kept.after(talk.sent, isAhead ? (RATE * PACE_MS) / 1000 : PIECE);

@@ -46,6 +46,7 @@ pub(super) struct AudioStream {
     pub(super) info: Arc<StreamInfo>,
     clock: StreamClock,
     sample_rate: u32,
+    has_new_microphone: bool,
     length: PassageLength,
     segmenter: SpeechSegmenter,
     /// Durable passages that the client has not received yet, in order.
@@ -116,6 +117,7 @@ impl AudioStream {
             info,
             clock: StreamClock::new(),
             sample_rate: request.sample_rate,
+            has_new_microphone: request.new_microphone,
             length,
             segmenter: segmenter.with_length(length),
             stored,
@@ -127,10 +129,11 @@ impl AudioStream {
         })
     }
 
-    /// Treats background talk as silence. A speaker who was not heard and tries the same question
-    /// again is measured afresh, because they may have moved or changed the microphone.
+    /// Treats background talk as silence. The speaker is measured again on a new microphone, and
+    /// if they were not heard and try the same question again, because they may have moved.
     pub(super) fn ignore_background(&mut self, known: Option<KnownSpeaker>) {
         let question_id = self.info.question_id;
+        let known = known.filter(|_| !self.has_new_microphone);
         let known = known.filter(|known| !known.was_unheard || known.question_id != question_id);
         self.segmenter.ignore_background(known.map(|known| known.level).unwrap_or_default());
     }
@@ -276,6 +279,7 @@ mod tests {
             question_id: None,
             sample_rate: RATE,
             from_s: Milli(from_ms),
+            new_microphone: false,
         };
         let utterance = |&(from_ms, to_ms)| {
             let spoken = json!({"listen": "a", "from_ms": from_ms, "to_ms": to_ms, "at": Time(0)});

@@ -21,10 +21,13 @@ export class Microphones {
     onMount(() => {
       // An insecure page has none.
       const devices = navigator.mediaDevices as MediaDevices | undefined;
-      const refresh = (): void => void this.refresh();
-      devices?.addEventListener('devicechange', refresh);
-      if (devices) refresh();
-      return () => devices?.removeEventListener('devicechange', refresh);
+      const onchange = (): void => {
+        listening.devicesChanged();
+        void this.refresh();
+      };
+      devices?.addEventListener('devicechange', onchange);
+      if (devices) void this.refresh();
+      return () => devices?.removeEventListener('devicechange', onchange);
     });
     // A browser names its devices only once it has granted access to one.
     $effect(() => {
