@@ -26,6 +26,8 @@ pub enum Counter {
     BytesFrom(ClientNetwork),
     /// Bytes that one mailbox uploaded.
     BytesOf([u8; 32]),
+    /// Applications that one network completed.
+    ApplicationsFrom(ClientNetwork),
 }
 
 /// The counters of one day.

@@ -6,7 +6,7 @@ use greenroom_domain::limit;
 use hyper::Method;
 use serde_json::{Value, json};
 
-use super::seed::{Team, edit, organisation};
+use super::seed::{Team, add_accounts, add_applicants, edit, organisation};
 use crate::api::{Api, items, text};
 use crate::org::{Org, fresh_email, shared};
 
@@ -31,22 +31,6 @@ fn upload(people: usize) -> Value {
     json!({"candidates": candidates.collect::<Value>()})
 }
 
-/// Adds accounts with this role while the node is stopped, and returns their ids.
-fn add_accounts(db: &rusqlite::Connection, role: &str, count: usize) -> Vec<String> {
-    let sql = "INSERT INTO person (id, legacy_key, email, display_name, role, created_at)
-               VALUES (?1, ?1, ?1 || '@example.org', 'Sam', ?2, 0)";
-    let mut insert = db.prepare(sql).unwrap();
-    let add = |_| {
-        let id = uuid::Uuid::now_v7().to_string();
-        insert.execute([&id, role]).unwrap();
-        id
-    };
-    let ids = (0..count).map(add).collect();
-    // Nobody searches for them, and the index would keep the node busy.
-    db.execute("DELETE FROM person_entry WHERE keys IS NULL", []).unwrap();
-    ids
-}
-
 #[tokio::test]
 async fn a_refused_request_leaves_no_account() {
     let org = organisation(&[]).await;
@@ -63,14 +47,7 @@ async fn a_refused_request_leaves_no_account() {
 async fn a_full_position_refuses_new_candidates_as_a_whole_and_takes_known_ones() {
     let mut org = organisation(&[]).await;
     let team = Team::new(&org).await;
-    edit(&mut org, |db| {
-        for person in add_accounts(db, "candidate", limit::CANDIDATES_MAX - 2) {
-            let sql = "INSERT INTO applicant (position, person, at) VALUES (?1, ?2, 0)";
-            db.execute(sql, [&team.position, &person]).unwrap();
-        }
-        // The limit counts applicants. Deriving all their stages in the first command can time out.
-        db.execute("DELETE FROM pipeline_stale", []).unwrap();
-    });
+    edit(&mut org, |db| add_applicants(db, &team.position, limit::CANDIDATES_MAX - 2));
     let (api, path) = (team.manager.api.at(org.node.address()), team.path("/candidates"));
     refused_without_trace(&org, &api, &path, upload(3), 409).await;
     let last = upload(2);

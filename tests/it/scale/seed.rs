@@ -93,6 +93,32 @@ pub(crate) fn edit(org: &mut Org, change: impl FnOnce(&Connection)) {
     org.admin.api = org.admin.api.at(org.node.address());
 }
 
+/// Adds accounts with this role while the node is stopped, and returns their ids.
+pub(crate) fn add_accounts(db: &Connection, role: &str, count: usize) -> Vec<String> {
+    let sql = "INSERT INTO person (id, legacy_key, email, display_name, role, created_at)
+               VALUES (?1, ?1, ?1 || '@example.org', 'Sam', ?2, 0)";
+    let mut insert = db.prepare(sql).unwrap();
+    let add = |_| {
+        let id = uuid::Uuid::now_v7().to_string();
+        insert.execute([&id, role]).unwrap();
+        id
+    };
+    let ids = (0..count).map(add).collect();
+    // Nobody searches for them, and the index would keep the node busy.
+    db.execute("DELETE FROM person_entry WHERE keys IS NULL", []).unwrap();
+    ids
+}
+
+/// Adds new accounts to a position while the node is stopped. They only count towards its limit.
+pub(crate) fn add_applicants(db: &Connection, position: &str, count: usize) {
+    for person in add_accounts(db, "candidate", count) {
+        let sql = "INSERT INTO applicant (position, person, at) VALUES (?1, ?2, 0)";
+        db.execute(sql, [position, person.as_str()]).unwrap();
+    }
+    // Deriving all their stages in the first command can time out.
+    db.execute("DELETE FROM pipeline_stale", []).unwrap();
+}
+
 /// Adds copies of all rows under new ids, except for the `shared` ids.
 pub(super) fn copy_all(db: &Connection, copies: usize, shared: &[&str]) {
     TABLES.split(' ').for_each(|table| copy_rows(db, table, copies, shared));

@@ -37,7 +37,7 @@ use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::budgets::{charge_upload, send_link};
+use super::budgets::{charge_place, charge_upload, send_link};
 use super::notice::{self, NoticeQuery};
 use super::openings;
 use super::page::limited;
@@ -209,6 +209,7 @@ async fn prepare(
         documents.truncate(1);
         documents[0].text.clear();
     } else {
+        charge_place(app, from, &link).await?;
         charge_upload(app, from, &link, files).await?;
         for (document, upload) in documents.iter().zip(files) {
             let email = link.email.clone();

@@ -1,4 +1,4 @@
-//! Shares a position's daily budgets of link emails and uploads among networks and mailboxes.
+//! Shares a position's link emails, uploads and places among networks and mailboxes.
 
 use std::time::Duration;
 
@@ -10,6 +10,7 @@ use greenroom_domain::budget::{Budget, Exhausted, Usage};
 use greenroom_domain::error_key::ErrorKey;
 use greenroom_domain::hiring::intake::{CV_BYTES_COUNTED_MIN, DAILY_BYTES_MAX};
 use greenroom_domain::language::Language;
+use greenroom_domain::limit::CANDIDATES_MAX;
 use greenroom_domain::local_time::DAY_MS;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_http::error::ApiError;
@@ -31,6 +32,11 @@ const MAILBOX_LINKS: Budget = Budget::new(10, 5);
 /// that a share holds forty typical CVs, or one application of any size.
 const UPLOADS: Budget =
     Budget::new(DAILY_BYTES_MAX as u64, 10 << 20).with_reserve(DAILY_BYTES_MAX as u64 / 2);
+
+/// A position's candidates, of whom one network can add half. After that it adds ten a day, so
+/// that one sender with many mailboxes needs 250 days for the rest.
+const PLACES: Budget =
+    Budget::new(CANDIDATES_MAX as u64, 10).with_reserve(CANDIDATES_MAX as u64 / 2);
 
 /// Emails a link within the budgets.
 ///
@@ -93,13 +99,42 @@ pub(super) async fn charge_upload(
         let own = usage.get(holders[0]).max(usage.get(holders[1]));
         UPLOADS.admit(Usage { total, own }, amount).map(|()| usage.add(&holders, amount as i64))
     })
-    .map_err(|why| {
-        let (field, key) = match why {
-            Exhausted::Share => ("network", ErrorKey::ApplicationsFullForNetwork),
-            Exhausted::Total => ("position_id", ErrorKey::ApplicationsFull),
-        };
-        Refusal::new(RefusalCode::RateLimited, detail(why)).about(field).with_key(key).into()
+    .map_err(refusal)
+}
+
+/// Counts an application against its network's share of the places. The command checks the total,
+/// because only it knows whether the applicant has a place already.
+pub(super) async fn charge_place(
+    app: &App,
+    from: ClientNetwork,
+    link: &ApplicationLink,
+) -> Result<(), ApiError> {
+    if !app.limiter.is_enabled() {
+        return Ok(());
+    }
+
+    let (position, day) = (link.position, app.replica.now().day());
+    let total =
+        app.replica.read(move |db| query::hiring::position::applicant_count(db, position)).await?;
+
+    let holder = Counter::ApplicationsFrom(from);
+    daily_usage::update(&app.limiter, (position, day), |usage| {
+        let used = Usage { total: total as u64, own: usage.get(holder) };
+        if PLACES.admit(used, 1) == Err(Exhausted::Share) {
+            return Err(Exhausted::Share);
+        }
+        usage.add(&[holder], 1);
+        Ok(())
     })
+    .map_err(refusal)
+}
+
+fn refusal(why: Exhausted) -> ApiError {
+    let (field, key) = match why {
+        Exhausted::Share => ("network", ErrorKey::ApplicationsFullForNetwork),
+        Exhausted::Total => ("position_id", ErrorKey::ApplicationsFull),
+    };
+    Refusal::new(RefusalCode::RateLimited, detail(why)).about(field).with_key(key).into()
 }
 
 fn detail(why: Exhausted) -> &'static str {
