@@ -222,6 +222,18 @@ fn errors_are_reported_with_their_location() {
 }
 
 #[test]
+fn a_syntax_error_names_the_format_that_was_written() {
+    for (text, expected) in [
+        ("{\n  \"title\": \"Baker\"\n  \"role\": \"Baker\"\n}", ": is not valid JSON: "),
+        ("{\"title\": \"Baker\"", ": is not valid JSON: "),
+        ("title: [Baker", ": is not valid YAML: "),
+    ] {
+        let found = wrong(KitFormat::detect("kit.json", text), text);
+        assert!(found[0].contains(expected), "{found:?}");
+    }
+}
+
+#[test]
 fn parsing_work_is_bounded_by_file_size() {
     let deep = format!("title: {}{}", "[".repeat(200), "]".repeat(200));
     let (mut steps, mut many) = (String::from("a0: &a0 [x]\n"), String::from("a0: &a0 [x]\n"));

@@ -51,7 +51,7 @@ impl<'a, I: Iterator<Item = Result<(Event<'a>, Span), ScanError>>> YamlReader<'a
     /// The next node; `None` at the end of the enclosing collection.
     fn node(&mut self, depth: usize) -> Result<Option<TreeNode>, KitFileError> {
         while let Some(next) = self.events.next() {
-            let (event, span) = next.map_err(|error| syntax(&error))?;
+            let (event, span) = next.map_err(|error| syntax(self.text, &error))?;
             let place = FileLocation::line(span.start.line());
             if depth > DEPTH_MAX {
                 return Err(too_deep(place));
@@ -180,8 +180,15 @@ fn scalar(text: &str, style: ScalarStyle) -> TreeValue {
     }
 }
 
-fn syntax(error: &ScanError) -> KitFileError {
+fn syntax(text: &str, error: &ScanError) -> KitFileError {
+    let invalid = |format: &str| {
+        let key = ErrorKey::Syntax { format: format.into() };
+        key.explain(format!("is not valid {format}: {}", error.info()))
+    };
+    let is_json = text.trim_start_matches('\u{FEFF}').trim_start().starts_with(['{', '[']);
+
     let why = match error.kind() {
+        _ if is_json => invalid("JSON"),
         ErrorKind::MappingValueNotAllowed => {
             let key = ErrorKey::YamlNeedsQuotes { character: ":".into() };
             key.explain("has a colon inside a text; put quotes around the whole text")
@@ -194,8 +201,7 @@ fn syntax(error: &ScanError) -> KitFileError {
         ErrorKind::TabInBlockIndentation | ErrorKind::TabInIndentation => {
             ErrorKey::YamlTab.explain("begins with a tab; use spaces there")
         }
-        _ => ErrorKey::Syntax { format: "YAML".into() }
-            .explain(format!("is not valid YAML: {}", error.info())),
+        _ => invalid("YAML"),
     };
     KitFileError::new(FileLocation::line(error.marker().line()), why)
 }
