@@ -47,7 +47,7 @@ const PROBLEMS_MAX: usize = 3;
 const JOB_ROLE_QUESTIONS_MIN: usize = 2;
 
 /// How a request for a story begins.
-const STORY_OPENERS: [&str; 4] = ["Tell me", "Describe", "Give me", "Walk me"];
+pub const STORY_OPENERS: [&str; 4] = ["Tell me", "Describe", "Give me", "Walk me"];
 
 /// What questions are chosen with.
 #[derive(Clone, Copy, Debug)]

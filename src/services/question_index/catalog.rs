@@ -4,12 +4,12 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, LazyLock};
 
 use greenroom_domain::accounts::person::Role;
-use greenroom_domain::interviews::analysis::QuestionType;
+use greenroom_domain::interviews::analysis::QuestionType::{Design, Fact, Hypothetical, Knowledge};
 use greenroom_domain::interviews::kit::essential::EssentialPoints;
 use greenroom_domain::interviews::kit::{Kit, KitQuestion};
 use greenroom_domain::search::fold;
 use greenroom_formats::kits::for_practice;
-use greenroom_insight::coach::practice_plan::COMMON_KIT;
+use greenroom_insight::coach::practice_plan::{COMMON_KIT, STORY_OPENERS};
 use greenroom_store::{Fault, query};
 
 use super::wording::Wording;
@@ -53,11 +53,17 @@ static BUILT_IN: LazyLock<Vec<Arc<KitEntry>>> = LazyLock::new(|| {
 });
 
 impl KitEntry {
-    /// Whether it asks for knowledge or code, which no story answers.
-    pub fn asks_for_knowledge(&self) -> bool {
-        let is_factual =
-            matches!(self.question.asks, Some(QuestionType::Knowledge | QuestionType::Fact));
-        is_factual || self.is_code || self.question.reference.is_some()
+    /// Whether it asks for knowledge, for code or for what the person would do.
+    pub fn needs_no_story(&self) -> bool {
+        let KitQuestion { text, asks, reference, .. } = &self.question;
+        let has_other_type = match asks {
+            Some(asks) => matches!(asks, Knowledge | Fact | Hypothetical | Design),
+            None => {
+                let opens_story = STORY_OPENERS.iter().any(|opener| text.starts_with(opener));
+                !opens_story && (text.contains("What would you") || text.contains("How would you"))
+            }
+        };
+        has_other_type || self.is_code || reference.is_some()
     }
 }
 

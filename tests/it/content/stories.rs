@@ -273,3 +273,22 @@ async fn a_job_quotes_its_ad_and_suggests_a_story_only_where_they_match() {
     api.post(LIST, json!({"texts": [weaker], "job_id": id(&job)})).await.ok(201);
     assert!(in_job(api, &job, weaker).await["suggestion"].is_null());
 }
+
+#[tokio::test]
+async fn a_question_on_what_you_would_do_needs_no_story() {
+    let api = &shared().await.person("candidate").await.api;
+    let job = save(api, AD).await;
+    for (asked, needs_none) in [
+        ("What would you do in your first 30, 60 and 90 days in this job?", true),
+        // Its kit does not give its type.
+        (
+            "A customer asks for a refund that your company's policy does not allow. What would \
+             you do?",
+            true,
+        ),
+        ("What did you like most and least about your last job?", false),
+    ] {
+        api.post(LIST, json!({"texts": [asked], "job_id": id(&job)})).await.ok(201);
+        assert_eq!(in_job(api, &job, asked).await["needs_no_story"], needs_none, "{asked}");
+    }
+}

@@ -59,8 +59,8 @@ pub(crate) struct JobStoryItem {
     /// Without a story: one of yours that may fit.
     #[schema(required)]
     suggestion: Option<StoryName>,
-    /// Whether it asks for knowledge or code, which no story answers.
-    is_factual: bool,
+    /// Whether it asks for knowledge, for code or for what you would do.
+    needs_no_story: bool,
     #[serde(skip)]
     wants_no_story: bool,
 }
@@ -124,7 +124,7 @@ pub(crate) async fn show(
         let mut open: Vec<&mut JobStoryItem> = Vec::new();
         for item in items.iter_mut().filter(|item| item.wants_example) {
             item.quote = item.quote.take().or_else(|| ad.sure_for(&item.text, &vectors));
-            if item.story.is_some() || item.is_factual {
+            if item.story.is_some() || item.needs_no_story {
                 continue;
             }
 
@@ -194,7 +194,7 @@ impl Sources<'_> {
             story: story.map(StoryName::of),
             chosen_for: self.library.shared_story(entry).and_then(|(_, other)| name_of(other)),
             suggestion: None,
-            is_factual: entry.kits.first().is_some_and(|kit| kit.asks_for_knowledge()),
+            needs_no_story: entry.kits.first().is_some_and(|kit| kit.needs_no_story()),
             wants_no_story: entry.wants_no_story(),
         }
     }

@@ -113,7 +113,7 @@ pub(crate) enum DailyStep {
     Build,
     /// Tell its story.
     Tell,
-    /// Answer it. It is ready without a story, or is about code, facts or your own questions.
+    /// Answer it. It needs no story, or is ready without one.
     Answer,
 }
 
@@ -250,7 +250,7 @@ fn step(entry: &Entry, scope: &Scope) -> DailyStep {
     let has_other_answer = entry
         .kits
         .first()
-        .is_some_and(|kit| kit.asks_for_knowledge() || kit.question.id == CLOSING);
+        .is_some_and(|kit| kit.needs_no_story() || kit.question.id == CLOSING);
 
     if story.is_some_and(|story| !story.facts.is_empty()) {
         DailyStep::Tell

@@ -37,7 +37,7 @@
 
   let rows = $derived(likely.value?.filter(({ wants_example }) => wants_example) ?? []);
   let usual = $derived(likely.value?.filter(({ wants_example }) => !wants_example) ?? []);
-  let counted = $derived(rows.filter(({ story, is_factual }) => story || !is_factual));
+  let counted = $derived(rows.filter(({ story, needs_no_story }) => story || !needs_no_story));
   let withStory = $derived(counted.filter(({ story }) => story).length);
 
   onChange(

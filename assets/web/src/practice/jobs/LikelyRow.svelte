@@ -37,7 +37,7 @@
   const hasStories = session.me?.stories === true;
 
   let { id, name, text, quote, story, chosen_for, suggestion, cv_line, listed } = $derived(item);
-  let wantsStory = $derived(hasStories && !item.is_factual);
+  let wantsStory = $derived(hasStories && !item.needs_no_story);
   let isBegun = $derived(unfinishedOf(id, job).read() !== null);
   let offered = $derived(isBegun ? null : suggestion);
   let build = $derived(buildUrl({ question: id, job }));
@@ -87,7 +87,7 @@
       {#if chosen_for}<p class="small soft">{s.chosenFor({ name: chosen_for })}</p>{/if}
     {:else if suggestion}
       <p class="soft">{s.couldFit({ title: suggestion.title })}</p>
-    {:else if item.is_factual}
+    {:else if item.needs_no_story}
       <p class="soft">{s.needsNone}</p>
     {:else if hasStories}
       <p class="soft">{cv_line ? s.noneFromCv({ line: cv_line }) : s.none}</p>

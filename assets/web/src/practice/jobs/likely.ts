@@ -12,7 +12,7 @@ export interface Likely extends Omit<JobStoryItem, 'question_id' | 'likelihood'>
 export async function likelyOf(job: string, list: JobList): Promise<Likely[]> {
   // Until an upgrade is finalized there are no stories, and the questions can still be answered.
   if (!session.me?.stories) {
-    const kind = { wants_example: true, is_factual: false };
+    const kind = { wants_example: true, needs_no_story: false };
     const none = { cv_line: null, story: null, chosen_for: null, suggestion: null };
     return list.items.map((listed) => ({ ...listed, ...kind, ...none, listed, recall: undefined }));
   }
