@@ -3,7 +3,8 @@
   import type { Snippet } from 'svelte';
   import type { TestResult } from '../api/services.ts';
   import Notice from '../../parts/Notice.svelte';
-  import { llmSetupText, services as s, t } from '#messages';
+  import { llmSetupText, services as s } from '#messages';
+  import { quoted } from '../../lib/quoted.ts';
   import { sentence } from './message.ts';
 
   interface Props {
@@ -28,8 +29,8 @@
         {const { question, praise, step, duration_ms } = $derived(result.feedback)}
         {const seconds = $derived(Math.max(1, Math.round(duration_ms / 1000)))}
         <p class="small">{llmSetupText.sample.coached({ question, seconds })}</p>
-        {#if praise}<p class="small">{t.quoted({ text: praise })}</p>{/if}
-        {#if step}<p class="small">{t.quoted({ text: step })}</p>{/if}
+        {#if praise}<p class="small">{quoted(praise)}</p>{/if}
+        {#if step}<p class="small">{quoted(step)}</p>{/if}
       {:else}
         <p class="small">{sentence(result.what)}</p>
       {/if}

@@ -1,6 +1,7 @@
 <!-- The model's feedback on an answer, as a coach may see it. It opens to show the key points. -->
 <script lang="ts">
-  import { panelText as s, reviewText, t, waitText } from '#messages';
+  import { panelText as s, reviewText, waitText } from '#messages';
+  import { quoted } from '../../../lib/quoted.ts';
   import Badge from '../../../ui/Badge.svelte';
   import Disclosure from '../../../ui/Disclosure.svelte';
   import type { Answer } from '../api.ts';
@@ -22,11 +23,11 @@
   {:else}
     <Disclosure
       title={s.automatic({
-        feedback: [count, t.quoted({ text: next.text })].filter(Boolean).join(', '),
+        feedback: [count, quoted(next.text)].filter(Boolean).join(', '),
       })}
     >
       <ul class="stack tight">
-        {#if praise}<li>{t.quoted({ text: praise.text })}</li>{/if}
+        {#if praise}<li>{quoted(praise.text)}</li>{/if}
         {#each answer.points as point, index (index)}
           <li>
             <Badge tone={point.status === 'confirmed' ? 'good' : 'neutral'}>
