@@ -2,6 +2,9 @@
 //!
 //! **Invariant:** a word that no wording of the question has prevents the match, unless it is listed
 //! as ignored or optional. So "weakness" never finds "strength", and "not" never finds anything.
+//!
+//! **Invariant:** another person has the same role in both, so "a colleague helped you" never finds
+//! "you helped a colleague".
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -11,7 +14,7 @@ use greenroom_domain::interviews::kit::KitQuestion;
 use serde::Deserialize;
 
 use super::QUESTIONS;
-use crate::words::{self, Phrases};
+use crate::words::{self, Phrases, Word};
 
 /// A built-in question's first sentence with fewer terms says too little to stand for it.
 const OPENING_TERMS_MIN: usize = 3;
@@ -19,14 +22,35 @@ const OPENING_TERMS_MIN: usize = 3;
 /// A shorter stem is part of too many other words.
 const STEM_BYTES_MIN: usize = 3;
 
+/// Words between a preposition and its person.
+const DETERMINERS: [&str; 6] = ["a", "an", "the", "your", "our", "another"];
+
 /// What a text asks about: the names of its synonyms, and the stems of its other words.
-type Terms = BTreeSet<String>;
+type Terms = BTreeSet<(String, Role)>;
+
+/// The part that a person has in a question. Any other term is `Plain`.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Role {
+    /// "You helped a colleague".
+    Plain,
+    /// "A colleague helped you", or "you were helped by a colleague".
+    Actor,
+    /// "You got help from a colleague".
+    Source,
+}
+
+/// A synonym's name or a word's stem, with the index of its first word.
+struct Term {
+    name: String,
+    at: usize,
+}
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct WordingsFile {
     ignored: String,
     optional: String,
+    people: BTreeSet<String>,
     synonyms: BTreeMap<String, String>,
     wordings: BTreeMap<String, Vec<String>>,
 }
@@ -51,8 +75,12 @@ static SYNONYMS: LazyLock<Vec<(&str, Phrases)>> = LazyLock::new(|| {
     FILE.synonyms.iter().map(|(name, list)| (name.as_str(), Phrases::of(list))).collect()
 });
 
+static OPTIONAL: LazyLock<BTreeSet<String>> = LazyLock::new(|| {
+    in_order(&words::of(&FILE.optional)).into_iter().map(|term| term.name).collect()
+});
+
 static KNOWN: LazyLock<Vec<Known>> = LazyLock::new(|| {
-    let optional = terms(&FILE.optional);
+    let optional: Terms = OPTIONAL.iter().map(|name| (name.clone(), Role::Plain)).collect();
     let known = |question: &'static KitQuestion| {
         let listed = FILE.wordings.get(&question.id).into_iter().flatten();
         let mut wordings: Vec<Terms> = listed.map(|text| terms(text)).collect();
@@ -99,18 +127,47 @@ fn sentences(text: &str) -> impl Iterator<Item = &str> {
 
 fn terms(text: &str) -> Terms {
     let words = words::of(text);
-    let mut synonyms: Vec<(usize, usize, &str)> = Vec::new();
-    for (name, phrases) in SYNONYMS.iter() {
-        synonyms.extend(phrases.find(&words).into_iter().map(|(from, to)| (from, to, *name)));
+    let terms = in_order(&words);
+
+    let with_role = |(n, term): (usize, &Term)| {
+        let role = role_of(term, terms.get(n + 1), &words);
+        (term.name.clone(), role)
+    };
+    terms.iter().enumerate().map(with_role).collect()
+}
+
+/// A person acts if the next term follows them without a "you" in between.
+fn role_of(term: &Term, next: Option<&Term>, words: &[Word]) -> Role {
+    if !FILE.people.contains(&term.name) || words[term.at].text == "us" {
+        return Role::Plain;
     }
 
-    let (mut terms, mut at) = (Terms::new(), 0);
+    let acts = next.is_some_and(|next| {
+        let has_you = words[term.at..=next.at].iter().any(|word| word.text.starts_with("you"));
+        !has_you && !OPTIONAL.contains(&next.name)
+    });
+    let mut before = words[..term.at].iter().rev().map(|word| word.text.as_str());
+    match before.find(|word| !DETERMINERS.contains(word)) {
+        Some("from") => Role::Source,
+        Some("by") => Role::Actor,
+        _ if acts => Role::Actor,
+        _ => Role::Plain,
+    }
+}
+
+fn in_order(words: &[Word]) -> Vec<Term> {
+    let mut synonyms: Vec<(usize, usize, &str)> = Vec::new();
+    for (name, phrases) in SYNONYMS.iter() {
+        synonyms.extend(phrases.find(words).into_iter().map(|(from, to)| (from, to, *name)));
+    }
+
+    let (mut terms, mut at) = (Vec::new(), 0);
     while let Some(word) = words.get(at) {
         let longest = synonyms.iter().filter(|(from, ..)| *from == at).max();
         match longest {
-            Some((_, _, name)) => terms.extend([(*name).to_owned()]),
+            Some((_, _, name)) => terms.push(Term { name: (*name).to_owned(), at }),
             None if IGNORED.contains(word.text.as_str()) => {}
-            None => terms.extend([stem(&word.text).to_owned()]),
+            None => terms.push(Term { name: stem(&word.text).to_owned(), at }),
         }
         at = longest.map_or(at + 1, |(_, to, _)| *to);
     }
@@ -163,6 +220,28 @@ mod tests {
             "",
         ] {
             assert_eq!(id_of(text), None, "{text}");
+        }
+    }
+
+    #[test]
+    fn a_reversed_question_is_not_found() {
+        for (known, reversed) in [
+            ("Tell us a time you helped a peer.", "Tell us a time a peer helped you."),
+            ("Describe a time you helped a colleague.", "Describe a time a colleague helped you."),
+            ("A time you helped a co-worker?", "A time you were helped by a co-worker?"),
+            ("A time you helped a teammate?", "A time you got help from a teammate?"),
+            ("What can you offer us?", "What can we offer you?"),
+            ("What do you know about us?", "What do we know about you?"),
+            ("Why should we hire you?", "Why should you hire us?"),
+            ("What do you expect from a manager?", "What does a manager expect from you?"),
+            ("How do you like to be managed?", "How do you like to manage?"),
+            ("A time you led a team?", "A time you were led in a team?"),
+            ("A time your work was criticised?", "A time you had to give criticism at work?"),
+            ("What did you like least about your job?", "What did you like most about your job?"),
+            ("What did you dislike about your last job?", "What did you like about your last job?"),
+        ] {
+            assert!(id_of(known).is_some(), "{known}");
+            assert_eq!(id_of(reversed), None, "{reversed}");
         }
     }
 
