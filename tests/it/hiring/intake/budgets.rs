@@ -1,4 +1,4 @@
-//! One visitor cannot use up a position's uploads or places, or the links of another person's mailbox.
+//! One visitor cannot use up a position's uploads or places, or the links of another's mailbox.
 
 use greenroom_domain::hiring::intake::DAILY_BYTES_MAX;
 use greenroom_domain::limit::CANDIDATES_MAX;
