@@ -247,10 +247,8 @@ fn candidate<'a>(&(entry, likelihood): &(&'a Entry, Likelihood), scope: &Scope) 
 
 fn step(entry: &Entry, scope: &Scope) -> DailyStep {
     let story = scope.library.story_for(entry, scope.job.as_ref().map(|job| job.id));
-    let has_other_answer = entry
-        .kits
-        .first()
-        .is_some_and(|kit| kit.needs_no_story() || kit.question.id == CLOSING);
+    let has_other_answer =
+        entry.kits.first().is_some_and(|kit| kit.needs_no_story() || kit.question.id == CLOSING);
 
     if story.is_some_and(|story| !story.facts.is_empty()) {
         DailyStep::Tell
