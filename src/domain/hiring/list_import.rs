@@ -13,7 +13,7 @@ use crate::text_validation::Email;
 pub const DIRECT_ROWS_MAX: usize = 100;
 
 /// The rows of each part of a longer one. Parts are stored, so changing it needs a schema version.
-pub const PART_ROWS: usize = 10;
+pub const PART_ROWS: usize = 5;
 
 /// A row of a list.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
