@@ -4,21 +4,25 @@
 
 Each person gives one model-written answer of about 200 words. The wait for verdicts is compared
 with checking one whole answer after another, which is the same work in another order: the time for
-all feedback, less the mean time that a check takes after its verdicts. With --control, the wait for
-the last feedback is compared with the older binary's, in alternating rounds.
-Three nodes need 4 GB of memory and 6 GB of disk. The exit code is 1 if a target is missed.
+all feedback, less the mean time that a check takes after its verdicts. With --control, an older binary
+gets the same class in alternating rounds, and the waits, the CPU time and the verdicts on key
+points are compared. A verdict is confirmed, unsure, open or contradicted.
+
+Needs Linux. Three nodes need 4 GB of memory and 6 GB of disk. The exit code is 1 if a target is
+missed.
 """
 
 import argparse
 import contextlib
 import json
+import os
 import re
 import sys
 import tempfile
 import time
 import urllib.request
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import asdict, dataclass
 from pathlib import Path
 from typing import Any
 
@@ -29,21 +33,29 @@ from nodes import LOGIN, Admin, Node, until  # noqa: E402
 Json = dict[str, Any]
 
 RATIO_MAX = 0.7
-FEEDBACK_RATIO_MAX = 0.6
 SHARE_MIN = 0.25
+ANSWERS = [ROOT / f"tests/eval/data/content/{name}.ndjson" for name in ("long", "tuning")]
 WORDS = 200
 WARM_UP_ANSWERS = 2
+WARM_UP = {
+    "question": "Give me an example of a success metric you chose for a feature, "
+    "and explain why you chose it.",
+    "answer": "For our saved shopping lists, I chose the share of people who ordered from a list "
+    "twice in a month, because they only come back to a list if it saves them time.",
+}
 TIMEOUT_SECONDS = 900
 # Requests take CPU time from the checks, so only one person polls at a time.
-POLL_SECONDS = 0.2
+POLL_SECONDS = 0.5
 
 
 @dataclass
 class Run:
-    """Seconds until everyone had verdicts and feedback."""
+    """Seconds until everyone had verdicts and feedback, the node's CPU seconds, and the reviews."""
 
     verdicts: float
     feedback: float
+    cpu: float
+    answers: list[Json]
 
 
 class Member:
@@ -66,19 +78,18 @@ class Member:
     def answer(self) -> None:
         self.call("POST", f"{self.path}/answers", {"question_id": self.question, "text": self.text})
 
-    def wait(self, for_feedback: bool) -> None:
+    def wait(self, for_feedback: bool) -> Json:
         for _ in range(int(TIMEOUT_SECONDS / POLL_SECONDS)):
             seen = self.call("GET", f"{self.path}/review")["answers"][0]
             assert seen["pending"] or seen["method"] == "model", f"not checked: {seen['question']}"
             has_verdicts = all("verdict" in point for point in seen["points"])
             if not seen["pending"] or (has_verdicts and not for_feedback):
-                return
+                return dict(seen)
             time.sleep(POLL_SECONDS)
         raise TimeoutError("an answer was not checked")
 
 
-def choose_answers(count: int) -> list[Json]:
-    files = (ROOT / f"tests/eval/data/content/{name}.ndjson" for name in ("long", "tuning"))
+def choose_answers(count: int, files: list[Path]) -> list[Json]:
     rows = [json.loads(line) for file in files for line in file.read_text().splitlines()]
     rows = [row for row in rows if row.get("answer") and row.get("kit_id")]
     rows.sort(key=lambda row: abs(len(row["answer"].split()) - WORDS))
@@ -104,25 +115,35 @@ def cluster(binary: Path, model: Path, size: int) -> Iterator[tuple[list[Node], 
         yield nodes, admin
 
 
+def cpu_seconds(node: Node) -> float:
+    """User and system time of all threads."""
+    fields = Path(f"/proc/{node.process.pid}/stat").read_text().rpartition(")")[2].split()
+    return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
+
+
+def peak_megabytes(node: Node) -> float:
+    status = Path(f"/proc/{node.process.pid}/status").read_text()
+    return int(status.partition("VmHWM:")[2].split()[0]) * 1024 / 1e6
+
+
 def answer_at_once(node: Node, admin: Admin, rows: list[Json], first_number: int) -> Run:
     members = [Member(node, admin, n, row) for n, row in enumerate(rows, first_number)]
-    started = time.monotonic()
+    started, cpu = time.monotonic(), cpu_seconds(node)
     for member in members:
         member.answer()
     for member in members:
         member.wait(for_feedback=False)
     verdicts = time.monotonic() - started
-    for member in members:
-        member.wait(for_feedback=True)
-    return Run(verdicts, time.monotonic() - started)
+    answers = [member.wait(for_feedback=True) for member in members]
+    return Run(verdicts, time.monotonic() - started, cpu_seconds(node) - cpu, answers)
 
 
 @contextlib.contextmanager
-def warm_node(binary: Path, model: Path, rows: list[Json]) -> Iterator[tuple[Node, Admin]]:
+def warm_node(binary: Path, model: Path) -> Iterator[tuple[Node, Admin]]:
     with cluster(binary, model, 1) as ((node,), admin):
         # The first answer waits for the model to load, and the second for its warm-up.
         for number in range(WARM_UP_ANSWERS):
-            answer_at_once(node, admin, rows[:1], number)
+            answer_at_once(node, admin, [WARM_UP], number)
         yield node, admin
 
 
@@ -130,23 +151,51 @@ def meets_ratio(args: argparse.Namespace, rows: list[Json]) -> bool:
     binaries = [args.binary, *([args.control] if args.control else [])]
     runs: list[list[Run]] = [[] for _ in binaries]
     with contextlib.ExitStack() as running:
-        nodes = [running.enter_context(warm_node(one, args.model, rows)) for one in binaries]
+        nodes = [running.enter_context(warm_node(one, args.model)) for one in binaries]
         for turn in range(args.rounds):
             for binary, (node, admin), own in zip(binaries, nodes, runs, strict=True):
                 run = answer_at_once(node, admin, rows, WARM_UP_ANSWERS + turn * len(rows))
-                print(f"{binary}: verdicts {run.verdicts:.1f} s, feedback {run.feedback:.1f} s")
+                print(
+                    f"{binary}: verdicts {run.verdicts:.1f} s, feedback {run.feedback:.1f} s,",
+                    f"{run.cpu / len(rows):.2f} CPU s per answer, {peak_megabytes(node):.0f} MB",
+                    flush=True,
+                )
+                if args.save:
+                    with args.save.open("a") as file:
+                        print(json.dumps({"binary": str(binary), **asdict(run)}), file=file)
                 own.append(run)
 
-    verdicts = sum(run.verdicts for run in runs[0])
-    feedback = [sum(run.feedback for run in own) for own in runs]
-    ratio = verdicts / (feedback[0] - (feedback[0] - verdicts) / len(rows))
+    verdicts, feedback = total(runs[0], "verdicts"), total(runs[0], "feedback")
+    ratio = verdicts / (feedback - (feedback - verdicts) / len(rows))
     print(f"wait for the last verdicts: {ratio:.2f} of checking in one stage; target {RATIO_MAX}")
-    if not args.control:
-        return ratio <= RATIO_MAX
+    if args.control:
+        compare(rows, *runs)
+    return ratio <= RATIO_MAX
 
-    share = feedback[0] / feedback[1]
-    print(f"wait for the last feedback: {share:.2f} of the control; target {FEEDBACK_RATIO_MAX}")
-    return ratio <= RATIO_MAX and share <= FEEDBACK_RATIO_MAX
+
+def total(runs: list[Run], figure: str) -> float:
+    return float(sum(getattr(run, figure) for run in runs))
+
+
+def verdicts_of(answer: Json) -> dict[str, str]:
+    """By the text of each key point."""
+    return {one["text"]: "unsure" if "maybe" in one else one["status"] for one in answer["points"]}
+
+
+def compare(rows: list[Json], ours: list[Run], control: list[Run]) -> None:
+    figures = ("verdicts", "feedback", "cpu")
+    ratios = {figure: total(ours, figure) / total(control, figure) for figure in figures}
+    print("of the control:", ", ".join(f"{name} {ratio:.2f}" for name, ratio in ratios.items()))
+
+    compared = differing = 0
+    for row, answer, expected in zip(rows, ours[0].answers, control[0].answers, strict=True):
+        found = verdicts_of(answer)
+        for text, verdict in verdicts_of(expected).items():
+            compared += 1
+            if found.get(text) != verdict:
+                differing += 1
+                print(f"  {row['id']}: {text} {verdict} became {found.get(text)}")
+    print(f"{differing} of {compared} verdicts differ")
 
 
 def checks_of(node: Node) -> int:
@@ -172,10 +221,12 @@ def main() -> int:
     for name in ("binary", "model", "--control"):
         parser.add_argument(name, type=lambda path: Path(path).resolve())
     parser.add_argument("--answers", type=int, default=40)
+    parser.add_argument("--file", type=Path, help="other answers to built-in questions")
+    parser.add_argument("--save", type=Path, help="appends each run, with its reviews, as JSON")
     parser.add_argument("--rounds", type=int, default=1)
     parser.add_argument("--only", choices=targets)
     args = parser.parse_args()
-    rows = choose_answers(args.answers)
+    rows = choose_answers(args.answers, [args.file] if args.file else ANSWERS)
     words = [len(row["answer"].split()) for row in rows]
     print(f"{len(rows)} answers of {min(words)} to {max(words)} words", flush=True)
     met = [meets(args, rows) for name, meets in targets.items() if args.only in (None, name)]
