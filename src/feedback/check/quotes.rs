@@ -28,6 +28,10 @@ pub(super) const SURE: Milli = Milli::whole(4);
 /// The same for passages with a prior. A later one seldom beats it.
 const GOOD_WITH_PRIOR: Milli = Milli::whole(-2);
 
+/// A passage with fewer words, such as "That really helped", can fit any key point by accident. It
+/// is chosen only if the model prefers it to all other candidates.
+const SHORT_BELOW_WORDS: usize = 6;
+
 /// The key points that one sentence is quoted for. A quote under every point explains none.
 const SHARED_MAX: usize = 2;
 
@@ -46,7 +50,8 @@ type Scored = (Milli, Span);
 
 impl Checker<'_> {
     /// For each key point that may be made, the best passage and its log-odds. For one that
-    /// cannot be quoted, the prior's choice is enough, and gets the lowest log-odds.
+    /// cannot be quoted, the prior's choice is enough unless it is short, and gets the lowest
+    /// log-odds.
     pub(super) fn best_passages(
         &self,
         found: &[Inference],
@@ -65,9 +70,10 @@ impl Checker<'_> {
                 (None, Some(fitting)) => first_few(&Vec::from_iter(fitting.into_iter().rev())),
                 (None, None) => first_few(&found.attended),
             };
+            let is_first_short = candidates.first().is_some_and(|(_, span)| self.is_short(*span));
             best[at] = if cosines.is_none() {
                 self.best_for_point(at, &candidates, SURE)?
-            } else if may_be_quoted(at) {
+            } else if may_be_quoted(at) || is_first_short {
                 self.best_for_point(at, &candidates, GOOD_WITH_PRIOR)?
             } else {
                 candidates.first().map(|(_, span)| (-Milli::MOST, *span))
@@ -128,6 +134,10 @@ impl Checker<'_> {
         words.len() <= ANNOUNCEMENT_WORDS_MAX && ANNOUNCEMENTS.count(&words) > 0
     }
 
+    fn is_short(&self, passage: Span) -> bool {
+        words::of(&wording::slice(&self.input.answer, passage)).len() < SHORT_BELOW_WORDS
+    }
+
     /// Whether one passage can confirm a point that the whole answer did not.
     pub(super) fn has_second_try(&self, point: usize) -> bool {
         self.wordings(point).len() > 1 && self.can_confirm() && !self.is_withheld(point)
@@ -153,7 +163,7 @@ impl Checker<'_> {
     }
 
     /// The passage that scores highest for any of the statements, with its prior. The search ends
-    /// at the first that scores `enough`.
+    /// once that one scores `enough` and is not short.
     pub(super) fn best_of(
         &self,
         model: &dyn Entailment,
@@ -168,7 +178,7 @@ impl Checker<'_> {
             for statement in statements {
                 let found = model.infer_pairs(&[(text.as_str(), *statement)])?;
                 best = best.max(found.first().map(|found| (score(found) + *prior, *span)));
-                if best.is_some_and(|(log_odds, _)| log_odds >= enough) {
+                if best.is_some_and(|(odds, passage)| odds >= enough && !self.is_short(passage)) {
                     return Ok(best);
                 }
             }

@@ -118,3 +118,30 @@ fn passages_are_tested_only_for_a_quote_and_until_one_is_good() {
         );
     }
 }
+
+#[test]
+fn a_short_passage_is_shown_only_if_the_model_prefers_it() {
+    let sentence = "I drove over and collected it that afternoon.";
+    // The prior chooses it for the last point, because it ends the answer and gets most attention.
+    let short = "Um, yes, gladly.";
+    let answer = format!("{ANSWER} {short}");
+
+    for (sentence_odds, short_odds, status, expected) in [
+        (-3, -9, PointStatus::Unknown, sentence),
+        (5, 0, PointStatus::Covered, sentence),
+        (1, 5, PointStatus::Covered, short),
+    ] {
+        let rules = vec![(sentence, point(3), sentence_odds), (short, point(3), short_odds)];
+        let mut large = models(rules, &LARGE);
+        large.contradiction = Some(models(Vec::new(), &SMALL).reader);
+        large.encoder = Some(Box::new(Topic("no such word")));
+
+        let checked = run(&large, &input(&answer));
+
+        let found = &checked.content.points[3];
+        let highlight = checked.detail.points[3].maybe.map(|span| (span.from, span.to));
+        let shown = found.from.zip(found.to).or(highlight).unwrap();
+        assert_eq!(found.status, status);
+        assert_eq!(wording::slice(&answer, shown), expected);
+    }
+}
