@@ -47,9 +47,14 @@ impl Checker<'_> {
 
         let statement = self.statement(at);
         let mut found = self.read(statement)?;
+        let unsure = self.limits().unsure;
+        if found.verdict.entailed <= unsure {
+            return Ok(found);
+        }
+
         let alone = self.models.reader.infer_pairs(&[(passages.join(" ").as_str(), statement)])?;
         if alone.iter().all(|verdict| verdict.entailed < LIKELY) {
-            found.verdict.entailed = found.verdict.entailed.min(self.limits().unsure);
+            found.verdict.entailed = unsure;
         }
         Ok(found)
     }
