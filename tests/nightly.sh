@@ -359,10 +359,7 @@ step_class() {
   python3 tests/bench/class_roster.py "$binary" || status=$?
   [ -f "$folder/model.json" ] || "$binary" --data-dir target/models model install content large
   model=$folder/$(node -p "require('./$folder/model.json').folder")
-  python3 tests/bench/class_checks.py "$binary" "$model"
-  if [ -n "${CONTROL_BIN:-}" ]; then
-    python3 tests/bench/check_cost.py "$binary" "$CONTROL_BIN" "$model"
-  fi
+  python3 tests/bench/class_checks.py "$binary" "$model" ${CONTROL_BIN:+--control "$CONTROL_BIN"}
   return "$status"
 }
 
