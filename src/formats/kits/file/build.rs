@@ -12,6 +12,7 @@ use greenroom_domain::error_key::{ErrorKey, Explanation};
 use greenroom_domain::interviews::analysis::QuestionType;
 use greenroom_domain::interviews::kit::{Competency, Kit, KitQuestion};
 use greenroom_domain::limit;
+use icu_normalizer::ComposingNormalizerBorrowed;
 
 pub use self::defaults::KitDefaults;
 use super::prose;
@@ -385,10 +386,24 @@ impl KitBuilder {
 
 /// A lower-case, hyphenated id from the start of a text.
 fn generate_id(text: &str) -> String {
+    // Some systems save an accent apart from its letter, where it would count as a separator.
+    let text = ComposingNormalizerBorrowed::new_nfc().normalize(text);
     let letters = text.chars().flat_map(char::to_lowercase);
     let letters = letters.filter(|c| c.is_alphanumeric() || !matches!(c, '\'' | '’'));
     let letters: String = letters.map(|c| if c.is_alphanumeric() { c } else { '-' }).collect();
     let words: Vec<&str> = letters.split('-').filter(|word| !word.is_empty()).collect();
     let id: String = words.join("-").chars().take(GENERATED_ID_CHARS).collect();
     id.trim_end_matches('-').to_owned()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn decomposed_accents_do_not_change_a_generated_id() {
+        for title in ["Gérant d’hôtel", "Ge\u{301}rant d’ho\u{302}tel"] {
+            assert_eq!(generate_id(title), "gérant-dhôtel");
+        }
+    }
 }
