@@ -35,6 +35,10 @@ const RANKS: WordList = WordList::of(
      specialist staff supervisor team trainee volunteer vp worker",
 );
 
+/// Ranks whose holders organise or sell a trade's work, and do not do it.
+const DESK_RANKS: WordList =
+    WordList::of("adviser advisor consultant coordinator rep representative");
+
 /// Fields that end in one of these still name the trade beside a second field: "marketing and
 /// loyalty manager", but not "kitchen and bath consultant".
 const DEPARTMENTS: WordList = WordList::of(
@@ -99,6 +103,7 @@ const SIGNS_MIN: usize = 2;
 struct Keywords {
     titles: Names,
     fields: Names,
+    hands_on: bool,
     not: Names,
     search: Names,
     in_ad: Names,
@@ -298,7 +303,7 @@ fn by_subject(title: &str) -> Option<&'static str> {
     let is_rank = matches!(&job[..], [word] if RANKS.has(word));
     let all = parts.concat();
     let by_title = allowed(&all).find(|(_, it)| is_all(&it.titles, &turned));
-    let by_field = || allowed(&all).find(|(_, it)| is_rank && is_all(&it.fields, subject));
+    let by_field = || with_fields(&all).find(|(_, it)| is_rank && is_all(&it.fields, subject));
     by_title.or_else(by_field).map(|(id, _)| id)
 }
 
@@ -360,6 +365,8 @@ fn by_title(part: &[String], all: &[String]) -> Option<(usize, &'static str)> {
     let mut found = Vec::new();
     for (id, keywords) in allowed(all).filter(|(id, _)| *id != FIRST_JOB) {
         found.extend(keywords.titles.places(part).map(|(start, end)| (end, end - start, true, id)));
+    }
+    for (id, keywords) in with_fields(all) {
         for (start, end) in keywords.fields.places(part) {
             if is_rank(end) {
                 found.push((end + 1, end + 1 - start, false, id));
@@ -385,7 +392,7 @@ fn by_field(part: &[String], all: &[String]) -> Option<&'static str> {
         };
         is_neutral(&part[..start]) && (is_neutral(after) || has_second())
     };
-    allowed(all).find(|(_, it)| it.fields.places(part).any(is_alone)).map(|(id, _)| id)
+    with_fields(all).find(|(_, it)| it.fields.places(part).any(is_alone)).map(|(id, _)| id)
 }
 
 /// Whether some words are one field of a role, and nothing else.
@@ -396,6 +403,12 @@ fn is_field(words: &[String]) -> bool {
 /// The roles that no word of a title rules out.
 fn allowed(title: &[String]) -> impl Iterator<Item = (&'static str, &'static Keywords)> {
     KEYWORDS.iter().filter(move |(_, it)| !it.not.is_in(title)).map(|(id, it)| (id.as_str(), it))
+}
+
+/// Those of them that a field can choose: a "laboratory coordinator" runs no tests.
+fn with_fields(title: &[String]) -> impl Iterator<Item = (&'static str, &'static Keywords)> {
+    let is_at_desk = title.iter().any(|word| DESK_RANKS.has(word));
+    allowed(title).filter(move |(_, it)| !(it.hands_on && is_at_desk))
 }
 
 fn is_neutral(words: &[String]) -> bool {

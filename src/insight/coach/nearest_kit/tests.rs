@@ -101,6 +101,34 @@ fn a_support_manager_in_social_care_does_not_get_the_customer_support_kit() {
 }
 
 #[test]
+fn a_desk_job_does_not_get_the_kit_of_the_hands_on_trade_that_it_serves() {
+    let engine = Engine::built_in();
+    for (title, role) in [
+        ("Laboratory Coordinator", NO_ROLE),
+        ("Coordinator, Laboratory", NO_ROLE),
+        ("Kitchen Consultant", NO_ROLE),
+        ("Pharmacy Representative", NO_ROLE),
+        ("Laboratory Assistant", "laboratory"),
+        ("Marketing Coordinator", "marketing"),
+    ] {
+        assert_eq!(Job { title, ..Job::default() }.nearest(&engine, ""), role, "{title}");
+    }
+}
+
+#[test]
+fn a_sales_manager_without_a_team_gets_the_sales_kit() {
+    let about = "Norvale makes paper sacks for bakeries and mills. ".repeat(8);
+    for (text, role) in [
+        ("Win new business in your territory.", "sales"),
+        ("Lead a team that wins new business in your territory.", "sales-manager"),
+        ("Write the yearly plan.", NO_ROLE),
+    ] {
+        let ad = format!("Sales Manager\n\n{about}{text}");
+        assert_eq!(Job::default().nearest(&Engine::built_in(), &ad), role, "{text}");
+    }
+}
+
+#[test]
 fn the_keywords_name_only_kits_that_exist() {
     let replaced = KEYWORDS.values().flat_map(|it| &it.in_place_of.roles);
     for id in KEYWORDS.keys().chain(replaced) {
