@@ -5,15 +5,13 @@
 
 mod ad_lines;
 mod clause;
-mod eligibility;
 mod employer;
+mod evidence;
 mod layout;
-mod physical_demands;
 mod questions;
 mod ranking;
 mod sentences;
-mod small_print;
-mod structure;
+mod terms;
 mod vocabulary;
 
 pub(super) use ad_lines::AdLines;
@@ -22,6 +20,7 @@ pub(super) use questions::wordings;
 pub use questions::{is_for_no_experience, question};
 pub(super) use vocabulary::LINKS;
 
+use super::job_questions::read_ad;
 use crate::engine::Engine;
 
 /// Needs that are read from one ad: as many as an interview asks about.
@@ -63,14 +62,14 @@ pub struct Need {
 
 /// Reads an ad. It has no needs if it is not in English.
 pub fn read(engine: &Engine, ad: &str) -> AdSummary {
-    let lines = AdLines::read(engine, ad);
-    let ranked = ranking::rank(&lines);
-    let offered = if ranked.all.is_empty() { lines.conditions() } else { ranked.all };
+    let lines = read_ad(engine, ad);
+    let ranked = &lines.ranked;
+    let offered = if ranked.all.is_empty() { lines.conditions() } else { ranked.all.clone() };
     AdSummary {
-        needs: ranked.best,
+        needs: ranked.best.clone(),
         offered,
         about_employer: lines.employer.described_in(&lines.sentences),
-        employer: lines.employer.name,
+        employer: lines.employer.name.clone(),
     }
 }
 
@@ -78,7 +77,7 @@ impl AdLines {
     /// The main duties and requirements, the most important first.
     pub(super) fn needs(&self) -> Vec<Need> {
         let need = |(text, reason)| Need { text, reason, has_no_experience: false };
-        ranking::rank(self).best.into_iter().map(need).collect()
+        self.ranked.best.iter().cloned().map(need).collect()
     }
 }
 

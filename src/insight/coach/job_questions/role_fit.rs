@@ -46,7 +46,7 @@ pub(super) fn role(
 
     let in_ad = title_in(engine, sources.ad).unwrap_or_default();
     let title = words_of(&format!("{} {in_ad}", job.title));
-    let lines = ad.listed().map(|(text, _)| text).chain(job.needs.iter().map(|it| &*it.text));
+    let lines = ad.about_work().chain(job.needs.iter().map(|it| &*it.text));
     let all: Vec<String> = title.iter().cloned().chain(lines.flat_map(words_of)).collect();
 
     let mut first: Vec<&str> = Vec::new();

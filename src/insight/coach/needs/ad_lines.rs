@@ -3,11 +3,14 @@
 use greenroom_domain::limit;
 use greenroom_domain::practice::job_ad::Reason;
 
+use super::clause::{self, Clause};
 use super::employer::Employer;
+use super::questions::names_qualification;
+use super::ranking::{RankedLines, rank};
 use super::sentences::Sentences;
-use super::small_print::{is_about_applying, is_condition};
-use super::structure::{is_demand, is_field};
-use super::{NEED_BYTES_MAX, OFFERED_MAX, layout};
+use super::terms::names_terms;
+use super::vocabulary::{LINKS, is_titled};
+use super::{NEED_BYTES_MAX, OFFERED_MAX, READ_MAX, evidence, layout};
 use crate::coach::job_questions::LINE_BYTES_MAX;
 use crate::coach::nearest_kit::title_in;
 use crate::cv::profile::lines::Words;
@@ -26,6 +29,10 @@ pub(crate) struct AdLines {
     pub(super) employer: Employer,
     /// The text as it was pasted, on one line.
     pub(super) pasted: String,
+    /// The lines to offer.
+    pub(super) ranked: RankedLines,
+    /// See [`AdLines::about_work`].
+    about_work: Vec<String>,
 }
 
 /// A list item or a sentence.
@@ -35,6 +42,10 @@ pub(super) struct AdLine {
     pub(super) reason: Option<Reason>,
     /// Whether it is outside the ad's lists.
     pub(super) is_prose: bool,
+    /// Whether it has a bullet or a number, which a heading seldom has.
+    pub(super) is_bullet: bool,
+    /// Whether it is nothing but the names of known skills: "Python and SQL".
+    pub(super) is_skill_name: bool,
     /// Its first code point.
     pub(super) from: u32,
 }
@@ -46,23 +57,13 @@ const WAIVED: &str = "not required|not necessary|not needed|not essential|isn't 
 const PREFERRED: &str =
     "prefer*|desirable|advantage*|a plus|an asset|bonus|helpful|ideally|nice to";
 
-/// The employer praises itself or the job.
-const PRAISE: &str = "award winning|leading provider|market leader|industry leader|we pride|\
-    fastest growing|opportunity to|opportunities to learn|opportunities to grow|opportunity for|\
-    chance to|will join|you'll join|be joining|be part of a|enjoy a|you'll enjoy|you will enjoy|\
-    your career|ongoing training|full training|you will learn|you'll learn|will be trained|\
-    will be supported|you'll be supported|we believe|we value|we empower|we use|our stack|\
-    our tech stack|access to|supportive team that|mentorship from|mentoring from|be mentored|\
-    change lives|changing lives|change the world|shape the future|something bigger|be yourself|\
-    whole self|best self|love what|come work|come grow|grow with|your future|your potential|\
-    your passion|your dream*|your journey|next level|have fun|having fun|work hard play";
-
 impl AdLines {
     pub(crate) fn read(engine: &Engine, ad: &str) -> AdLines {
         let engine = engine.call();
         let ad = if is_foreign(&Document::read(engine.lexicon(), ad)) { "" } else { ad };
         let text = layout::restore(ad);
         let parsed = job_description::read(engine.lexicon(), engine.skills(), &text);
+        let sentences = Sentences::read(&Document::read(engine.lexicon(), &text));
 
         let reason = |line: &Requirement| match line.weight {
             RequirementWeight::Must => Some(Reason::Requirement),
@@ -74,48 +75,87 @@ impl AdLines {
         for (line, reason) in requirements.chain(duties) {
             let (text, from) = (plain(&line.text), line.from);
             if all.iter().all(|old| old.text != text) {
-                all.push(AdLine { text, reason, is_prose: parsed.prose.contains(&from), from });
+                all.push(AdLine {
+                    text,
+                    reason,
+                    is_prose: parsed.prose.contains(&from),
+                    is_bullet: sentences.has_bullet(from),
+                    is_skill_name: is_skill_name(line),
+                    from,
+                });
             }
         }
 
-        let sentences = Sentences::read(&Document::read(engine.lexicon(), &text));
-        all.retain(|line| !sentences.is_about_conditions(line.from));
+        all.retain(|line| !sentences.is_closed(line.from));
         let unlisted = sentences
             .about_job(&parsed.prose)
             .filter(|it| all.iter().all(|old| old.from != it.from));
         let unlisted: Vec<AdLine> = unlisted.take(limit::REQUIREMENTS_MAX).collect();
         all.extend(unlisted);
-        all.retain(|line| !is_about_applying(&line.text) && !is_field(&line.text));
-        sentences.structure.keep_body(&mut all);
 
         let sentences = sentences.into_texts();
         let pasted = plain(&ad.split_whitespace().collect::<Vec<_>>().join(" "));
         let employer = Employer::of(&plain(&text), title_in(&engine, ad).as_deref(), &sentences);
-        AdLines { job: parsed.job, all, sentences, employer, pasted }
+        let texts = all.iter().filter(|line| line.reason.is_some()).map(|line| line.text.clone());
+        let about_work = texts.filter(|text| {
+            !is_waived(text) && !names_terms(&Words::of(text)) && !employer.is_subject_of(text)
+        });
+        let about_work = about_work.collect();
+
+        let ranked = RankedLines::default();
+        let ad = AdLines { job: parsed.job, all, sentences, employer, pasted, ranked, about_work };
+        AdLines { ranked: rank(&ad), ..ad }
     }
 
-    /// The whole lines that can be asked about: the requirements, then the duties.
+    /// The whole lines that can be asked about, or that name a qualification: the requirements,
+    /// then the duties.
     pub(crate) fn listed(&self) -> impl Iterator<Item = (&str, Reason)> {
         let is_listed = |line: &&AdLine| {
+            let is_asked = |clause: Clause| {
+                evidence::form(&clause, line).is_some()
+                    || names_qualification(&Words::of(&clause.text))
+            };
             line.text.len() <= LINE_BYTES_MAX
-                && !is_waived(&line.text)
-                && is_askable(&line.text)
+                && line.clauses().any(is_asked)
                 && !self.employer.is_subject_of(&line.text)
         };
         self.all.iter().filter(is_listed).filter_map(|line| Some((&*line.text, line.reason?)))
     }
 
-    /// Its requirements whatever they ask, for an ad that has nothing to talk about.
+    /// The requirements and duties in any form, without the terms of employment.
+    pub(crate) fn about_work(&self) -> impl Iterator<Item = &str> {
+        self.about_work.iter().map(String::as_str)
+    }
+
+    /// Its listed requirements whatever they ask, for an ad that has nothing to talk about.
     pub(super) fn conditions(&self) -> Vec<(String, Reason)> {
-        let mut found: Vec<(String, Reason)> = Vec::new();
-        for text in self.job.requirements.iter().map(|line| plain(&line.text)) {
-            let is_new = found.iter().all(|(old, _)| !old.eq_ignore_ascii_case(&text));
-            if is_new && text.len() <= NEED_BYTES_MAX && is_demand(&text) {
-                found.push((text, Reason::Requirement));
-            }
-        }
-        found.truncate(OFFERED_MAX);
-        found
+        let is_condition = |line: &&AdLine| {
+            line.is_requirement()
+                && (line.is_bullet || !line.is_prose && !is_titled(&line.text))
+                && line.text.len() <= NEED_BYTES_MAX
+                && !is_waived(&line.text)
+                && !Words::of(&line.text).starts_with("we|our|there|this|it")
+        };
+        let lines = self.all.iter().filter(is_condition).take(OFFERED_MAX);
+        lines.map(|line| (line.text.clone(), Reason::Requirement)).collect()
+    }
+}
+
+impl AdLine {
+    /// Whether the ad's parser takes it for something that is required or preferred.
+    pub(super) fn is_requirement(&self) -> bool {
+        matches!(self.reason, Some(Reason::Requirement | Reason::Preferred))
+    }
+
+    /// Its clauses up to the first term of employment, which may govern the rest of the line:
+    /// "On weekends: count the stock".
+    pub(super) fn clauses(&self) -> impl Iterator<Item = Clause> {
+        let is_waived = is_waived(&self.text);
+        clause::of(&self.text).take(READ_MAX).filter(move |clause| {
+            let start = self.text.find(&clause.text).unwrap_or_default();
+            let so_far = self.text.get(..start + clause.text.len()).unwrap_or(&self.text);
+            !is_waived && !names_terms(&Words::of(so_far))
+        })
     }
 }
 
@@ -124,12 +164,13 @@ pub(super) fn plain(text: &str) -> String {
     text.replace("**", "")
 }
 
-pub(super) fn is_waived(text: &str) -> bool {
+fn is_waived(text: &str) -> bool {
     let words = Words::of(text);
     words.has(WAIVED) && !words.has(PREFERRED)
 }
 
-/// Whether a text asks for something that a person can show in an interview.
-pub(super) fn is_askable(text: &str) -> bool {
-    !is_condition(text) && !Words::of(text).has(PRAISE)
+fn is_skill_name(line: &Requirement) -> bool {
+    let names = Words::of(&line.skills.join(" "));
+    let is_known = |word: &str| LINKS.has(word) || names.each().any(|name| name == word);
+    !line.skills.is_empty() && Words::of(&line.text).each().all(is_known)
 }

@@ -1,7 +1,9 @@
 //! Finds the words of a line that say what is asked for: "The clerk will [file the claims] daily".
 
 use super::NEED_BYTES_MAX;
-use super::vocabulary::{HEADING_ENDS, LINKS, bare, is_opener, is_verb, opens_with_verb};
+use super::vocabulary::{
+    HEADING_ENDS, LINKS, bare, is_opener, is_titled, is_verb, opens_with_verb,
+};
 use crate::cv::job_titles::is_occupation;
 use crate::cv::profile::lines::Words;
 use crate::text::lexicon::WordList;
@@ -42,8 +44,8 @@ const AMOUNTS: WordList = WordList::of(
 
 /// What stands between the applicant and a duty.
 const BEFORE_DUTY: &str = "will|would|shall|also|primarily|be|is|are|responsible for|\
-    accountable for|tasked with|expected to|required to|have the opportunity to|involves|involve|\
-    includes|include|but are not limited to|but not limited to|to|who|can";
+    accountable for|tasked with|expected to|involves|involve|includes|include|\
+    but are not limited to|but not limited to|to|who";
 
 /// What stands between the applicant and a requirement.
 const BEFORE_REQUIREMENT: &str = "have|has|possess|possesses|bring|brings|need|requires|with";
@@ -140,8 +142,8 @@ fn is_capitalised(word: &str) -> bool {
 
 /// "Essential Job Functions Count the shelves".
 fn without_heading<'a, 'w>(words: &'a [&'w str]) -> &'a [&'w str] {
-    let is_titled = |word: &&&str| is_capitalised(word) || matches!(**word, "and" | "&" | "of");
-    let titled = words.iter().take(LABEL_WORDS_MAX).take_while(is_titled).count();
+    let is_in_title = |word: &&&str| is_capitalised(word) || matches!(**word, "and" | "&" | "of");
+    let titled = words.iter().take(LABEL_WORDS_MAX).take_while(is_in_title).count();
 
     let ends_heading = |count: &usize| {
         let (last, rest) = (words[count - 1], &words[*count..]);
@@ -197,11 +199,9 @@ fn without_label<'a, 'w>(words: &'a [&'w str]) -> &'a [&'w str] {
 
 /// "Market Research: Stay abreast of what rivals charge", but not "Tools: Jira, Git, Slack".
 fn is_run_in_heading(label: &[&str], rest: &[&str]) -> bool {
-    let is_titled =
-        label.iter().all(|word| !word.starts_with(char::is_lowercase) || LINKS.has(word));
     let in_lower_case = rest.iter().filter(|word| word.starts_with(char::is_lowercase)).count();
 
-    is_titled
+    is_titled(&label.join(" "))
         && label.last().is_some_and(|word| word.ends_with(':'))
         && rest.first().is_some_and(|word| is_capitalised(word))
         && in_lower_case >= LABELLED_WORDS_MIN

@@ -221,9 +221,9 @@ pub fn is_for_no_experience(question: &KitQuestion) -> bool {
     question.looks_for.iter().eq(NO_EXPERIENCE.points.iter().map(|(point, _)| point))
 }
 
-/// Whether a need is a degree, a licence or a certificate.
-pub(super) fn is_qualification(words: &Words, reason: Reason) -> bool {
-    reason != Reason::Duty && words.has(QUALIFICATIONS) && !words.has("high degree|degree of")
+/// Whether words name a degree, a licence or a certificate.
+pub(super) fn names_qualification(words: &Words) -> bool {
+    words.has(QUALIFICATIONS) && !words.has("high degree|degree of")
 }
 
 fn template(engine: &Engine, need: &str, reason: Reason, is_new: bool) -> &'static Template {
@@ -238,7 +238,7 @@ fn template(engine: &Engine, need: &str, reason: Reason, is_new: bool) -> &'stat
     match () {
         () if is_new => &NO_EXPERIENCE,
         () if reason == Reason::Duty => &DUTY,
-        () if is_qualification(&words, reason) => &QUALIFICATION,
+        () if names_qualification(&words) => &QUALIFICATION,
         () if opens_with_verb(need) && !words.starts_with("demonstrat*|display*") => &DUTY,
         () if words.has("year|years|track record|background") => &EXPERIENCE,
         () if names_tool() => &TOOL,

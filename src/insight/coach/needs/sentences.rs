@@ -4,10 +4,9 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 
 use super::ad_lines::{AdLine, plain};
-use super::structure::Structure;
 use super::vocabulary::{HEADING_ENDS, opens_with_verb};
 use crate::cv::profile::job_description::is_about_terms;
-use crate::cv::profile::lines::{Lines, Words};
+use crate::cv::profile::lines::{Line, Lines, Words};
 use crate::text::Document;
 
 /// Lines in a row that begin with a verb, and so are a list of duties under any heading.
@@ -15,6 +14,9 @@ const RUN_MIN: usize = 3;
 
 /// Words of a heading.
 const HEADING_WORDS_MAX: usize = 4;
+
+/// A longer line that ends with a colon also states something of its own.
+const LEAD_IN_WORDS_MAX: usize = 6;
 
 /// The headings of what the job demands of the body.
 const CONDITIONS: &str = "physical|working conditions|work conditions|work environment|\
@@ -38,9 +40,11 @@ const REQUIREMENT: &str = "proficiency|proficient|knowledge of|experience in|exp
 pub(super) struct Sentences {
     /// Each with its first code point.
     all: Vec<(u32, String)>,
-    /// The code points of the sections on physical demands, and of the application form.
-    conditions: Vec<Range<u32>>,
-    pub(super) structure: Structure,
+    /// The first code points of those with a bullet or a number.
+    bullets: BTreeSet<u32>,
+    /// The code points of the sections on physical demands, of the application form, and of the
+    /// lines that only lead into a list: "Experience with these tools:".
+    closed: Vec<Range<u32>>,
 }
 
 impl Sentences {
@@ -57,7 +61,17 @@ impl Sentences {
             }
         }
 
-        let (mut conditions, mut start) = (Vec::new(), None);
+        let start_of = |line: &Line| lines.span(&line.tokens).0;
+        let bullets = lines.all.iter().filter(|line| line.is_bullet).map(start_of).collect();
+        let is_lead_in = |line: &&Line| {
+            line.tokens.len() <= LEAD_IN_WORDS_MAX
+                && line.is_last
+                && lines.signs_after(line.tokens.end - 1).contains(&':')
+        };
+        let lead_ins = lines.all.iter().filter(is_lead_in).map(start_of);
+        let mut closed: Vec<Range<u32>> = lead_ins.map(|from| from..from + 1).collect();
+
+        let mut start = None;
         for (from, text) in all.iter().filter(|(_, text)| is_short(text)) {
             let words = Words::of(text);
             let last = words.each().last().unwrap_or_default();
@@ -65,19 +79,24 @@ impl Sentences {
             if words.starts_with(CONDITIONS) && (is_heading || !words.starts_with("physical")) {
                 start = start.or(Some(*from));
             } else if is_heading {
-                conditions.extend(start.take().map(|start| start..*from));
+                closed.extend(start.take().map(|start| start..*from));
             }
         }
-        conditions.extend(start.map(|start| start..u32::MAX));
+        closed.extend(start.map(|start| start..u32::MAX));
 
         let form = all.iter().find(|(_, text)| is_short(text) && Words::of(text).starts_with(FORM));
-        conditions.extend(form.map(|(from, _)| *from..u32::MAX));
-        Sentences { all, conditions, structure: Structure::of(&lines) }
+        closed.extend(form.map(|(from, _)| *from..u32::MAX));
+        Sentences { all, bullets, closed }
     }
 
-    /// Whether a code point is below a heading such as "Physical demands".
-    pub(super) fn is_about_conditions(&self, point: u32) -> bool {
-        self.conditions.iter().any(|section| section.contains(&point))
+    /// Whether a code point is in a place that asks for no story, as below "Physical demands".
+    pub(super) fn is_closed(&self, point: u32) -> bool {
+        self.closed.iter().any(|place| place.contains(&point))
+    }
+
+    /// Whether the line that begins at a code point has a bullet or a number.
+    pub(super) fn has_bullet(&self, point: u32) -> bool {
+        self.bullets.contains(&point)
     }
 
     /// The sentences that may state a duty or a requirement. `prose` has the starts of those that
@@ -100,8 +119,14 @@ impl Sentences {
             } else {
                 prose.contains(from) || words.has(ABOUT_JOB) || words.starts_with(REQUIREMENT)
             };
-            (is_about_job && !is_about_terms(&words) && !self.is_about_conditions(*from))
-                .then(|| AdLine { text: text.clone(), reason: None, is_prose: true, from: *from })
+            (is_about_job && !is_about_terms(&words) && !self.is_closed(*from)).then(|| AdLine {
+                text: text.clone(),
+                reason: None,
+                is_prose: true,
+                is_bullet: self.has_bullet(*from),
+                is_skill_name: false,
+                from: *from,
+            })
         })
     }
 

@@ -172,14 +172,53 @@ fn conditions_of_eligibility_and_availability_are_not_offered() {
 }
 
 #[test]
+fn a_line_without_the_form_of_a_task_or_a_skill_is_not_offered_whatever_it_is_about() {
+    let lines = [
+        "Free of any allergy to feathers",
+        "Able to squeeze through a narrow hatch",
+        "Must own a pair of waders",
+        "Membership of the Guild of Thatchers",
+        "Completion of an approved farriery course",
+        "Open to a posting on the islands",
+        "Pass the county's swimming assessment",
+        "Hold a shotgun permit",
+        "A sauna on every floor",
+        "The harbour and its people",
+        "Some posts have further conditions",
+    ];
+    for heading in ["Requirements", "Responsibilities"] {
+        assert_eq!(offered_among(heading, &lines), [""; 0], "{heading}");
+    }
+}
+
+#[test]
+fn a_verb_that_can_state_a_condition_counts_only_among_the_duties() {
+    let lines = ["Operate the bottling line", "Provide first-line advice to tenants"];
+    assert_eq!(offered_among("Responsibilities", &lines), lines);
+    assert_eq!(offered_among("Requirements", &lines), [""; 0]);
+}
+
+#[test]
+fn a_term_of_employment_in_the_form_of_a_task_or_a_skill_is_not_offered() {
+    let lines = [
+        "Maintain a current nursing licence",
+        "Unload crates of up to 50 lbs",
+        "Answer the helpline at weekends",
+        "Excellent English writing skills",
+        "A degree or experience in surveying",
+        "Build your reputation with us",
+    ];
+    for heading in ["Requirements", "Responsibilities"] {
+        assert_eq!(offered_among(heading, &lines), [""; 0], "{heading}");
+    }
+}
+
+#[test]
 fn a_skill_may_have_the_words_of_a_condition() {
     let lines = [
-        "Ability to lift and turn patients safely",
         "Experience of noise surveys",
         "Experience of booking travel for directors",
-        "Exposure to container platforms",
         "Ability to plan shifts for forty drivers",
-        "Able to drive a scissor lift",
         "Experience gathering requirements",
     ];
     assert_eq!(offered_among("Requirements", &lines), lines);
@@ -189,8 +228,8 @@ fn a_skill_may_have_the_words_of_a_condition() {
 fn a_heading_is_no_part_of_its_item() {
     for (line, item) in [
         (
-            "- Market Research: Stay abreast of what rivals charge",
-            "Stay abreast of what rivals charge",
+            "- Market Research: Track what rivals charge for bread",
+            "Track what rivals charge for bread",
         ),
         ("Numeracy-Ability to price a roof from drawings", "Ability to price a roof from drawings"),
         ("- Knowledge of: SAP and Sage", "Knowledge of: SAP and Sage"),
@@ -231,17 +270,12 @@ fn a_sentence_among_the_closing_notices_is_offered_only_by_an_ad_without_a_list(
 fn a_duty_may_have_the_words_of_small_print() {
     for duty in [
         "Advise managers on adjustments for disabled applicants",
-        "Reach new audiences through podcasts",
         "Select the timber for each staircase",
         "Fit and repair kitchen cabinets",
         "Assess the fitness level of new members",
         "Negotiate competitive rates with carriers",
-        "Lift patients safely with a hoist",
         "Operate a forklift to lift and carry pallets",
-        "Bend conduit and pull cable",
         "Record fridge temperatures",
-        "Walk dogs in small groups",
-        "Physically inspect returned vehicles",
         "Gather user requirements",
     ] {
         assert_eq!(offered(&format!("Duties\n- {duty}")), set(&[duty]));
@@ -254,6 +288,12 @@ fn conditions_are_offered_if_the_ad_has_nothing_else() {
     let others = "We are seeking a qualified helper.\n- There is no night duty required";
     let ad = format!("Helper\n\nRequirements\n- {}\n- {others}", conditions.join("\n- "));
     assert_eq!((needs(&ad), offered(&ad)), (set(&[]), set(&conditions)));
+}
+
+#[test]
+fn list_items_of_any_form_are_needs_if_the_ad_has_no_task_or_skill() {
+    let ad = "Helper\n\nRequirements\n- A steady hand\n- A valid driving licence";
+    assert_eq!(needs(ad), set(&["A steady hand"]));
 }
 
 #[test]

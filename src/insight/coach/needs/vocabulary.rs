@@ -1,30 +1,36 @@
 //! The words with which ads begin a duty or a requirement. The lists are model-written.
 
 use crate::cv::profile::job_description::VERBS;
-use crate::cv::profile::lines::Words;
 use crate::text::lexicon::WordList;
 
 /// Verbs of a duty beside those by which the ad's parser recognises a list.
 const MORE_VERBS: WordList = WordList::of(
-    "accept accompany acquire address adjust advocate aid alert align allocate appraise approve \
-     assign assure author bake balance bathe brief capture champion change chase chop classify \
-     clear coach code collate compose conceptualize confirm connect consult contact control \
-     convert correspond counsel count craft cut decorate delegate devise diagram differentiate \
-     discuss dispatch dispense display dispose distribute draw dress dust employ empty enable \
-     encourage enrol enroll escort estimate exceed exercise expand expedite explore feed file \
-     fill finalise finalize fit fly forecast formulate fulfil fulfill garnish govern groom guard \
-     hold host incorporate influence inform input instruct interact interface interview issue \
-     label launch lay leverage locate log map market maximise maximize mentor migrate mix model \
-     modify mop motivate mount move notify nurture obtain onboard open orchestrate order pack \
-     package paint patrol pick pitch place polish post pour prep prescribe prevent procure \
-     program propose prospect protect prototype publish pull purchase pursue qualify rebuild \
-     recognise recognize redirect reduce refer register rehearse reinforce release remove \
-     replenish request restore restrain retrieve revise ring rinse rotate route sanitise sanitize \
-     scan screen scrub seat secure select send service shape ship shoot slice solicit sort source \
-     spearhead splice stack sterilise sterilize stock store streamline strengthen submit \
-     summarise summarize supply sweep tackle terminate transfer transform transport triage tutor \
-     type unload unpack upgrade uphold upsell utilise utilize vacuum visit weigh welcome wipe \
-     wire wrap",
+    "accept accompany acquire activate address adjust advertise advocate aid alert align allocate \
+     amend announce appraise approve assign assure author bake balance bathe blend braze brew \
+     brief capture carve champion change chase chop classify clear coach code collate compare \
+     compose compute conceptualize confirm connect consolidate construct consult contact control \
+     convert convey correct correspond counsel count craft critique curate customise customize cut \
+     debrief decontaminate decorate delegate demolish derive detect devise diagram differentiate \
+     dig digitise digitize disassemble discuss disinfect dismantle dispatch dispense display \
+     dispose distribute draw dress drill dust eliminate employ empty enable encourage enrol enroll \
+     erect escort estimate excavate exceed exercise expand expedite explore extract fasten feed \
+     file fill fillet finalise finalize fit fly fold forecast forge formulate fulfil fulfill \
+     garnish glaze govern grind groom guard harvest haul hem hold host illustrate incorporate \
+     increase induct influence inform input inspire instruct interact interface interview irrigate \
+     issue label launch launder lay leverage locate log lubricate map market maximise maximize \
+     mend mentor migrate minimise minimize mix model moderate modify mop motivate mount move mow \
+     notify nurture obtain onboard open orchestrate order overhaul pack package paint patrol pave \
+     photograph pick pitch place plaster plough polish post pour prep prescribe prevent procure \
+     program proofread propose prospect protect prototype prune publish pull purchase pursue \
+     qualify reassemble rebuild recognise recognize redesign redirect reduce refactor refer refill \
+     register rehearse reinforce release remove renovate reorder replenish request restore \
+     restrain retrieve revise rig ring rinse rotate route sanitise sanitize scan screen scrub seat \
+     secure select send service sew shampoo shape sharpen ship shoot simplify sketch slice solder \
+     solicit sort source sow spearhead splice spray stack standardise standardize sterilise \
+     sterilize stitch stock store streamline strengthen strip submit summarise summarize supply \
+     sweep synthesise synthesize tackle tailor tend terminate tidy transcribe transfer transform \
+     transport triage trim tune tutor type unload unpack upgrade uphold upsell utilise utilize \
+     vacuum visit weed weigh welcome wipe wire wrap",
 );
 
 /// After one of these, a first word such as "design" is a noun.
@@ -45,11 +51,36 @@ const OPENERS: WordList = WordList::of(
      willing willingness",
 );
 
-/// What shows a line to be about a skill: "Experience of noise surveys", "Able to plan shifts".
-const SKILLS: &str = "experience|experienced|knowledge|knowledgeable|understanding of|familiar*|\
-    expertise|proficient|proficiency|background in|trained|training in|certifi*|techniques|to lead|\
-    to manage|to coordinate|to plan|to arrange|to book|to supervise|to teach|to design|to analy*|\
-    to repair|to diagnose|to sell|to monitor|to record";
+/// Words that ads of every trade have, so that they say nothing about this job.
+const GENERAL: WordList = WordList::of(
+    "abilities ability able accuracy accurate accurately act active activities adapt adaptability \
+     adaptable adhere adherence advanced analytical applicable appropriate approach areas \
+     assigned assist attention attitude basic best business calm capable change changing clear \
+     clearly close collaborate collaboration collaborative collaboratively colleagues comfortable \
+     commitment committed communicate communication communications communicator company complete \
+     complex comply computer confident consistent consistently contribute courteous coworkers \
+     creative critical culture daily deadline deadlines decision dedicated demeanor demonstrate \
+     demonstrated department dependable desire detail details direction directions diverse drive \
+     driven duties dynamic eager effective effectively efficient efficiently employees energetic \
+     ensure enthusiastic environment equivalent essential establish ethic ethics excellent \
+     exceptional exhibit experience experienced external fast field flexibility flexible focus \
+     focused follow foster friendly functions general goals good great guidelines handle hard \
+     have high highly independent independently individual individuals initiative instructions \
+     integrity internal interpersonal job judgement judgment keen knowledge learn least level \
+     levels listen listening maintain making manage management manner meet members mindset \
+     minimal minimum more motivated multi multiple multitask must necessary needed needs new one \
+     oral orally organisation organisational organised organization organizational organized \
+     oriented others outstanding paced part passion passionate people perform person personal \
+     player plus policies positive possess practices preferred pressure previous prior priorities \
+     prioritise prioritize proactive problem problems procedures professional professionalism \
+     professionally proficiency proficient projects promote proven provide quickly related \
+     relationships relevant reliable required requirements respect respectful responsibilities \
+     responsibility responsible results right role self sense similar skill skills solid \
+     solutions solve solving sound speak staff standards starter stressful strong succeed success \
+     successful successfully supervision support take task tasks team teams teamwork thinking \
+     three thrive time timely times two understand understanding urgency variety various verbal \
+     verbally willing willingness work working works writing written year years",
+);
 
 /// Words that end a heading.
 pub(super) const HEADING_ENDS: WordList = WordList::of(
@@ -72,13 +103,17 @@ pub(super) fn bare(word: &str) -> String {
 
 /// Whether a word in lower case is like "plan", "plans" or "planning".
 pub(super) fn is_verb(word: &str) -> bool {
-    let is_base = |base: &str| VERBS.has(base) || MORE_VERBS.has(base);
+    is_form_of(word, &VERBS) || is_form_of(word, &MORE_VERBS)
+}
+
+/// Whether a word in lower case is one of some verbs, with or without an ending.
+pub(super) fn is_form_of(word: &str, verbs: &WordList) -> bool {
     let has_base = |ending: &str, own: &str| {
-        word.strip_suffix(ending).is_some_and(|rest| is_base(&format!("{rest}{own}")))
+        word.strip_suffix(ending).is_some_and(|rest| verbs.has(&format!("{rest}{own}")))
     };
     let is_doubled = word.strip_suffix("ing").is_some_and(|rest| {
         matches!(rest.as_bytes(), [.., a, b] if a == b && a.is_ascii())
-            && is_base(&rest[..rest.len() - 1])
+            && verbs.has(&rest[..rest.len() - 1])
     });
 
     let endings = [("", ""), ("s", ""), ("es", ""), ("ies", "y"), ("ing", ""), ("ing", "e")];
@@ -94,14 +129,17 @@ pub(super) fn opens_with_verb(text: &str) -> bool {
     is_verb(&first) && !AFTER_NOUN.has(&second)
 }
 
-/// Whether a text is a task. "Work weekends" and "Obtain a clearance" only have the form of one.
-pub(super) fn is_duty(text: &str) -> bool {
-    opens_with_verb(text) && !Words::of(text).starts_with("work*|obtain*|complete*|submit*")
+/// Whether a word in lower case says nothing about a particular job.
+pub(super) fn is_general(word: &str) -> bool {
+    let forms = [Some(word), word.strip_suffix('s'), word.strip_suffix("ing")];
+    !word.starts_with(char::is_alphabetic)
+        || LINKS.has(word)
+        || forms.into_iter().flatten().any(|form| GENERAL.has(form))
 }
 
-/// Whether the words ask for something that a person has learned.
-pub(super) fn names_skill(words: &Words) -> bool {
-    words.has(SKILLS)
+/// Whether a text has the capitals of a heading: "Stock and Deliveries".
+pub(super) fn is_titled(text: &str) -> bool {
+    text.split(' ').all(|word| !word.starts_with(char::is_lowercase) || LINKS.has(word))
 }
 
 /// Whether a word in lower case usually begins a requirement.
