@@ -32,6 +32,9 @@ const GOOD_WITH_PRIOR: Milli = Milli::whole(-2);
 /// is chosen only if the model prefers it to all other candidates.
 const SHORT_BELOW_WORDS: usize = 6;
 
+/// The prior cannot choose between passages that are this close.
+const PRIOR_TIE: Milli = Milli(500);
+
 /// The key points that one sentence is quoted for. A quote under every point explains none.
 const SHARED_MAX: usize = 2;
 
@@ -49,9 +52,7 @@ const ANNOUNCEMENT_WORDS_MAX: usize = 18;
 type Scored = (Milli, Span);
 
 impl Checker<'_> {
-    /// For each key point that may be made, the best passage and its log-odds. For one that
-    /// cannot be quoted, the prior's choice is enough unless it is short, and gets the lowest
-    /// log-odds.
+    /// For each key point that may be made, the best passage and its log-odds.
     pub(super) fn best_passages(
         &self,
         found: &[Inference],
@@ -70,16 +71,33 @@ impl Checker<'_> {
                 (None, Some(fitting)) => first_few(&Vec::from_iter(fitting.into_iter().rev())),
                 (None, None) => first_few(&found.attended),
             };
-            let is_first_short = candidates.first().is_some_and(|(_, span)| self.is_short(*span));
             best[at] = if cosines.is_none() {
                 self.best_for_point(at, &candidates, SURE)?
-            } else if may_be_quoted(at) || is_first_short {
+            } else if may_be_quoted(at) {
                 self.best_for_point(at, &candidates, GOOD_WITH_PRIOR)?
             } else {
-                candidates.first().map(|(_, span)| (-Milli::MOST, *span))
+                self.likeliest(at, candidates)?
             };
         }
         Ok(best)
+    }
+
+    /// The passage to show for a point that cannot be quoted. A clear choice of the prior is not
+    /// tested, and gets the lowest log-odds.
+    fn likeliest(
+        &self,
+        point: usize,
+        mut candidates: Vec<Scored>,
+    ) -> Result<Option<Scored>, ModelError> {
+        let Some(&(first_prior, first)) = candidates.first() else { return Ok(None) };
+        if !self.is_short(first) {
+            candidates.retain(|(prior, _)| *prior + PRIOR_TIE >= first_prior);
+        }
+
+        if candidates.len() == 1 {
+            return Ok(Some((-Milli::MOST, first)));
+        }
+        self.best_for_point(point, &candidates, GOOD_WITH_PRIOR)
     }
 
     /// The only passages that can make a point; `None` if any can.

@@ -119,6 +119,27 @@ fn passages_are_tested_only_for_a_quote_and_until_one_is_good() {
     }
 }
 
+/// The large model, with a prior that follows only a passage's place and the attention to it.
+fn with_prior(rules: Rules) -> ContentModels {
+    let mut large = models(rules, &LARGE);
+    large.contradiction = Some(models(Vec::new(), &SMALL).reader);
+    large.encoder = Some(Box::new(Topic("no such word")));
+    large
+}
+
+#[test]
+fn the_model_chooses_the_words_for_an_unsure_point_if_the_prior_is_tied() {
+    // For the third point, the last three sentences have nearly the same prior.
+    let answer =
+        format!("{ANSWER} She came back for it the next day and thanked everyone in the shop.");
+    for words in ["Then I called", "I drove over", "She came back"] {
+        let checked = run(&with_prior(vec![(words, point(2), -3)]), &input(&answer));
+
+        let AnswerSpan { from, to } = checked.detail.points[2].maybe.unwrap();
+        assert!(wording::slice(&answer, (from, to)).starts_with(words), "{words}");
+    }
+}
+
 #[test]
 fn a_short_passage_is_shown_only_if_the_model_prefers_it() {
     let sentence = "I drove over and collected it that afternoon.";
@@ -132,11 +153,8 @@ fn a_short_passage_is_shown_only_if_the_model_prefers_it() {
         (1, 5, PointStatus::Covered, short),
     ] {
         let rules = vec![(sentence, point(3), sentence_odds), (short, point(3), short_odds)];
-        let mut large = models(rules, &LARGE);
-        large.contradiction = Some(models(Vec::new(), &SMALL).reader);
-        large.encoder = Some(Box::new(Topic("no such word")));
 
-        let checked = run(&large, &input(&answer));
+        let checked = run(&with_prior(rules), &input(&answer));
 
         let found = &checked.content.points[3];
         let highlight = checked.detail.points[3].maybe.map(|span| (span.from, span.to));
