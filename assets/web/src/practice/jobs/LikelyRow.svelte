@@ -176,8 +176,8 @@
   }
   @media (max-width: 48rem) {
     tr {
-      display: grid;
-      grid-template-columns: minmax(0, 1fr) auto;
+      display: flex;
+      flex-wrap: wrap;
       align-items: center;
       padding-block-start: var(--s3);
       border-block-start: 1px solid var(--line);
@@ -190,8 +190,10 @@
     }
     th,
     .story {
-      grid-column: 1 / 3;
-      width: auto;
+      flex-basis: 100%;
+    }
+    .actions {
+      margin-inline-start: auto;
     }
     .story:not(.none) {
       margin-block-start: var(--s2);
