@@ -11,8 +11,9 @@ test('an admin’s pages', async () => {
 
 test('a job seeker’s pages', async () => {
   const visit = await enter('Job seeker');
-  const starts = ['/practise', '/facts', '/jobs', visit.report.pathname];
-  assert.ok((await tour(visit, starts, /^\/(questions|progress|jobs|answer-sheet)/)).includes('/progress'));
+  const starts = ['/practise', '/facts', '/jobs', '/build', visit.report.pathname];
+  const kinds = await tour(visit, starts, /^\/(questions|progress|jobs|answer-sheet|stories|take-along)/);
+  for (const kind of ['/progress', '/jobs/', '/stories/']) assert.ok(kinds.includes(kind), kind);
 });
 
 test('a coach’s pages', async () => {
