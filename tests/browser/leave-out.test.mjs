@@ -37,6 +37,7 @@ async function review(id, isKept) {
   answer.method = 'model';
   answer.feedback = { band: 'good', praise: null, next };
   answer.feedback.leave_out = isKept ? [] : [remark('age'), remark('family')];
+  answer.feedback.dismissed = isKept ? [{ id: 'leave-out', title: 'the suggestion' }] : [];
   return found;
 }
 
@@ -61,11 +62,13 @@ after(async () => {
 
 step('a personal remark can be kept, or left out of the next attempt', async () => {
   const { id } = await call('/interviews', { kind: 'practice', kit_id: 'common-questions' });
+  let isKept = false;
   await page.route(`**/${id}/review`, async (route) => {
-    await route.fulfill({ json: await review(id, false) });
+    await route.fulfill({ json: await review(id, isKept) });
   });
   await page.route('**/dismissals/leave-out', async (route) => {
-    await route.fulfill({ json: await review(id, route.request().method() === 'PUT') });
+    isKept = route.request().method() === 'PUT';
+    await route.fulfill({ json: await review(id, isKept) });
   });
   await page.goto(`${server.url}/rooms/${id}`);
   await button('Start').click();
@@ -82,7 +85,14 @@ step('a personal remark can be kept, or left out of the next attempt', async () 
   await page.locator('[data-next="point"]').waitFor();
   assert.equal(await page.locator('[data-leave-out], mark.advised').count(), 0);
   await page.locator('button:focus').getByText('Undo').waitFor();
-  await page.keyboard.press('Enter');
+
+  await page.reload();
+  await page.getByText('You chose to keep the personal details.').waitFor();
+  await button('I disagree').click();
+  await page.getByRole('dialog').getByRole('checkbox').first().waitFor();
+  assert.equal(await page.getByRole('checkbox', { checked: true }).count(), 0, 'no objection');
+  await button('Cancel').click();
+  await button('Undo').click();
 
   await button('Edit without this sentence').click();
   assert.equal(await box.inputValue(), REST);

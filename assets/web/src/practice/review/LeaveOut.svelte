@@ -6,7 +6,7 @@
   import Button from '../../ui/Button.svelte';
   import { reviewApi, type ReviewedAnswer } from '../api/review.ts';
   import { adviceText, leaveOutText as s, reviewText, t } from '#messages';
-  import { doubtOf, shownFindings, topics, without } from './leaveOut.ts';
+  import { doubtOf, PERSONAL, shownFindings, topics, without } from './leaveOut.ts';
   import type { ReviewLoader } from './loader.svelte.ts';
 
   interface Props {
@@ -21,21 +21,20 @@
   let doubt = $derived(doubtOf(answer));
   let characters = $derived(Array.from(answer.text));
   let root = $state<HTMLElement>();
-  // The id of what was dismissed on this page. Later, “I disagree” takes that back.
-  let kept = $state('');
-  let keptText = $state('');
+  // The id of a doubt that was dismissed on this page. Later, “I disagree” takes that back.
+  let keptHere = $state('');
+  let keepsDetails = $derived(answer.feedback.dismissed?.some(({ id }) => id === PERSONAL));
+  let kept = $derived(keptHere || (keepsDetails ? PERSONAL : ''));
   let busy = $state(false);
   let problem = $state('');
 
   async function keep(id: string, isKept: boolean): Promise<void> {
     const request = isKept ? reviewApi.dismiss : reviewApi.restore;
-    const text = doubt ? s.dismissed : s.kept;
     busy = true;
     problem = '';
     try {
       await own.change((interview) => request(interview, answer.answer_id, id));
-      kept = isKept ? id : '';
-      keptText = text;
+      keptHere = isKept && id !== PERSONAL ? id : '';
       // The button that had the focus is gone.
       await tick();
       root?.querySelector('button')?.focus();
@@ -79,7 +78,7 @@
       </div>
     {:else}
       <div class="row small soft no-print">
-        <span role="status">{keptText}</span>
+        <span role="status">{keptHere ? s.dismissed : s.kept}</span>
         <Button variant="quiet" {busy} onclick={() => keep(kept, false)}>{reviewText.undo}</Button>
       </div>
     {/if}

@@ -1,6 +1,9 @@
 // The findings in an answer, and which of them the page asks about. It asks one thing at a time.
 const TOPICS = ['age', 'family', 'health', 'belief', 'money'] as const;
 
+// The id that all personal remarks of an answer share.
+export const PERSONAL = 'leave-out';
+
 interface Finding {
   about: string;
   id: string;

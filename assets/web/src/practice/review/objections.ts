@@ -1,5 +1,6 @@
 // What a person can object to in the feedback on an answer, and the order in which that is sent.
 import type { ReviewedAnswer } from '../api/review.ts';
+import { PERSONAL } from './leaveOut.ts';
 import { isWarning } from './marks.ts';
 import { isCheckedByModel } from './selfCheck.ts';
 
@@ -31,7 +32,8 @@ export function objections(answer: ReviewedAnswer): Objection[] {
     const about = warns ? 'warning' : 'advice';
     found.push({ about, key: next.id, id: next.id, text: next.text, isMade: false });
   }
-  for (const { id, title } of dismissed) {
+  // Keeping personal details is a choice and no objection: it changes no result.
+  for (const { id, title } of dismissed.filter(({ id }) => id !== PERSONAL)) {
     found.push({ about: 'dismissed', key: id, id, text: title, isMade: true });
   }
   return found;
