@@ -25,8 +25,8 @@ const WEAK_VERBS: WordList = WordList::of(
 /// Verbs that begin a task only where the ad lists duties. Among requirements they state what a
 /// person must be fit or allowed to do: "Operate a keyboard", "Provide two references".
 const DUTY_VERBS: WordList = WordList::of(
-    "act complete drive ensure fly handle keep load maintain make meet operate perform provide \
-     read report select take type unload use utilise utilize",
+    "act complete drive ensure fly handle keep load maintain make meet operate own perform \
+     provide read report select take type unload use utilise utilize",
 );
 
 /// Tasks whose verb alone is no evidence.
@@ -61,7 +61,8 @@ const HEADING_WORDS_MAX: usize = 2;
 /// Words that point elsewhere in the ad or the CV, so that the clause says nothing by itself.
 const POINTERS: &str = "year|years|yrs|months|duties|responsibilities|essential functions|\
     other tasks|other projects|other work|other related|additional tasks|special projects|\
-    the following|the above|this position|this role|this job|the position|the role|limited to";
+    the following|the above|this position|this role|this job|the position|the role|limited to|\
+    this requirement";
 
 /// Words with which a clause goes on after its verb, so that a later "is" has another subject.
 const SUBORDINATE: WordList = WordList::of(
@@ -86,19 +87,19 @@ pub(super) enum Form {
 pub(super) fn form(clause: &Clause, line: &AdLine) -> Option<Form> {
     let text = &clause.text;
     let words = Words::of(text);
-    let each: Vec<&str> = words.each().collect();
+    // Unlike in `words`, "hands-on" stays one word.
+    let each: Vec<String> = text.split([' ', '/']).map(bare).filter(|it| !it.is_empty()).collect();
+    let each: Vec<&str> = each.iter().map(String::as_str).collect();
     let may_be_heading = is_titled(text) || each.len() <= HEADING_WORDS_MAX;
-    if !is_phrase(text) || may_be_heading && !line.is_bullet && !clause.had_subject {
+    let is_apart = line.is_bullet && clause.is_first || clause.had_subject;
+    if !is_phrase(text) || names_qualification(&words) || may_be_heading && !is_apart {
         return None;
     }
 
     let is_duty = clause.had_subject || !line.is_requirement();
     let has_label = text.split(' ').take(HEADING_WORDS_MAX + 1).any(|word| word.ends_with(':'));
     let is_stated = opens_with_verb(text) && !is_titled(text) && !has_label;
-    // "Issue licences" is work, and "Maintain a licence" is a condition.
-    let is_held = names_qualification(&words);
-
-    if is_stated && is_task(&each, is_duty && !is_held) && each.iter().any(|it| !is_general(it)) {
+    if is_stated && is_task(&each, is_duty) && each.iter().any(|word| !is_general(word)) {
         return Some(Form::Task);
     }
 
@@ -107,7 +108,7 @@ pub(super) fn form(clause: &Clause, line: &AdLine) -> Option<Form> {
     let opens_plainly = each.first().is_some_and(|word| is_general(word) || is_opener(word));
     let is_stated = (is_listed || opens_plainly || words.starts_with(QUALITIES)) && is_skill(&each);
     let is_named = line.is_bullet && line.is_skill_name;
-    (!is_held && (is_stated || is_named)).then_some(Form::Skill)
+    (is_stated || is_named).then_some(Form::Skill)
 }
 
 /// Whether a text is one phrase that stands by itself, without a subject or a reader.
@@ -130,7 +131,9 @@ fn has_second_start(text: &str) -> bool {
         let (before, word, after) = (bare(run[0]), bare(run[1]), bare(run[2]));
         let is_start = is_opener(&word) && run[2].starts_with(char::is_lowercase)
             || is_verb(&word) && matches!(&*after, "a" | "all" | "an" | "the")
-            || is_verb(&word) && after == "and" && run[0].starts_with(char::is_uppercase);
+            || is_verb(&word) && after == "and" && run[0].starts_with(char::is_uppercase)
+            || is_verb(&word) && is_verb(&before) && run[2].starts_with(char::is_lowercase)
+            || matches!(run[0], "experience" | "skills");
         let is_joined = LINKS.has(&before) || run[0].ends_with([',', ':']);
         is_start && run[1].starts_with(char::is_uppercase) && !is_joined
     })
@@ -143,7 +146,7 @@ fn is_task(words: &[&str], is_duty: bool) -> bool {
     let [verb, rest @ ..] = words else { return false };
 
     match rest {
-        [] => false,
+        [] | ["and", _] => false,
         ["and", second, _, ..] if is_work(second) => true,
         _ if is_form_of(verb, &TEAM_VERBS) => {
             rest.iter().take(2).any(|word| *word == "with")
@@ -159,6 +162,12 @@ fn is_work(word: &str) -> bool {
     is_verb(word) && !is_form_of(word, &WEAK_VERBS) && !is_form_of(word, &DUTY_VERBS)
 }
 
+/// "Planned", "led".
+fn is_work_done(word: &str) -> bool {
+    matches!(word, "built" | "led" | "run" | "sold" | "taught" | "written")
+        || word.strip_suffix("ed").is_some_and(|stem| is_work(&format!("{stem}ing")))
+}
+
 /// Whether words name a skill after nothing but its modifiers.
 fn is_skill(words: &[&str]) -> bool {
     let is_modifier = |word: &&&str| !LINKS.has(word) || is_article_or_conjunction(word);
@@ -171,8 +180,9 @@ fn is_skill(words: &[&str]) -> bool {
             ["ability" | "able", "to", rest @ ..] => {
                 is_plain() && (is_task(rest, false) || begins(rest, QUALITIES))
             }
-            [noun, link, subject @ ..] if BEFORE_SUBJECT.has(noun) && leads_to_subject(link) => {
-                subject.iter().any(|word| is_subject(noun, word))
+            ["have" | "has", verb, _, ..] if at == 0 && is_work_done(verb) => true,
+            [noun, link, _, ..] if BEFORE_SUBJECT.has(noun) && leads_to_subject(link) => {
+                head[1..].iter().any(|word| is_subject(noun, word))
             }
             [noun, rest @ ..] if AFTER_SUBJECT.has(noun) => {
                 rest.first().is_none_or(|word| LINKS.has(word))

@@ -7,7 +7,6 @@ use greenroom_domain::practice::job_ad::Reason;
 use super::ad_lines::{AdLine, AdLines};
 use super::clause::Clause;
 use super::evidence::{self, Form};
-use super::questions::names_qualification;
 use super::vocabulary::{is_general, is_opener, is_titled};
 use super::{NEED_BYTES_MAX, OFFERED_MAX, READ_MAX};
 use crate::cv::profile::lines::Words;
@@ -97,7 +96,7 @@ fn candidate(ad: &AdLines, line: &AdLine, clause: Clause) -> Option<Candidate> {
     let text = with_closing_quote(text, &ad.pasted);
     let words = Words::of(&text);
 
-    let is_item = line.is_bullet && !is_titled(&text) || names_qualification(&words);
+    let is_item = line.is_bullet && !is_titled(&text);
     let is_usable = (form.is_some() || is_item && is_first && evidence::is_phrase(&text))
         && ad.pasted.contains(&text)
         && text.len() <= NEED_BYTES_MAX

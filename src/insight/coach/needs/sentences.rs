@@ -3,6 +3,8 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
+use greenroom_domain::practice::job_ad::Reason;
+
 use super::ad_lines::{AdLine, plain};
 use super::vocabulary::{HEADING_ENDS, opens_with_verb};
 use crate::cv::profile::job_description::is_about_terms;
@@ -121,8 +123,8 @@ impl Sentences {
             };
             (is_about_job && !is_about_terms(&words) && !self.is_closed(*from)).then(|| AdLine {
                 text: text.clone(),
-                reason: None,
-                is_prose: true,
+                reason: is_in_run.then_some(Reason::Duty),
+                is_prose: !is_in_run,
                 is_bullet: self.has_bullet(*from),
                 is_skill_name: false,
                 from: *from,

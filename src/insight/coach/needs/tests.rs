@@ -58,6 +58,7 @@ fn prose_gives_the_words_that_say_what_is_asked() {
         ("Requirements\n- Knowledge of customs law is required", "Knowledge of customs law"),
         ("Duties\n- Essential Functions Repair the water pumps", "Repair the water pumps"),
         ("Duties\n- Repair the water pumps Minimum Qualifications", "Repair the water pumps"),
+        ("Requirements\n- Have planned bus routes", "Have planned bus routes"),
         ("Requirements\n- At least 3 years of experience in lambing", "experience in lambing"),
         (
             "The depot is on the ring road. Repairs diesel water pumps.",

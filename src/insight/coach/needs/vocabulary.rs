@@ -54,32 +54,32 @@ const OPENERS: WordList = WordList::of(
 /// Words that ads of every trade have, so that they say nothing about this job.
 const GENERAL: WordList = WordList::of(
     "abilities ability able accuracy accurate accurately act active activities adapt adaptability \
-     adaptable adhere adherence advanced analytical applicable appropriate approach areas \
-     assigned assist attention attitude basic best business calm capable change changing clear \
-     clearly close collaborate collaboration collaborative collaboratively colleagues comfortable \
+     adaptable adhere adherence advanced analytical applicable appropriate approach areas assigned \
+     assist attention attitude basic best business calm capable change changing clear clearly \
+     close closely collaborate collaboration collaborative collaboratively colleagues comfortable \
      commitment committed communicate communication communications communicator company complete \
      complex comply computer confident consistent consistently contribute courteous coworkers \
      creative critical culture daily deadline deadlines decision dedicated demeanor demonstrate \
-     demonstrated department dependable desire detail details direction directions diverse drive \
-     driven duties dynamic eager effective effectively efficient efficiently employees energetic \
-     ensure enthusiastic environment equivalent essential establish ethic ethics excellent \
-     exceptional exhibit experience experienced external fast field flexibility flexible focus \
-     focused follow foster friendly functions general goals good great guidelines handle hard \
-     have high highly independent independently individual individuals initiative instructions \
-     integrity internal interpersonal job judgement judgment keen knowledge learn least level \
-     levels listen listening maintain making manage management manner meet members mindset \
-     minimal minimum more motivated multi multiple multitask must necessary needed needs new one \
-     oral orally organisation organisational organised organization organizational organized \
-     oriented others outstanding paced part passion passionate people perform person personal \
-     player plus policies positive possess practices preferred pressure previous prior priorities \
-     prioritise prioritize proactive problem problems procedures professional professionalism \
-     professionally proficiency proficient projects promote proven provide quickly related \
-     relationships relevant reliable required requirements respect respectful responsibilities \
-     responsibility responsible results right role self sense similar skill skills solid \
-     solutions solve solving sound speak staff standards starter stressful strong succeed success \
-     successful successfully supervision support take task tasks team teams teamwork thinking \
-     three thrive time timely times two understand understanding urgency variety various verbal \
-     verbally willing willingness work working works writing written year years",
+     demonstrated department dependable desire detail details direction directions directly \
+     diverse drive driven duties dynamic eager effective effectively efficient efficiently \
+     employees energetic ensure enthusiastic environment equivalent essential establish ethic \
+     ethics excellent exceptional exhibit experience experienced external fast field flexibility \
+     flexible focus focused follow foster friendly functions general goals good great guidelines \
+     handle hard have high highly independent independently individual individuals initiative \
+     instructions integrity internal interpersonal job judgement judgment keen knowledge learn \
+     least level levels listen listening maintain making manage management manner meet members \
+     mindset minimal minimum more motivated multi multiple multitask must necessary needed needs \
+     new one oral orally organisation organisational organised organization organizational \
+     organized oriented others outstanding paced part passion passionate people perform person \
+     personal player plus policies positive possess practices preferred pressure previous prior \
+     priorities prioritise prioritize proactive problem problems procedures professional \
+     professionalism professionally proficiency proficient projects promote proven provide quickly \
+     related relationships relevant reliable required requirements respect respectful \
+     responsibilities responsibility responsible results right role self sense similar skill \
+     skills solid solutions solve solving sound speak staff standards starter stressful strong \
+     succeed success successful successfully supervision support take task tasks team teams \
+     teamwork thinking three thrive time timely times two understand understanding urgency variety \
+     various verbal verbally willing willingness work working works writing written year years",
 );
 
 /// Words that end a heading.
@@ -131,10 +131,12 @@ pub(super) fn opens_with_verb(text: &str) -> bool {
 
 /// Whether a word in lower case says nothing about a particular job.
 pub(super) fn is_general(word: &str) -> bool {
-    let forms = [Some(word), word.strip_suffix('s'), word.strip_suffix("ing")];
-    !word.starts_with(char::is_alphabetic)
-        || LINKS.has(word)
-        || forms.into_iter().flatten().any(|form| GENERAL.has(form))
+    word.split('-').all(|part| {
+        let forms = [Some(part), part.strip_suffix('s'), part.strip_suffix("ing")];
+        !part.starts_with(char::is_alphabetic)
+            || LINKS.has(part)
+            || forms.into_iter().flatten().any(|form| GENERAL.has(form))
+    })
 }
 
 /// Whether a text has the capitals of a heading: "Stock and Deliveries".
