@@ -297,14 +297,14 @@ step('the drivers in the API add up to the score', async () => {
   await candidate.emulateMedia({ media: 'screen' });
 });
 
-step('every export format downloads', async () => {
+step('a practice downloads as documents without a score', async () => {
   for (const [name, format] of [
-    ['JSON', 'json'],
-    ['CSV', 'csv'],
     ['Markdown', 'md'],
     ['HTML', 'html'],
   ]) {
     await button(candidate, 'Download').click();
+    await candidate.getByRole('link', { name: /^Markdown/ }).waitFor();
+    assert.equal(await candidate.getByRole('link', { name: /^(JSON|CSV)/ }).count(), 0);
     const [download] = await Promise.all([
       candidate.waitForEvent('download'),
       candidate.getByRole('link', { name: new RegExp(`^${name}`) }).click(),
@@ -312,10 +312,8 @@ step('every export format downloads', async () => {
     assert.ok(download.suggestedFilename().endsWith(`.${format}`), download.suggestedFilename());
     const body = await readFile(await download.path(), 'utf8');
     assert.ok(body.length > 200, `${format} is almost empty`);
-    // Only the formats for programs have a score, which they must explain.
-    const hasScore = format === 'json' || format === 'csv';
-    assert.equal(/\bbaseline\b/i.test(body.replace(/<style.*?<\/style>/s, '')), hasScore, format);
-    if (!hasScore) assert.match(body, /not checked/, format);
+    assert.doesNotMatch(body.replace(/<style.*?<\/style>/s, ''), /\bbaseline\b/i, format);
+    assert.match(body, /not checked/, format);
   }
 });
 

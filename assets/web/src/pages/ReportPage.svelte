@@ -31,7 +31,7 @@
   import { session } from '../session.svelte.ts';
 
   let { id }: { id: string } = $props();
-  const FORMATS = ['json', 'csv', 'md', 'html'] as const;
+  const DOCUMENTS = ['md', 'html'] as const;
   // A report follows the end of the interview within five seconds; then there is none to wait for.
   const POLL_MS = 1500;
   const POLLS_MAX = 20;
@@ -62,6 +62,8 @@
   // A mock interview gives no feedback before its end.
   let soFar = $derived(isUnfinished && review?.style === 'coached' && review.answers.length > 0 ? review : null);
   let canShare = $derived(report !== null && report.kind !== 'live');
+  // A practice's JSON and CSV have a score, and are only for programs.
+  let formats = $derived(report?.kind === 'live' ? (['json', 'csv', ...DOCUMENTS] as const) : DOCUMENTS);
   let title = $derived(name ? reportText.report.titleOf({ name }) : reportText.report.title);
 
   $effect(() => (isReviewed ? untrack(() => loader.watch(() => reviewApi.own(id))) : undefined));
@@ -158,7 +160,7 @@
       <Menu>
         {#snippet label()}{reportText.report.download}{/snippet}
         {#snippet children(close)}
-          {#each FORMATS as format (format)}
+          {#each formats as format (format)}
             <a class="item" href={api.exportUrl(id, format)} download onclick={close}
               >{reportText.report.formats[format]}</a
             >
