@@ -114,6 +114,30 @@ step('an export is previewed, remapped and imported, and its bad row is correcte
   await dialog.getByText('0 rows are ready to import. 1 row will be skipped.').waitFor();
 });
 
+step('a position says that a long list is still being added, and then shows all of it', async () => {
+  const { id } = await api('/positions', { title: 'Baker' });
+  const page = await signedIn('/positions');
+  await page.getByText('Baker').first().waitFor();
+
+  const candidates = Array.from({ length: 200 }, (_, n) => ({ email: `baker${n}@example.org` }));
+  const imported = api(`/positions/${id}/candidates`, { candidates });
+  let partial;
+  do partial = await api(`/positions/${id}`);
+  while (partial.importing === 0 && partial.candidates < 200);
+  assert.ok(partial.importing > 0, 'the rows that are left are counted');
+  await imported;
+
+  // The page may load too slowly to see the import, so it is given that response first.
+  const position = (url) => url.pathname === `/api/v1/positions/${id}`;
+  await page.route(position, (route) => route.fulfill({ json: partial }));
+  await page.goto(`${server.url}/positions/${id}`);
+  const notice = page.getByText(`${partial.importing} rows of an imported list are still being added.`);
+  await notice.waitFor();
+  await page.unroute(position);
+  await notice.waitFor({ state: 'detached' });
+  await page.context().close();
+});
+
 step('an imported kit is edited in two browsers, and both edits are kept', async () => {
   const first = await signedIn('/kits');
   await button(first, 'Import').click();

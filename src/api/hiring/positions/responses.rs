@@ -92,6 +92,8 @@ pub(crate) struct PositionResponse {
     pub(super) people: Vec<PositionCandidate>,
     /// Whether the caller can decide on, reject and remove its candidates.
     pub(super) may_decide: bool,
+    /// The rows of imported lists that have yet to be added.
+    pub(super) importing: usize,
     /// The names of its owner, hiring team, interviewers and deciders.
     pub(super) names: BTreeMap<PersonId, String>,
     pub(super) coverage: Vec<CompetencyRounds>,

@@ -86,6 +86,7 @@ pub(super) fn whole(
         summary,
         may_decide: position_access::may_decide(db, viewer, Some(position.id))?,
         people: people.unwrap_or_default(),
+        importing: query::hiring::list_import::waiting_rows(db, position.id)?,
         names: names(db, person_ids)?,
         coverage,
         warnings,

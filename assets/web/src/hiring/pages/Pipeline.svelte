@@ -27,6 +27,8 @@
   import Button from '../../ui/Button.svelte';
   import { Resource } from '../../ui/resource.svelte.ts';
 
+  const IMPORT_POLL_MS = 2000;
+
   let { id: routeId }: { id: string } = $props();
   const id = untrack(() => routeId);
   const list = new CandidateList(id);
@@ -110,10 +112,25 @@
     await reload();
   }
   // An open form keeps the version that it started from, so that a stale save is refused.
-  function resume(): void {
-    if (!document.hidden && !showsSettings && !document.querySelector('dialog[open]'))
-      void reload();
+  function mayReload(): boolean {
+    return !document.hidden && !showsSettings && !document.querySelector('dialog[open]');
   }
+  function resume(): void {
+    if (mayReload()) void reload();
+  }
+
+  // The list is read last, so that it is complete when the position says so.
+  async function followImport(): Promise<void> {
+    if (!mayReload()) return;
+    await resource.load();
+    await list.load();
+  }
+  let isImporting = $derived(Boolean(position?.importing));
+  $effect(() => {
+    if (!isImporting) return;
+    const timer = setInterval(() => void followImport(), IMPORT_POLL_MS);
+    return () => clearInterval(timer);
+  });
 
   // A step often removes the button that started it.
   let isWorking = $derived(workflow.busy || workflow.dialogs.length > 0 || dialog !== null);
@@ -159,6 +176,7 @@
         ondone={() => changed()}
       />
       {@render failure()}
+      {#if isImporting}<Notice text={positions.people.importing({ n: position.importing })} />{/if}
       {#if list.page && list.size > 0}
         <CandidateViews
           {position}
