@@ -192,6 +192,9 @@
     .story {
       flex-basis: 100%;
     }
+    .memory {
+      margin-block: var(--s1);
+    }
     .actions {
       margin-inline-start: auto;
     }
