@@ -60,8 +60,14 @@ pub(crate) fn reads_ad_back(answer: &str, ad: &str) -> bool {
 /// The indices of the words in runs from another text; none if they may be chance.
 fn copied_from(words: &[Word], source: &str) -> Vec<usize> {
     let source = words::of(source);
-    let known: BTreeSet<Vec<&str>> = source.windows(RUN).map(texts).collect();
-    let runs = words.windows(RUN).enumerate().filter(|(_, run)| known.contains(&texts(run)));
+    let source = texts(&source);
+    let said = texts(words);
+
+    // Only the few runs that consist of the answer's words need an index.
+    let vocabulary: BTreeSet<&str> = said.iter().copied().collect();
+    let parts = source.split(|word| !vocabulary.contains(*word));
+    let known: BTreeSet<&[&str]> = parts.flat_map(|part| part.windows(RUN)).collect();
+    let runs = said.windows(RUN).enumerate().filter(|(_, run)| known.contains(run));
     let shared: BTreeSet<usize> = runs.flat_map(|(at, _)| at..at + RUN).collect();
 
     let is_copy = shared.len() >= WORDS_MIN.min(source.len()).max(2 * RUN);
