@@ -5,7 +5,7 @@ mod points;
 
 use greenroom_domain::id::{AnswerId, InterviewId, QuestionId, StoryId};
 use greenroom_domain::interviews::analysis::{Analysis, Conflict};
-use greenroom_domain::interviews::content_check::CheckMethod;
+use greenroom_domain::interviews::content_check::{CheckMethod, Content};
 use greenroom_domain::interviews::interview::InterviewState;
 use greenroom_domain::interviews::kit::KitQuestion;
 use greenroom_domain::practice::PracticeStyle;
@@ -19,7 +19,7 @@ use utoipa::ToSchema;
 
 use crate::judgement::{Judgement, judge};
 use crate::recall::{Recall, RepeatedStory};
-use crate::{AnswerContext, Band, Feedback, NextKind, notes, wording};
+use crate::{AnswerContext, Band, Feedback, NextKind, notes, steps, wording};
 
 /// More things to work on would not be remembered.
 const WORK_ON_MAX: usize = 2;
@@ -308,6 +308,12 @@ impl From<AnswerToReview> for ReviewedAnswer {
 }
 
 impl ReviewedAnswer {
+    /// False if this check gives no band, whatever else is known of its answer. A dismissed warning
+    /// can restore points.
+    pub fn can_have_band(content: &Content) -> bool {
+        steps::is_checked(content) || steps::has_warning(content)
+    }
+
     /// Whether its key points count: it was checked, or the person has ticked one themselves,
     /// and no coach has overruled that.
     pub fn is_judged(&self) -> bool {

@@ -125,6 +125,16 @@ impl PracticeAnswers<'_> {
         self.all.iter().find(|answer| answer.id == id)
     }
 
+    /// False if an answer has no check, tick, coach's grade or story. That is far cheaper to find
+    /// out than its feedback, which then measures nothing that a list shows.
+    pub(crate) fn can_have_grade(&self, answer: &StoredAnswer) -> Result<bool, Fault> {
+        let interview = self.room.plan.id;
+        Ok(content_of(answer).is_some_and(ReviewedAnswer::can_have_band)
+            || self.coach_bands.contains_key(&answer.id)
+            || !query::practice::claims(self.db, interview, answer.id)?.is_empty()
+            || self.attempts.told_story(self.db, interview, answer.question_id)?.is_some())
+    }
+
     /// An answer with its feedback; `None` if it has no analysis.
     pub(crate) fn review(
         &self,
@@ -237,7 +247,7 @@ impl PracticeAnswers<'_> {
     }
 
     /// The latest reply to an answer's follow-up question.
-    fn reply(&self, answer: &StoredAnswer) -> Option<&StoredAnswer> {
+    pub(crate) fn reply(&self, answer: &StoredAnswer) -> Option<&StoredAnswer> {
         let asked =
             Some(follow_up_id(answer.question_id)).filter(|id| *id != answer.question_id)?;
         self.all.iter().rfind(|reply| self.attempts.original(reply.question_id) == asked)

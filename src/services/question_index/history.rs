@@ -209,14 +209,15 @@ impl AttemptGrade {
 }
 
 impl Attempt {
-    /// From an answer and its feedback.
+    /// From an answer, the reply to its follow-up, and its feedback if it can have a grade.
     pub fn of(
         (interview, job): (InterviewId, Option<JobAdId>),
         answer: &StoredAnswer,
-        review: &ReviewedAnswer,
+        reply: Option<&StoredAnswer>,
+        review: Option<&ReviewedAnswer>,
     ) -> Attempt {
-        let reply = review.follow_up.as_ref().and_then(|follow_up| follow_up.text.as_deref());
-        let text = fold(&format!("{} {}", answer.text, reply.unwrap_or_default()));
+        let reply = reply.map_or("", |reply| reply.text.as_str());
+        let text = fold(&format!("{} {reply}", answer.text));
         let mut words: Vec<&str> = text.split(' ').collect();
         words.sort_unstable();
         words.dedup();
@@ -226,9 +227,10 @@ impl Attempt {
             question: answer.question_id,
             answer: answer.id,
             at: answer.at,
-            grade: (review.is_judged() || review.feedback.by_coach)
-                .then(|| AttemptGrade::of(review)),
-            told: review.recall.as_ref().map(|recall| Told {
+            grade: review
+                .filter(|review| review.is_judged() || review.feedback.by_coach)
+                .map(AttemptGrade::of),
+            told: review.and_then(|review| review.recall.as_ref()).map(|recall| Told {
                 story: recall.story_id,
                 at: answer.at,
                 day: recall.day,

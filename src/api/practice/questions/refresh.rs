@@ -190,10 +190,15 @@ fn record(
         (query::practice::job_ad::practice(db, interview)?, room.plan.kit_id.clone());
     let place = (interview, job.as_ref().map(|job| job.job_ad));
     let mut answered: BTreeMap<_, Vec<Attempt>> = BTreeMap::new();
-    for answer in practice.all.iter().filter(|one| !relations.is_follow_up(one.question_id)) {
-        let review = practice.review(answer, KitQuestion::default())?;
-        let attempt = review.map(|review| Attempt::of(place, answer, &review));
-        answered.entry(relations.original(answer.question_id)).or_default().extend(attempt);
+    let analysed = practice.all.iter().filter(|one| one.analysis.is_some());
+    for answer in analysed.filter(|one| !relations.is_follow_up(one.question_id)) {
+        let review = if practice.can_have_grade(answer)? {
+            practice.review(answer, KitQuestion::default())?
+        } else {
+            None
+        };
+        let attempt = Attempt::of(place, answer, practice.reply(answer), review.as_ref());
+        answered.entry(relations.original(answer.question_id)).or_default().push(attempt);
     }
     // A practice with a style saves the questions that were typed for it.
     let is_free =
