@@ -89,8 +89,9 @@ step('a personal remark can be kept, or left out of the next attempt', async () 
   await page.reload();
   await page.getByText('You chose to keep the personal details.').waitFor();
   await button('I disagree').click();
-  await page.getByRole('dialog').getByRole('checkbox').first().waitFor();
-  assert.equal(await page.getByRole('checkbox', { checked: true }).count(), 0, 'no objection');
+  const dialog = page.getByRole('dialog');
+  await dialog.getByRole('checkbox').first().waitFor();
+  assert.equal(await dialog.getByRole('checkbox', { checked: true }).count(), 0, 'no objection');
   await button('Cancel').click();
   await button('Undo').click();
 
