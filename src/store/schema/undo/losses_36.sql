@@ -1,4 +1,5 @@
--- Not listed: `erasure.is_partial` only marks a receipt that is still growing.
+-- Not listed: `erasure.is_partial` only marks a receipt that is still growing, and a row in
+-- `list_import_part` blocks the undo.
 SELECT 'offers without an interview, which are retracted', count(*)
 FROM applicant WHERE progress ->> 'offered_at' IS NOT NULL
 UNION ALL SELECT 'tasks about second applications', count(*)
