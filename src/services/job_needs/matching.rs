@@ -13,8 +13,13 @@ use super::{JobNeeds, text_id};
 use crate::app::{App, SharedApp};
 use crate::outline::encoder::{self, CachingEncoder};
 
-/// How long a request waits for the encoder: well below the timeout of a whole request.
+/// How long a request waits for the encoder: well below the timeout of a whole request. It is as
+/// long as the web app's usual timeout, so the web app lists the route as slow.
 const ENCODER_WAIT: Duration = Duration::from_secs(20);
+
+/// Texts in one turn at the encoder. Others get theirs in between, and little is read in vain after
+/// a timeout.
+const BATCH: usize = 16;
 
 /// Whether a comparison would tell more than the stored one: after a change to the CV or a need,
 /// or because a model has been installed.
@@ -65,10 +70,18 @@ pub async fn run(
 /// A vector for each text. None is kept, because the result of the comparison is stored.
 async fn encode(app: &SharedApp, person: PersonId, texts: Vec<String>) -> Option<Vec<Vec<f32>>> {
     let mut encoder = CachingEncoder::new(encoder::folder(app)?);
-    let read = encoder.encode(app, Requester::of(RequesterId::Person(person)), texts);
+    let read = async {
+        let mut vectors: Vec<Vec<f32>> = Vec::new();
+        for batch in texts.chunks(BATCH) {
+            let requester = Requester::of(RequesterId::Person(person));
+            let read = encoder.encode(app, requester, batch.to_vec()).await?;
+            vectors.extend(read.into_iter().map(|(_, vector)| vector));
+        }
+        Ok::<_, String>(vectors)
+    };
 
     let error = match tokio::time::timeout(ENCODER_WAIT, read).await {
-        Ok(Ok(read)) => return Some(read.into_iter().map(|(_, vector)| vector).collect()),
+        Ok(Ok(vectors)) => return Some(vectors),
         Ok(Err(error)) => error,
         Err(_) => "the sentence encoder is busy".to_owned(),
     };

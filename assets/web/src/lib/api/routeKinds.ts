@@ -42,7 +42,7 @@ const ONLY_ONCE = [
   'DELETE /me',
 ];
 const SLOW_PATHS =
-  /^\/me\/availability\/calendar|\/answers\/[^/]+\/(ask|improved)$|^\/admin\/(llm|services)\/test$/;
+  /^\/me\/availability\/calendar|\/answers\/[^/]+\/(ask|improved)$|^\/admin\/(llm|services)\/test$|\/needs\/match$/;
 
 // Requests that change nothing that a person could do twice.
 export function storesNothing({ method, path }: Write): boolean {
