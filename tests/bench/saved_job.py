@@ -18,7 +18,7 @@ from pathlib import Path
 from pages_seed import Node, set_up
 
 ROUNDS = 3
-DEPARTMENTS = "dairy bakery frozen produce drinks pharmacy garden textile paper hardware".split()
+DEPARTMENTS = ["dairy", "bakery", "fruit", "meat", "fish", "tea", "garden", "toy", "paper", "tool"]
 INTRODUCTION = """Warehouse Supervisor
 Northwind Logistics is looking for a supervisor for its depot in Leeds. We supply 400 shops.
 """
