@@ -127,7 +127,7 @@ step('assignments head the Practise page, also on a server for hiring', async ()
   // With a saved job they stay on top, and keep the main action.
   const job = await call(member, '/me/job-ads', { text: AD });
   await page.reload();
-  await see('Today: build 3 stories');
+  await see(/^Today: build \d stor/);
   await see('17 more to do');
   await onlyPrimary('Start');
   await call(member, `/me/job-ads/${job.id}`, null, 'DELETE');

@@ -10,6 +10,7 @@ use greenroom_domain::interviews::kit::{Kit, KitQuestion};
 use greenroom_domain::search::fold;
 use greenroom_formats::kits::for_practice;
 use greenroom_insight::coach::practice_plan::{COMMON_KIT, STORY_OPENERS};
+use greenroom_insight::coach::theme;
 use greenroom_store::{Fault, query};
 
 use super::wording::Wording;
@@ -53,17 +54,23 @@ static BUILT_IN: LazyLock<Vec<Arc<KitEntry>>> = LazyLock::new(|| {
 });
 
 impl KitEntry {
-    /// Whether it asks for knowledge, for code or for what the person would do.
+    /// Whether it asks for knowledge or code, or for what the person would do in a case that no
+    /// theme of stories covers.
     pub fn needs_no_story(&self) -> bool {
-        let KitQuestion { text, asks, reference, .. } = &self.question;
-        let has_other_type = match asks {
-            Some(asks) => matches!(asks, Knowledge | Fact | Hypothetical | Design),
+        let KitQuestion { id, text, asks, reference, .. } = &self.question;
+        if matches!(asks, Some(Knowledge | Fact)) || self.is_code || reference.is_some() {
+            return true;
+        }
+
+        let is_hypothetical = match asks {
+            Some(asks) => matches!(asks, Hypothetical | Design),
             None => {
                 let opens_story = STORY_OPENERS.iter().any(|opener| text.starts_with(opener));
                 !opens_story && (text.contains("What would you") || text.contains("How would you"))
             }
         };
-        has_other_type || self.is_code || reference.is_some()
+        let relation = theme::of_question(&self.kit_id, id).filter(|_| self.is_built_in);
+        is_hypothetical && relation.is_none_or(|relation| relation.asks_for.is_none())
     }
 }
 

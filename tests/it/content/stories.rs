@@ -275,16 +275,21 @@ async fn a_job_quotes_its_ad_and_suggests_a_story_only_where_they_match() {
 }
 
 #[tokio::test]
-async fn a_question_on_what_you_would_do_needs_no_story() {
+async fn a_question_on_what_you_would_do_needs_a_story_only_if_it_has_a_theme() {
     let api = &shared().await.person("candidate").await.api;
     let job = save(api, AD).await;
     for (asked, needs_none) in [
         ("What would you do in your first 30, 60 and 90 days in this job?", true),
         // Its kit does not give its type.
         (
+            "Suppose a student tells you that classmates keep picking on them. What would you do?",
+            true,
+        ),
+        // A story about a request that the person had to refuse answers it.
+        (
             "A customer asks for a refund that your company's policy does not allow. What would \
              you do?",
-            true,
+            false,
         ),
         ("What did you like most and least about your last job?", false),
     ] {
