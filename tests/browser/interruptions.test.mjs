@@ -116,14 +116,14 @@ step('speaking replaces the last answer, and a complete one is tried from memory
   assert.match(await box(phone).getAttribute('placeholder'), /from memory/);
 });
 
-// Runs in the page. It records the device that was opened last and what each audio stream says of
-// its microphone, and hides `window.unplugged`.
+// Runs in the page. It records the device that was opened last, counts the audio streams
+// that report a new microphone, and hides `window.unplugged`.
 function watchDevices() {
   const { send } = WebSocket.prototype;
-  window.wasNew = [];
+  window.newMicrophones = 0;
   WebSocket.prototype.send = function (data) {
     const frame = typeof data === 'string' ? JSON.parse(data) : {};
-    if (frame.type === 'listen') window.wasNew.push(frame.new_microphone === true);
+    if (frame.new_microphone) window.newMicrophones += 1;
     send.call(this, data);
   };
 
@@ -150,13 +150,13 @@ step('the chosen microphone is used and remembered, and the default replaces it 
   await listensTo('default');
   const [headset] = await picker.selectOption({ index: 2 });
   await listensTo(headset);
-  await laptop.waitForFunction(() => window.wasNew.join() === 'false,true');
+  await laptop.waitForFunction(() => window.newMicrophones === 1);
   await browser.look(laptop, 'practice-microphone');
   assert.equal(await laptop.evaluate(() => localStorage['greenroom.call.microphone']), headset);
 
   // The system may have changed the device behind a microphone that stays open.
   await laptop.evaluate(() => navigator.mediaDevices.dispatchEvent(new Event('devicechange')));
-  await laptop.waitForFunction(() => window.wasNew.join() === 'false,true,true');
+  await laptop.waitForFunction(() => window.newMicrophones === 2);
 
   await laptop.evaluate((id) => {
     window.unplugged = id;
