@@ -6,6 +6,7 @@ use greenroom_domain::hiring::offer::{OFFER_EVENT, OfferNews, OfferState};
 use greenroom_domain::hiring::pipeline::PipelineStage;
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::operations::mail::QueuedEmail;
+use greenroom_domain::schema_version::LATER_STEPS;
 use rusqlite::{Connection, params};
 
 use crate::Fault;
@@ -13,6 +14,7 @@ use crate::apply::operations::outbox;
 use crate::apply::{ApplyError, ApplyResult};
 use crate::query::hiring::offer;
 use crate::query::hiring::position_access::owner;
+use crate::query::schema_version;
 
 type Application = (PositionId, PersonId);
 
@@ -35,10 +37,24 @@ pub(super) fn follow(
 /// Call it when an owner may have changed or left. The person who is now responsible is asked to
 /// send the letters that are still due.
 pub(super) fn review_owners(db: &Connection) -> Result<(), Fault> {
-    if offer::known(db)? {
-        let sql = "INSERT INTO pipeline_stale (person) SELECT person FROM offer
-                   WHERE state = 'open' AND letter IS NULL ORDER BY position, person";
-        db.prepare_cached(sql)?.execute([])?;
+    if !offer::known(db)? {
+        return Ok(());
+    }
+
+    // An active owner who was already asked gets no news. Older nodes recompute those offers too.
+    let skips_told = schema_version::current(db)? >= LATER_STEPS;
+    let positions: Vec<PositionId> = db
+        .prepare_cached("SELECT DISTINCT position FROM offer WHERE state = 'open' ORDER BY 1")?
+        .query_map([], |row| row.get(0))?
+        .collect::<Result<_, _>>()?;
+    for position in positions {
+        let told = owner::active_owner(db, position)?.filter(|_| skips_told).map(|it| it.id);
+        db.prepare_cached(
+            "INSERT INTO pipeline_stale (person) SELECT person FROM offer
+             WHERE position = ?1 AND state = 'open' AND letter IS NULL
+             AND (?2 IS NULL OR told IS NOT ?2) ORDER BY person",
+        )?
+        .execute(params![position, told])?;
     }
     Ok(())
 }
