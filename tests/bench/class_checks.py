@@ -4,9 +4,9 @@
 
 Each person gives one model-written answer of about 200 words. The wait for verdicts is compared
 with checking one whole answer after another, which is the same work in another order: the time for
-all feedback, less the mean time that a check takes after its verdicts. With --control, an older binary
-gets the same class in alternating rounds, and the waits, the CPU time and the verdicts on key
-points are compared. A verdict is confirmed, unsure, open or contradicted.
+all feedback, less the mean time that a check takes after its verdicts. With --control, an older
+binary gets the same class in alternating rounds, and the waits, the CPU time and the verdicts on
+key points are compared. A verdict is confirmed, unsure, open or contradicted.
 
 Needs Linux. Three nodes need 4 GB of memory and 6 GB of disk. The exit code is 1 if a target is
 missed.
