@@ -53,7 +53,7 @@
         {#if items.length > 0}
           <ul>
             {#each items as receipt (receipt.receipt_id)}
-              {const title = $derived(receipt.person_id ? s.ofPerson : s.byRule)}
+              {const title = $derived(receipt.person_id ? s.personErased : s.byRule)}
               <DetailsRow {title} note={dateTime(receipt.erased_at)}>
                 <Values values={values(receipt)} />
               </DetailsRow>
