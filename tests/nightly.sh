@@ -37,7 +37,7 @@
 #   conversation         the wait for the next question of a mock interview; a call of 45 minutes
 #   pages                server time of the hiring pages with 20,000 candidates
 #   waits                other writes, and a live interview, during large imports and deletions
-#   attempts             server time of the Questions page with 2,000 attempts
+#   attempts             server time of the Questions page with 2,000 attempts, and of a saved job
 #   class                a roster of 400; 40 answers at once on one node and three, with real models
 #   mail                 115 emails through a server that takes five a minute
 #   etcd                 durable writes beside etcd's
@@ -345,6 +345,7 @@ step_benchmarks() {
 step_attempts() {
   use_release_build
   python3 tests/bench/questions.py "$binary"
+  python3 tests/bench/saved_job.py "$binary"
 }
 
 step_mail() {
