@@ -1,6 +1,7 @@
 //! Finds the words of a line that say what is asked for: "The clerk will [file the claims] daily".
 
 use super::NEED_BYTES_MAX;
+use super::evidence::is_work_done;
 use super::vocabulary::{
     HEADING_ENDS, LINKS, bare, is_opener, is_titled, is_verb, opens_with_verb,
 };
@@ -263,7 +264,12 @@ fn predicate<'a, 'w>(words: &'a [&'w str]) -> Option<&'a [&'w str]> {
     let object = &verb[starts(verb, BEFORE_REQUIREMENT)?..];
     let asks = Words::of(&object.join(" "))
         .has("experience|knowledge|skills|ability|degree|background|understanding|licen*|certifi*");
-    asks.then_some(object)
+    if asks {
+        return Some(object);
+    }
+
+    // "You [have led a team]".
+    object.first().is_some_and(|word| is_work_done(&bare(word))).then_some(verb)
 }
 
 fn is_closed(words: &[&str]) -> bool {

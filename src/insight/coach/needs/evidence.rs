@@ -163,7 +163,7 @@ fn is_work(word: &str) -> bool {
 }
 
 /// "Planned", "led".
-fn is_work_done(word: &str) -> bool {
+pub(super) fn is_work_done(word: &str) -> bool {
     matches!(word, "built" | "led" | "run" | "sold" | "taught" | "written")
         || word.strip_suffix("ed").is_some_and(|stem| is_work(&format!("{stem}ing")))
 }

@@ -215,6 +215,15 @@ fn a_term_of_employment_in_the_form_of_a_task_or_a_skill_is_not_offered() {
 }
 
 #[test]
+fn work_that_the_applicant_has_done_is_offered() {
+    let done = ["You have led a team", "You have managed budgets", "You have built REST APIs"];
+    assert_eq!(offered_among("Requirements", &done), done);
+
+    let conditions = ["You have a car", "You have completed a degree", "You have lived here"];
+    assert_eq!(offered_among("Requirements", &conditions), [""; 0]);
+}
+
+#[test]
 fn a_skill_may_have_the_words_of_a_condition() {
     let lines = [
         "Experience of noise surveys",
