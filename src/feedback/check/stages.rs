@@ -5,7 +5,7 @@
 
 use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::interviews::content_check::PointStatus;
-use greenroom_inference::entailment::{Inference, ModelError};
+use greenroom_inference::entailment::{Inference, ModelError, interruption};
 use greenroom_insight::{AnswerInput, Engine, EntailmentVerdict};
 use serde::{Deserialize, Serialize};
 
@@ -83,30 +83,27 @@ impl PausedCheck {
         self.points.iter().map(|point| point.verdict).collect()
     }
 
-    /// Reads a draft for the key points that have no verdict yet, while `may_go_on`. Calls `keep`
-    /// after each of them. Returns false if it was stopped.
+    /// Reads a draft for the key points that have no verdict yet, and calls `keep` after each of
+    /// them. [`interruption::run_while`] can stop it.
     pub fn read_ahead(
         &mut self,
         models: &ContentModels,
         engine: &Engine,
         input: &AnswerInput,
         setting: AnswerSetting<'_>,
-        may_go_on: &dyn Fn() -> bool,
         keep: &dyn Fn(&PausedCheck),
-    ) -> Result<bool, ModelError> {
+    ) -> Result<(), ModelError> {
         let Some(checker) = Checker::for_practice(models, engine, input, setting)? else {
-            return Ok(true);
+            return Ok(());
         };
 
         for at in self.points.len()..checker.task.without_model().points.len() {
-            if !may_go_on() {
-                return Ok(false);
-            }
+            interruption::check()?;
             let found = checker.read_point(at)?;
             self.points.push(PointResult::new(checker.verdict_before_quotes(&found), found));
             keep(self);
         }
-        Ok(true)
+        Ok(())
     }
 }
 

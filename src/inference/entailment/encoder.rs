@@ -55,7 +55,7 @@ impl DebertaEncoder {
     pub(super) fn classify(&self, batch: &[Sequence]) -> Result<Vec<ClassifierOutput>, ModelError> {
         let mut pass = self.start(batch)?;
         for (n, layer) in self.layers().iter().enumerate() {
-            pass.advance(n, layer, None);
+            pass.advance(n, layer, None)?;
         }
         self.conclude(&pass)
     }
@@ -71,7 +71,7 @@ impl DebertaEncoder {
         let mut pass = self.start(batch)?;
         let mut features = vec![Vec::new(); batch.len()];
         for (n, layer) in self.layers().iter().enumerate() {
-            pass.advance(n, layer, None);
+            pass.advance(n, layer, None)?;
             if n + 1 == self.layers().len() * 3 / 4 {
                 let parts = batch.iter().zip(pass.spans(width));
                 features = parts.map(|(it, span)| it.means(&pass.hidden[span], width)).collect();

@@ -28,4 +28,7 @@ pub enum ModelError {
         /// What is wrong with it.
         why: String,
     },
+    /// The caller no longer wants the result. See [`super::interruption`].
+    #[error("the check was interrupted")]
+    Interrupted,
 }

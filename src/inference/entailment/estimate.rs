@@ -110,7 +110,7 @@ impl WindowCache {
             if n == config.aligning_layers().start {
                 cache.hidden.clone_from(&pass.hidden);
             }
-            let computed = pass.advance(n, layer, None);
+            let computed = pass.advance(n, layer, None)?;
             if n < config.num_hidden_layers * 5 / 6 {
                 cache.layers.push(computed);
             }
@@ -126,19 +126,20 @@ impl WindowCache {
         let config = encoder.config();
         let batch = slice::from_ref(sequence);
         let aligning = config.aligning_layers();
-        let advance = |pass: &mut Pass<'_>, layers: Range<usize>| {
+        let advance = |pass: &mut Pass<'_>, layers: Range<usize>| -> Result<(), ModelError> {
             for n in layers {
-                pass.advance(n, &encoder.layers()[n], self.layers.get(n).map(Vec::as_slice));
+                pass.advance(n, &encoder.layers()[n], self.layers.get(n).map(Vec::as_slice))?;
             }
+            Ok(())
         };
 
         // The statement goes ahead by itself, to show which tokens it attends to.
         let statement = self.ids.len()..sequence.ids.len();
         let embedded = encoder.embed(&sequence.ids[statement.clone()])?;
         let mut ahead = Pass::new(config, batch, vec![statement.clone().collect()], embedded);
-        advance(&mut ahead, 0..aligning.start);
+        advance(&mut ahead, 0..aligning.start)?;
         let statement_rows = ahead.hidden.clone();
-        advance(&mut ahead, aligning.clone());
+        advance(&mut ahead, aligning.clone())?;
 
         // It then repeats the aligning layers together with them.
         let width = config.hidden_size;
@@ -147,7 +148,7 @@ impl WindowCache {
         let hidden = rows.chain(&statement_rows).copied().collect();
         positions.extend(statement);
         let mut pass = Pass::new(config, batch, vec![positions], hidden);
-        advance(&mut pass, aligning.start..config.num_hidden_layers);
+        advance(&mut pass, aligning.start..config.num_hidden_layers)?;
         encoder.conclude(&pass)
     }
 }

@@ -13,6 +13,7 @@ mod charsmap;
 pub(crate) mod config;
 mod encoder;
 mod estimate;
+pub mod interruption;
 mod pass;
 pub(crate) mod tokenizer;
 pub(crate) mod weights;

@@ -5,6 +5,7 @@ use std::ops::Range;
 use super::attention::{DisentangledHead, PositionBuckets, Rows};
 use super::config::DebertaConfig;
 use super::weights::Layer;
+use super::{ModelError, interruption};
 use crate::tensor::int8_linear::Int8Input;
 use crate::tensor::{parallel, transformer, vector};
 
@@ -65,7 +66,9 @@ impl<'a> Pass<'a> {
         n: usize,
         layer: &Layer,
         cached: Option<&[KeysAndValues]>,
-    ) -> Vec<KeysAndValues> {
+    ) -> Result<Vec<KeysAndValues>, ModelError> {
+        interruption::check()?;
+
         let width = self.config.hidden_size;
         // The classifier reads only the first token, so the last layer computes no other.
         let first_tokens: Option<Vec<f32>> = (n + 1 == self.config.num_hidden_layers).then(|| {
@@ -88,7 +91,7 @@ impl<'a> Pass<'a> {
             computed.push(head.computed);
         }
         self.hidden = layer.feed_forward.apply(first_tokens.unwrap_or(&self.hidden), &contexts);
-        computed
+        Ok(computed)
     }
 
     /// Where each sequence's numbers are in a matrix of this width with a row per computed token.

@@ -2,7 +2,7 @@
 //! the check of the same text starts with those verdicts.
 //!
 //! **Invariant:** it delays no other work. It has the lowest priority, takes no turn at the models,
-//! and stops after the current key point when they are needed or the draft changes.
+//! and stops after the current layer of a pass when they are needed or the draft changes.
 //!
 //! **Invariant:** a draft and its verdicts stay in this node's memory, and go to no LLM.
 
@@ -10,6 +10,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use greenroom_feedback::PausedCheck;
+use greenroom_inference::entailment::interruption;
 use greenroom_inference::scheduler::CpuPriority;
 use greenroom_room::hub::Draft;
 use greenroom_store::{Fault, query};
@@ -80,14 +81,16 @@ async fn read(app: &SharedApp, draft: &Arc<Draft>) -> Result<bool, Fault> {
             drafts.keep(draft.person, fingerprint, found.clone());
             app.metrics.points_read_ahead.inc();
         };
-        let may_go_on = || {
-            local_model::yield_to_speech(&app);
-            drafts.is_current(&draft) && !app.content.is_busy()
+        let (shared, read) = (app.clone(), draft.clone());
+        let may_go_on = move || {
+            local_model::yield_to_speech(&shared);
+            shared.content.drafts.is_current(&read) && !shared.content.is_busy()
         };
 
         let mut found = drafts.found(draft.person, fingerprint).unwrap_or_default();
         let CheckSubject { engine, input, .. } = &subject;
-        found.read_ahead(&models, engine, input, subject.setting(), &may_go_on, &keep)
+        let read_points = || found.read_ahead(&models, engine, input, subject.setting(), &keep);
+        interruption::run_while(may_go_on, read_points).map(|ended| ended.is_some())
     };
     let result = CpuPriority::Background.spawn(work).await.map_err(Fault::plain)?;
     result.map_err(|error| Fault::plain(error.to_string()))

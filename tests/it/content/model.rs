@@ -2,7 +2,7 @@
 
 use greenroom_domain::fixed_point::Milli;
 use greenroom_inference::embedding::{SentenceEncoder, WordPieceTokenizer, cosine};
-use greenroom_inference::entailment::{EntailmentModel, ModelError};
+use greenroom_inference::entailment::{EntailmentModel, ModelError, interruption};
 use serde_json::{Value, json};
 
 use super::tiny::{self, AGREES, DISAGREES};
@@ -154,6 +154,18 @@ fn randomly_changed_model_files_load_or_are_refused_without_a_panic() {
         loaded += usize::from(logits.is_ok());
     }
     assert!((1..200).contains(&loaded), "{loaded}");
+}
+
+#[test]
+fn a_pass_that_is_no_longer_wanted_ends_after_its_current_layer() {
+    let model = open_model(&tiny::random(false));
+    let pass = || model.logits("a zebra", "it runs");
+    let whole = pass().unwrap();
+
+    let is_first_layer = std::cell::Cell::new(true);
+    assert_eq!(interruption::run_while(move || is_first_layer.take(), pass), Ok(None));
+    assert_eq!(pass().unwrap(), whole, "later passes on this thread run to their end");
+    assert_eq!(interruption::run_while(|| true, pass), Ok(Some(whole)));
 }
 
 #[test]

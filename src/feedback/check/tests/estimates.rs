@@ -1,5 +1,7 @@
 //! Tests of the passes that a check saves.
 
+use greenroom_inference::entailment::interruption;
+
 use super::*;
 
 /// A model with some rules for its full passes, and others for its estimates.
@@ -77,7 +79,8 @@ fn a_check_that_resumes_at_a_later_point_has_the_same_result() {
 
     let mut ahead = PausedCheck::default();
     let is_first = std::cell::Cell::new(true);
-    ahead.read_ahead(&large, &engine, &answer, setting, &|| is_first.take(), &|_| ()).unwrap();
+    let read = || ahead.read_ahead(&large, &engine, &answer, setting, &|_| ());
+    assert_eq!(interruption::run_while(move || is_first.take(), read), Ok(None));
     assert_eq!(ahead.verdicts().len(), 1);
 
     let stage = |paused| check_stage(&large, &engine, &answer, setting, Some(paused), &|_, _| ());
