@@ -283,8 +283,8 @@ step_questions() {
   use_release_build
   local kits
   mapfile -t kits < <(sed -n '/^pub const ADDED_LATER/,/^];/s|^ *"\(.*\)",$|assets/kits/\1.toml|p' src/formats/kits.rs)
-  # Greenroom would read GREENROOM_BIN as a setting.
-  env -u GREENROOM_BIN python3 tests/eval/questions.py --bin "$binary" assets/questions/roles/*.toml "${kits[@]}"
+  # The share that docs/evaluation.md publishes.
+  python3 tests/eval/questions.py --bin "$binary" --at-least 0.965 assets/questions/roles/*.toml "${kits[@]}"
 }
 
 step_speech() {

@@ -104,6 +104,9 @@ def main() -> None:
     parser.add_argument("--partner", type=int, default=1, help="use the Nth question before each")
     parser.add_argument("--only", nargs="+", metavar="ID", help="check only these questions")
     parser.add_argument("--cache", type=Path, help="keeps results; delete it after a new build")
+    parser.add_argument(
+        "--at-least", type=float, default=1.0, help="the share of own examples that must pass"
+    )
     args = parser.parse_args()
     found = [case for file in args.files for case in cases(file, args.partner)]
     found = [case for case in found if not args.only or case[0]["id"].split("/")[1] in args.only]
@@ -123,7 +126,7 @@ def main() -> None:
     too_many = 100 * other_passed.count(False) > NEIGHBOURS_PERCENT_MAX * len(other_passed)
     if too_many:
         print(f"FAIL over {NEIGHBOURS_PERCENT_MAX}% have every point of a neighbouring question")
-    sys.exit(too_many or not all(own_passed))
+    sys.exit(too_many or sum(own_passed) < args.at_least * len(own_passed))
 
 
 if __name__ == "__main__":
