@@ -5,7 +5,7 @@ Usage: waits.py GREENROOM [CANDIDATES]
 
 The organisation has 20,000 candidates by default. Each has a comment of 500 bytes, and one comment
 in a thousand names the erased colleague. The control is the 99th percentile of the same write on
-the idle node. The exit code is 1 if a write fails, or waits more than five times as long.
+the idle node. The exit code is 1 if a write fails, or waits longer than docs/performance.md allows.
 """
 
 import contextlib
@@ -21,7 +21,8 @@ from pathlib import Path
 
 from pages_seed import SAMPLE, TIMEOUT_SECONDS, Node, multiply, seed
 
-RATIO_MAX = 5
+# The ratio is no bound: one stall of a shared disk takes up to 200 ms, also on an idle node.
+WAIT_MS_MAX = 400
 LIST_ROWS = 3_000
 SESSIONS = 2_000
 IDLE_SECONDS = 10
@@ -78,7 +79,7 @@ def p99(waits: list[float]) -> float:
 
 
 def compare(node: Node, name: str, work: Callable[[], object]) -> float:
-    """Prints the waits during some work, and returns the ratio of the longest to the control."""
+    """Prints the waits during some work, and returns the longest."""
     idle = p99(waits_ms(node, lambda: time.sleep(IDLE_SECONDS)))
     start, cpu = time.monotonic(), node.cpu_ms()
     waits = waits_ms(node, work)
@@ -88,7 +89,7 @@ def compare(node: Node, name: str, work: Callable[[], object]) -> float:
         f"longest {waits[-1]:.0f} ms; idle p99 {idle:.1f} ms; ratio {waits[-1] / idle:.1f}",
         flush=True,
     )
-    return waits[-1] / idle
+    return waits[-1]
 
 
 def import_list(node: Node, position: str) -> None:
@@ -108,7 +109,7 @@ def measure(binary: str, data: str, colleague: str) -> list[float]:
         admin = node.sign_in()
         wait_until_empty(data, "SELECT 1 FROM person_entry WHERE keys IS NULL")
         position = node.call("POST", "/positions", {"title": "Porter"})["id"]
-        ratios = [compare(node, "import a list", lambda: import_list(node, position))]
+        longest = [compare(node, "import a list", lambda: import_list(node, position))]
     sql(data, ADD_COMMENTS + " WHERE position <> ?4", admin, COMMENT, "Mona Marsh", position)
     sql(data, ADD_SESSIONS, admin, SESSIONS)
     sql(data, CLOSE, position)
@@ -120,7 +121,7 @@ def measure(binary: str, data: str, colleague: str) -> list[float]:
             "expire a position": lambda: expire(node, position),
             "erase a colleague": lambda: send(node, "DELETE", f"/people/{colleague}"),
         }
-        ratios += [compare(node, name, work) for name, work in changes.items()]
+        longest += [compare(node, name, work) for name, work in changes.items()]
     sql(data, CLOCK_AHEAD)
 
     with Node(binary, data) as node:
@@ -129,7 +130,7 @@ def measure(binary: str, data: str, colleague: str) -> list[float]:
         path = "/admin/clock/confirm"
         # It is one command by design, so it has no target.
         compare(node, "correct the clock", lambda: send(node, "POST", path, today))
-    return ratios
+    return longest
 
 
 def main(binary: str, candidates: str = "20000") -> bool:
@@ -138,7 +139,7 @@ def main(binary: str, candidates: str = "20000") -> bool:
             seed(node)
             colleague = node.call("POST", "/people", COLLEAGUE)["id"]
         multiply(data, int(candidates) // SAMPLE)
-        return max(measure(binary, data, colleague)) > RATIO_MAX
+        return max(measure(binary, data, colleague)) > WAIT_MS_MAX
 
 
 if __name__ == "__main__":
