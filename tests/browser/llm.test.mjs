@@ -126,5 +126,6 @@ test('a model is set up in the browser, and coaches an answer', async () => {
 
   await page.goto(`${server.url}/services`);
   await page.getByText('It coached the last answer.').waitFor();
+  await page.getByText('never coached: answers with a warning').waitFor();
   assert.deepEqual(browser.trouble, []);
 });

@@ -19,4 +19,5 @@
       {/each}
     </ul>
   {/if}
+  <p class="soft">{s.notCounted}</p>
 </div>
