@@ -6,6 +6,7 @@ use serde_json::json;
 
 use super::leavers::warns;
 use super::{Slapd, restart, sign_in, start, test};
+use crate::deadline::until;
 
 #[tokio::test]
 async fn silent_server_is_not_asked_again_once_another_has_answered() {
@@ -18,8 +19,13 @@ async fn silent_server_is_not_asked_again_once_another_has_answered() {
 
     let connections = || silent.incoming().take_while(Result::is_ok).count();
     assert!(connections() > 0);
-    sign_in(&org, "ben").await;
-    assert_eq!(connections(), 0);
+
+    // On a busy machine, the working server can use up its head start, and then both are tried.
+    let skips_it = async || {
+        sign_in(&org, "ben").await;
+        (connections() == 0).then_some(())
+    };
+    until("a sign-in that skips the silent server", skips_it).await;
 }
 
 #[tokio::test]

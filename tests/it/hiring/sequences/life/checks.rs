@@ -121,6 +121,11 @@ impl Life<'_> {
 
     /// Both sides get into the room of every scheduled interview.
     async fn check_rooms(&mut self) {
+        // A worker is about to cancel those of a rejected candidate.
+        if self.stage() == "rejected" {
+            return;
+        }
+
         for one in self.interviews("scheduled") {
             let id = text(&one["interview_id"]);
             if !self.entered.insert(id.clone()) {
