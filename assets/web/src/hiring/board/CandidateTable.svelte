@@ -77,6 +77,8 @@
     {#each rows as row (keyOf(row))}
       {const { person_id: id, display_name: name } = $derived(row)}
       <tbody>
+        <!-- The keyboard uses the link on the name, whose click arrives here. -->
+        <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions -->
         <tr data-candidate={id} data-stage={row.stage} onclick={(event) => open(event, row)}>
           <td class="select">
             <Checkbox
@@ -104,6 +106,7 @@
           {/each}
         </tr>
         {#if row.snippet.length > 0}
+          <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions -->
           <tr class="snippet" onclick={(event) => open(event, row)}>
             <td colspan={columns.length + 3}>
               {#each row.snippet as part, n (n)}
