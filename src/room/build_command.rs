@@ -21,6 +21,7 @@ use greenroom_store::{Fault, query};
 
 use super::analysis_pool::AnalysisPool;
 use super::calibrations::{Calibrations, effective_mode};
+use super::earlier_answers::{Attempt, without_replaced};
 use super::protocol::ClientRequest;
 use super::rubrics::Rubrics;
 
@@ -177,12 +178,17 @@ fn input(
     };
     let job = query::practice::job_ad::ad_text(db, question_context.interview)?
         .unwrap_or(context.job_description);
-    let earlier = query::interviews::interview::own_answers(
+    let mut earlier = query::interviews::interview::own_answers(
         db,
         question_context.by,
         question_context.kind,
         limit::EARLIER_ANSWERS_MAX,
     )?;
+    if question_context.kind == InterviewKind::Practice {
+        let QuestionContext { interview, question_id, ref question, .. } = question_context;
+        let next = Attempt { interview, question_id, question };
+        earlier = without_replaced(db, earlier, Some(next))?;
+    }
     // Read newest first, so that the limit keeps the newest; the engine wants oldest first.
     let earlier = earlier.into_iter().rev().map(|answer| answer.text).collect();
     Ok(Ok(AnswerInput {

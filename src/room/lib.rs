@@ -11,6 +11,7 @@ pub mod analysis_pool;
 pub mod attempts;
 pub mod build_command;
 pub mod calibrations;
+pub mod earlier_answers;
 pub mod rubrics;
 
 mod connections;

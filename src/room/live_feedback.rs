@@ -13,9 +13,11 @@ use greenroom_domain::interviews::room::Room;
 use greenroom_domain::limit;
 use greenroom_insight::coach::{LiveHint, PartialAnswer, ShownHint, next_hint};
 use greenroom_insight::{AnswerInput, Engine};
+use greenroom_store::query::interviews::interview::{OwnAnswer, StoredAnswer};
 use greenroom_store::{Fault, query};
 use serde_json::json;
 
+use super::earlier_answers::{Attempt, without_replaced};
 use super::protocol;
 
 /// The coaching state of one practice: earlier answers and hints already shown.
@@ -92,7 +94,7 @@ impl LiveCoach {
             if let Some(context) = query::accounts::person::context(db, room.plan.owner)? {
                 coach.intensity = context.assist_intensity;
             }
-            for answer in query::interviews::interview::answers(db, room.plan.id)? {
+            for answer in standing_answers(db, room)?.iter().rev() {
                 coach.add_answer(&answer.text);
             }
         }
@@ -149,4 +151,21 @@ impl LiveCoach {
         shown.push(ShownHint { rule: prompt.rule, at_ms: feedback.now_ms });
         Some(protocol::hint(feedback.question, prompt))
     }
+}
+
+/// A practice's answers, newest first, without those that were retried or are being retried.
+fn standing_answers(db: &query::Connection, room: &Room) -> Result<Vec<OwnAnswer>, Fault> {
+    let interview = room.plan.id;
+    let own = |StoredAnswer { id, question_id, question, text, .. }| OwnAnswer {
+        id,
+        interview,
+        question_id,
+        question,
+        text,
+    };
+    let answers = query::interviews::interview::answers(db, interview)?;
+    let asked = room.questions.iter().max_by_key(|question| question.asked_seq);
+    let next = asked.filter(|question| answers.iter().all(|it| it.question_id != question.id));
+    let next = next.map(|it| Attempt { interview, question_id: it.id, question: &it.text });
+    without_replaced(db, answers.into_iter().rev().map(own).collect(), next)
 }

@@ -21,6 +21,7 @@ use greenroom_insight::reports::readiness::legacy::LegacyReadiness;
 use greenroom_insight::reports::readiness::{self, PracticeSummary, Readiness, legacy};
 use greenroom_insight::reports::report::Report;
 use greenroom_insight::{LedgerEntry, StopSignal};
+use greenroom_room::earlier_answers::without_replaced;
 use greenroom_services::app::SharedApp;
 use greenroom_store::query::interviews::interview::OwnAnswer;
 use greenroom_store::query::practice::coaching::Dismissals;
@@ -300,6 +301,7 @@ pub(crate) async fn ledger(
         )?;
         let all = answers.len() <= answers_max;
         answers.truncate(answers_max);
+        let mut answers = without_replaced(db, answers, None)?;
         // The query returns newest first, so that the limit keeps the newest answers.
         answers.reverse();
         let practices: BTreeSet<_> = answers.iter().map(|answer| answer.interview).collect();

@@ -8,6 +8,7 @@ use greenroom_domain::interviews::event::{Event, EventKind};
 use greenroom_domain::interviews::interview::InterviewKind;
 use greenroom_domain::interviews::room;
 use greenroom_domain::limit;
+use greenroom_domain::practice::RETRY;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_runtime::pool::Requester;
 use greenroom_store::query::interviews::event::StoredEvent;
@@ -56,8 +57,11 @@ impl RoomLoop {
                 Ok(stored) => self.broadcast(&stored),
                 Err(fault) => tracing::error!(%fault, "an event cannot be written as JSON"),
             }
-            match event.what {
+            match &event.what {
                 EventKind::MemberAdded { .. } => self.reload_names().await,
+                EventKind::Asked { because: Some(why), .. } if why.rule == RETRY => {
+                    self.reload_coach().await;
+                }
                 EventKind::AnswerDeleted { .. } => self.reload_coach().await,
                 _ => {}
             }
@@ -127,7 +131,7 @@ impl RoomLoop {
         }
     }
 
-    /// Reloads the earlier answers, so that no hint quotes a deleted one.
+    /// Reloads the earlier answers, so that no hint quotes one that was deleted or is being retried.
     async fn reload_coach(&mut self) {
         let (room, interview) = (self.room.clone(), self.room.plan.id);
         match self.registry.replica().read(move |db| LiveCoach::read(db, &room)).await {

@@ -90,16 +90,21 @@ async fn deleted_words_leave_every_route_and_table_and_no_file_is_rewritten() {
     let first = practice.answer_first(&led("forty", "vimill")).await;
     practice.checked(&first).await;
     let later = in_new_practice(&practice, false).await;
+    let other = Practice::typed(&api, &["Whom did you lead?", "How large was the team?"]).await;
+    other.answer_first(&led("five", "new")).await;
     let asked = api.post(&format!("{first}/follow-up"), json!({})).await.ok(201);
     let reply = practice.answer(&asked, "vimill.").await;
     practice.retry(&reply, "vimill again.").await;
     practice.retry(&first, &led("twelve", "quxol")).await;
+    other.answer(&other.interview["questions"][1], &led("five", "again")).await;
     later.checked(&later.answer_first(&led("five", "new")).await).await;
-    for one in [&practice, &later] {
+    let all = [&practice, &later, &other];
+    for one in all {
         one.finish().await;
-        assert!(one.report(|_| true).await.to_string().contains("vimill"));
+        one.report(|_| true).await;
     }
-    let (mut routes, link) = (routes(&api, &[&practice, &later]).await, practice.share().await);
+    assert!(other.export("json").await.contains("vimill"));
+    let (mut routes, link) = (routes(&api, &all).await, practice.share().await);
     routes.extend([link.clone(), format!("{link}/review"), format!("{first}/content")]);
 
     api.delete(&first).await.ok(204);
@@ -109,12 +114,12 @@ async fn deleted_words_leave_every_route_and_table_and_no_file_is_rewritten() {
     assert_eq!(report["score"], report["answers"][0]["analysis"]["score"]);
     assert_eq!(review(&practice).await["unanswered"], json!([]));
     fixtures::events(&api, &practice.interview).await;
-    assert!(later.export("json").await.contains("quxol"), "other inconsistencies stay");
+    assert!(other.export("json").await.contains("quxol"), "other inconsistencies stay");
 
     api.delete(&path(&practice.interview, "")).await.ok(204);
     assert_gone(&org, &api, &routes, "quxol").await;
     assert_eq!(api.get(&link).await.status, 404);
-    assert_eq!(api.get(&path(&later.interview, "/report")).await.ok(200)["conflicts"], json!([]));
+    assert_eq!(api.get(&path(&other.interview, "/report")).await.ok(200)["conflicts"], json!([]));
     let listed = api.get("/api/v1/me/questions?view=answered").await.ok(200);
     assert_eq!(listed["items"][0]["attempts"], 1);
     assert!(!tables_with(&org, "").contains(&"erasure".to_owned()));

@@ -6,9 +6,11 @@ use serde_json::{Value, json};
 use super::feedback::review;
 use super::practice::{Practice, install, publish, story_with};
 use super::tiny::AGREES;
+use crate::api::{items, text};
 use crate::fixtures;
 use crate::org::{Org, shared};
 use crate::rooms::code_pad::run;
+use crate::socket::Socket;
 
 async fn start() -> (Org, Practice) {
     let org = Org::start().await;
@@ -129,4 +131,39 @@ async fn an_answer_is_not_good_until_an_attempt_passes_its_tests() {
     }
     let history = api.get("/api/v1/me/practices").await.ok(200);
     assert_eq!(history["retry"][0]["band"], "developing");
+}
+
+fn led(number: &str) -> String {
+    format!("At St Mary Hospital I led a team of {number} nurses.")
+}
+
+#[tokio::test]
+async fn correcting_an_answer_is_no_inconsistency() {
+    let api = shared().await.person("candidate").await.api;
+    let ledger = async || items(&api.get("/api/v1/me/ledger").await.ok(200));
+    let conflicts = async |practice: &Practice| {
+        review(practice).await["conflicts"].as_array().unwrap().len() + ledger().await.len()
+    };
+    let practice = Practice::typed(&api, &["Whom did you lead?"]).await;
+    let first = practice.answer_first(&led("five")).await;
+    let mut socket = Socket::join(&api, &practice.interview, None).await;
+
+    let asked = api.post(&format!("{first}/retry"), json!({})).await.ok(201);
+    socket.settle().await;
+    socket.send(json!({"type": "set", "assist_intensity": 1})).await;
+    socket.send(json!({"type": "partial", "text": led("twelve")})).await;
+    socket.wait("meters").await;
+    assert!(socket.settle().await.iter().all(|frame| frame["type"] != "hint"));
+    practice.answer(&asked, &led("twelve")).await;
+    assert_eq!(conflicts(&practice).await, 0);
+
+    let later = in_new_practice(&practice, false).await;
+    later.answer_first(&led("forty")).await;
+    assert_eq!(conflicts(&later).await, 0);
+
+    // Another question is compared with the latest attempt alone.
+    let other = Practice::typed(&api, &["How large was the team?"]).await;
+    other.answer_first(&led("three")).await;
+    let quoted = Vec::from_iter(ledger().await.iter().map(|entry| text(&entry["a"]["text"])));
+    assert!(matches!(&quoted[..], [only] if only.contains("forty")), "{quoted:?}");
 }

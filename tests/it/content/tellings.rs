@@ -224,3 +224,15 @@ fn a_line_with_facts_is_a_telling() {
     }
     score(&[], &[json!({"id": 1, "facts": FACTS, "looks_for": FACTS, "answer": TELLING})], 1);
 }
+
+#[tokio::test]
+async fn a_story_that_is_told_again_is_not_compared_with_its_last_telling() {
+    let api = &shared().await.person("candidate").await.api;
+    let story = super::stories::create(api, "The ward", "I led a team of twelve nurses.").await;
+    for number in ["five", "twelve"] {
+        let body = json!({"style": "coached", "story_ids": [story["id"]]});
+        let practice = Practice::styled(api, body).await;
+        practice.answer_first(&format!("I led a team of {number} nurses.")).await;
+        assert_eq!(review(&practice).await["conflicts"], json!([]));
+    }
+}

@@ -14,8 +14,7 @@
   let { conflicts, links }: Props = $props();
 
   function source(quote: Quote): string {
-    const name = lookUp(reportText.report.sources, quote.source) ?? plain(quote.source);
-    return quote.index === undefined ? name : `${name} ${quote.index + 1}`;
+    return lookUp(reportText.report.sources, quote.source) ?? plain(quote.source);
   }
 </script>
 

@@ -181,6 +181,10 @@ pub struct OwnAnswer {
     pub id: AnswerId,
     /// Its interview.
     pub interview: InterviewId,
+    /// Its question.
+    pub question_id: QuestionId,
+    /// The question's text.
+    pub question: String,
     /// The answer.
     pub text: String,
 }
@@ -195,7 +199,8 @@ pub fn own_answers(
 ) -> Result<Vec<OwnAnswer>, Fault> {
     let answers = db
         .prepare_cached(
-            "SELECT a.id, a.interview, a.text
+            "SELECT a.id, a.interview, a.question_id, a.text,
+                 (SELECT text FROM question WHERE id = a.question_id) AS question
              FROM answer AS a JOIN interview AS i ON i.id = a.interview
              WHERE a.person = ?1 AND i.kind = ?2 ORDER BY a.at DESC, a.id DESC LIMIT ?3",
         )?
@@ -203,6 +208,8 @@ pub fn own_answers(
             Ok(OwnAnswer {
                 id: row.get("id")?,
                 interview: row.get("interview")?,
+                question_id: row.get("question_id")?,
+                question: row.get("question")?,
                 text: row.get("text")?,
             })
         })?
