@@ -219,7 +219,7 @@ impl LlmClient {
     }
 
     /// Logs a failure, and keeps it for admins until the next success. A filter at work is none.
-    fn record<T>(&self, result: Result<T, LlmError>) -> Result<T, LlmError> {
+    pub fn record<T>(&self, result: Result<T, LlmError>) -> Result<T, LlmError> {
         if let Err(error) = &result {
             tracing::warn!(why = error.detail(), "a language model request failed");
         }

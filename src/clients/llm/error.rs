@@ -26,6 +26,8 @@ pub enum LlmError {
     },
     #[error("the language model request failed: the response is not a chat completion")]
     Unreadable { excerpt: String },
+    #[error("the language model's reply has another form than asked")]
+    Malformed,
     #[error("the language model's response is empty")]
     Empty { has_reasoning: bool },
     #[error("the language model's response was cut off at its length limit; try again")]
@@ -66,7 +68,7 @@ impl LlmError {
             LlmError::Failed { error: OutboundError::Late(_), .. } => "late",
             LlmError::Failed { error: OutboundError::TooLarge(_), .. } => "too_large",
             LlmError::Failed { error: OutboundError::Status(_), .. } => "status",
-            LlmError::Unreadable { .. } | LlmError::Truncated => "unreadable",
+            LlmError::Unreadable { .. } | LlmError::Malformed | LlmError::Truncated => "unreadable",
             LlmError::Empty { .. } => "empty",
             LlmError::Filtered => "filtered",
         }
@@ -82,6 +84,7 @@ impl LlmError {
                 ..
             }
             | LlmError::Busy
+            | LlmError::Malformed
             | LlmError::Empty { .. }
             | LlmError::Truncated
             | LlmError::Filtered => Cause::Request,
@@ -145,6 +148,9 @@ impl LlmError {
             return match self {
                 LlmError::Unreadable { .. } => "Check chat.url, which usually ends in /v1.",
                 LlmError::Busy | LlmError::Resting(_) => "Try again in a minute.",
+                LlmError::Malformed => {
+                    "Turn on structured output at the server, or choose another model."
+                }
                 LlmError::Filtered => "Check the content filter's settings at the server.",
                 _ => {
                     "Turn off reasoning at the server, raise its context size, or choose another \

@@ -115,22 +115,22 @@ fn a_tick_needs_its_own_words_from_the_answer() {
         let points = quotes.map(|quote| json!({"answer_quote": quote, "shown": true}));
         let reply: CoachReply = serde_json::from_value(json!({"checklist": points})).unwrap();
         let checked = reply.alone(&material(), "tiny", &local([-6; 3]).content);
-        (ticks(&checked), reply.flaw(&material()))
+        (ticks(&checked), reply.is_misquoted(&material()))
     };
-    assert_eq!(alone([QUOTES[0], NEED, "Cut picking errors"]), (vec![true, false, false], None));
+    assert_eq!(alone([QUOTES[0], NEED, "Cut picking errors"]), (vec![true, false, false], false));
     assert_eq!(alone([QUOTES[0]; 3]).0, [false; 3]);
-    assert_eq!(alone(POINTS).1, Some("misquoted"));
+    assert!(alone(POINTS).1);
 }
 
 #[test]
 fn a_reply_that_ticks_the_control_item_is_rejected() {
-    let flaw = |is_ticked: bool| {
+    let is_misquoted = |is_ticked: bool| {
         let mut reply = reply([true; 3], json!({}));
         reply.points.push(serde_json::from_value(json!({"shown": is_ticked})).unwrap());
-        reply.flaw(&material())
+        reply.is_misquoted(&material())
     };
     assert_eq!(json!(material())["checklist"].as_array().unwrap().len(), POINTS.len() + 1);
-    assert_eq!((flaw(false), flaw(true)), (None, Some("misquoted")));
+    assert!(is_misquoted(true) && !is_misquoted(false));
 }
 
 #[test]

@@ -34,21 +34,23 @@ pub fn can_coach(local: &Checked) -> bool {
 }
 
 impl CoachReply {
-    /// Why the whole reply is of no use, as a code.
-    pub fn flaw(&self, material: &CoachMaterial) -> Option<&'static str> {
-        let count = material.point_count();
-        if !(count..=material.item_count()).contains(&self.points.len()) {
-            return Some("unreadable");
-        }
-        if self.points.get(count).is_some_and(|control| control.made == Some(true)) {
-            return Some("misquoted");
+    /// Whether it has one tick for each key point.
+    pub fn fits(&self, material: &CoachMaterial) -> bool {
+        (material.point_count()..=material.item_count()).contains(&self.points.len())
+    }
+
+    /// Whether its ticks are not about the answer, so that the whole reply is of no use.
+    pub fn is_misquoted(&self, material: &CoachMaterial) -> bool {
+        let control = self.points.get(material.point_count());
+        if control.is_some_and(|control| control.made == Some(true)) {
+            return true;
         }
 
         // Scoring this would give a right answer nothing.
         let mut claims = self.points.iter().filter(|tick| tick.made == Some(true)).peekable();
         let has_claims = claims.peek().is_some();
         let never_quotes = claims.all(|tick| material.in_answer(&tick.quote).is_none());
-        (has_claims && never_quotes && !material.answer().is_empty()).then_some("misquoted")
+        has_claims && never_quotes && !material.answer().is_empty()
     }
 
     /// The local model's result with this reply. Its score, warnings and blame stay as they are.

@@ -63,24 +63,24 @@ const REPEATS_MAX: usize = 2;
 
 /// Why an answer was not coached.
 pub(super) enum CoachFailure {
-    /// There is no reply.
+    /// There is no reply, or none in the form that was asked for.
     Request(LlmError),
-    /// The reply is of no use, with the code for why.
-    Reply(&'static str),
+    /// The reply does not keep to the answer.
+    Misquoted,
 }
 
 impl CoachFailure {
     fn code(&self) -> &'static str {
         match self {
             CoachFailure::Request(error) => error.code(),
-            CoachFailure::Reply(code) => code,
+            CoachFailure::Misquoted => "misquoted",
         }
     }
 
     fn asked_wait(&self) -> Option<Duration> {
         match self {
             CoachFailure::Request(error) => error.asked_wait(),
-            CoachFailure::Reply(_) => None,
+            CoachFailure::Misquoted => None,
         }
     }
 }
@@ -139,10 +139,10 @@ pub(super) async fn request(
     timeouts: u32,
     breaker: &CircuitBreaker,
 ) -> Result<CoachReply, CoachFailure> {
-    let unreadable = |_: serde_json::Error| CoachFailure::Reply("unreadable");
+    let malformed = |_: serde_json::Error| CoachFailure::Request(LlmError::Malformed);
     let task = LlmPrompt {
         text: PROMPT,
-        material: serde_json::to_string(material).map_err(unreadable)?,
+        material: serde_json::to_string(material).map_err(malformed)?,
         tokens_max: TOKENS_PER_POINT * material.item_count() as u32 + TOKENS_FOR_ADVICE,
         timeout: llm.timeout * timeouts,
         schema: Some(schema(material)),
@@ -150,13 +150,18 @@ pub(super) async fn request(
     let response = llm.complete(task, breaker).await.map_err(CoachFailure::Request)?;
     let has_example = |text: &str| text.to_lowercase().contains(EXAMPLE_WORD);
     if has_example(&response) && !material.sources().into_iter().any(has_example) {
-        return Err(CoachFailure::Reply("misquoted"));
+        return Err(CoachFailure::Misquoted);
     }
 
-    let mut written: Value = serde_json::from_str(object_in(&response)).map_err(unreadable)?;
+    let reply = parse(&response).filter(|reply| reply.fits(material));
+    let reply = llm.record(reply.ok_or(LlmError::Malformed)).map_err(CoachFailure::Request)?;
+    if reply.is_misquoted(material) { Err(CoachFailure::Misquoted) } else { Ok(reply) }
+}
+
+fn parse(response: &str) -> Option<CoachReply> {
+    let mut written: Value = serde_json::from_str(object_in(response)).ok()?;
     remove_nulls(&mut written);
-    let reply: CoachReply = serde_json::from_value(written).map_err(unreadable)?;
-    reply.flaw(material).map_or(Ok(reply), |code| Err(CoachFailure::Reply(code)))
+    serde_json::from_value(written).ok()
 }
 
 /// A server that ignores the schema writes `null` for what it does not use. The parser limits the

@@ -43,7 +43,6 @@ const ANSWER: &str = "Our returns desk lost two parcels in ten, and customers wa
 const CV: &str = "Shift lead at a returns desk\nTrained new colleagues on the scanners\n\
     Cut picking errors by 40% in one year";
 
-const NO_JSON: &str = "Turn on structured output at the server, or choose another model.";
 const TOO_WEAK: &str = "Test again, and choose a larger model if it keeps failing.";
 
 /// What the LLM made of the built-in answer, after the checks.
@@ -69,10 +68,7 @@ pub async fn run(app: &App, client: &LlmClient) -> Result<TrialFeedback, TestFai
     let reply = llm_judge::request(client, &material, timeouts, &unpaused).await;
     let reply = reply.map_err(|failure| match failure {
         CoachFailure::Request(error) => diagnosis::llm_failure(client, &error),
-        CoachFailure::Reply("unreadable") => {
-            TestFailure::new("its reply to a sample answer has another form than asked", NO_JSON)
-        }
-        CoachFailure::Reply(_) => unverified(),
+        CoachFailure::Misquoted => unverified(),
     })?;
 
     let points = POINTS.map(|text| RubricPoint::new(text, PointStatus::Unknown, None));

@@ -80,6 +80,10 @@ async fn llm_review_is_opt_in_and_its_failures_are_harmless() {
         model.respond_with(written);
         let read = person.api.post(&path, json!({})).await.ok(200);
         assert_eq!((&read["reading"], &read["reason"]), (&json!(null), &json!(reason)));
+
+        let services = org.admin.api.get("/api/v1/admin/services").await.ok(200);
+        let advises = services.to_string().contains("Turn on structured output");
+        assert_eq!(advises, reason == "unreadable", "{services}");
     }
 
     // If the endpoint rejects the schema, the request is retried without one.
