@@ -107,7 +107,7 @@ step('a correction outlasts the next import, which says what changes', async () 
 
   await preview(LIST.replace(/00981.*/, '00555;Young, Al;al@example.org;A;Art').replace(';;B', ';;C'));
   await dialog().getByText('Section was “B”.').waitFor();
-  await dialog().getByText('1 person from the earlier list is missing').waitFor();
+  await dialog().getByText('1 person from the earlier list is not included').waitFor();
   await see(browser, page, 'class-list-again');
   await button(dialog(), 'Update the list').click();
 
@@ -116,4 +116,27 @@ step('a correction outlasts the next import, which says what changes', async () 
   await choose('00981', 'Remove from the list');
   await button(dialog(), 'Remove from the list').click();
   await row('00981').waitFor({ state: 'detached' });
+});
+
+step('a status that was unticked stays unticked in the next import', async () => {
+  const people = [
+    ['Ada Lane', 'ada@example.org', 'Enrolled'],
+    ['Bo Chen', 'bo@example.org', 'Enrolled'],
+    ['Cy Dunn', 'cy@example.org', 'Dropped'],
+  ];
+  const dropped = dialog().getByRole('checkbox', { name: 'Dropped (1)' });
+  await preview([['Name', 'Email', 'Status'], ...people].join('\n'));
+  await dropped.uncheck();
+  await button(dialog(), 'Add 2 people').click();
+  await row('Ada Lane').waitFor();
+
+  await page.reload();
+  people.push(['Di Ford', 'di@example.org', 'Enrolled']);
+  await preview([['Name', 'Email', 'Status'], ...people].map((it) => it.toReversed()).join('\n'));
+  await button(dialog(), 'Add 1 person').waitFor();
+  assert.equal(await dropped.isChecked(), false);
+  await see(browser, page, 'class-list-unticked');
+  await dropped.check();
+  await button(dialog(), 'Add 2 people').click();
+  await row('Cy Dunn').waitFor();
 });

@@ -1,6 +1,7 @@
 // The state of importing a list of people: its text or file, the preview, and the rejected rows.
 import { saying } from '../../api/client.ts';
 import type { KeyedError } from '../../lib/errorWording.ts';
+import type { Slot } from '../../lib/storage.ts';
 import {
   type ColumnField,
   type ListedPerson,
@@ -8,6 +9,7 @@ import {
   type PeopleList,
   readList,
 } from './api.ts';
+import { recallUnticked, rememberUnticked, type UntickedValue } from './untickedValues.ts';
 
 // What a row of a class list does to the group.
 export interface RowEffect {
@@ -34,6 +36,8 @@ interface Destination {
   read: (source: File | string, options: ListOptions) => Promise<ReadList>;
   // Adding can email the people, so the user always sees all of them first.
   invites: boolean;
+  // For a list that is imported again and again.
+  unticked?: Slot<UntickedValue[]>;
 }
 
 export const PERSON_FIELDS: ColumnField[] = [
@@ -130,7 +134,8 @@ export class ListImport {
 
     if (!this.text.startsWith(this.header)) this.columns = null;
     this.options = this.columns ? { columns: this.columns } : {};
-    const list = await this.destination.read(this.text, this.options);
+    const [list, options] = await this.read(this.text, this.options);
+    this.options = options;
     const hasMore = list.rows.some((row) => row.other.length > 0);
     const doubts = list.warnings.length + list.questions.length + list.titles.length;
     if (!hasMore && doubts === 0 && !this.columns && !this.destination.invites) return list;
@@ -148,12 +153,26 @@ export class ListImport {
     const request = (this.requests += 1);
     [this.options, this.reading, this.error] = [options, true, ''];
     try {
-      const list = await this.destination.read(this.source, options);
-      if (request === this.requests) this.preview = list;
+      const result = await this.read(this.source, options);
+      if (request === this.requests) [this.preview, this.options] = result;
     } catch (error) {
       if (request === this.requests) this.error = saying(error);
     }
     if (request === this.requests) this.reading = false;
+  }
+
+  // Returns the list with the options that it was read with.
+  private async read(
+    source: File | string,
+    options: ListOptions,
+  ): Promise<[ReadList, ListOptions]> {
+    const { read, unticked } = this.destination;
+    const list = await read(source, options);
+    const skip_values = unticked && !options.skip_values ? recallUnticked(unticked, list) : [];
+    if (skip_values.length === 0) return [list, options];
+
+    const narrowed = { ...options, skip_values };
+    return [await read(source, narrowed), narrowed];
   }
 
   // Marks these rows in the preview, so that another attempt sends only the rest.
@@ -177,6 +196,9 @@ export class ListImport {
 
   // Leaves the rows that were not imported in the text field, below their header.
   finish(list: PeopleList, unimported: ListedPerson[]): void {
+    const { unticked } = this.destination;
+    if (unticked) rememberUnticked(unticked, list, this.options.skip_values ?? []);
+
     const { leftOut } = this;
     const rest = unimported.filter((row) => !leftOut.includes(row.line));
     // Without the other rows, a recruiter's address could be taken for the person's own.

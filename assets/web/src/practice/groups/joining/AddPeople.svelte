@@ -3,10 +3,12 @@
   import { untrack } from 'svelte';
   import type { Schemas } from '../../../lib/api/schemas.ts';
   import { Draft } from '../../../lib/draft.svelte.ts';
+  import { deviceStore } from '../../../lib/storage.ts';
   import { Form } from '../../../parts/form.svelte.ts';
   import type { ListOptions } from '../../../shared/imports/api.ts';
   import { ListImport, type ReadList } from '../../../shared/imports/list.svelte.ts';
   import ListDialog from '../../../shared/imports/ListDialog.svelte';
+  import type { UntickedValue } from '../../../shared/imports/untickedValues.ts';
   import Disclosure from '../../../ui/Disclosure.svelte';
   import { toast } from '../../../ui/toast.svelte.ts';
   import { joiningApi } from './api.ts';
@@ -17,7 +19,10 @@
   let { groupId, onclose }: { groupId: string; onclose: () => void } = $props();
   const form = new Form();
   const draft = new Draft(`invitations.${untrack(() => groupId)}`);
-  const list = new ListImport(draft.text, { read, invites: true });
+  const unticked = deviceStore.slot<UntickedValue[]>(
+    `greenroom.unticked.${untrack(() => groupId)}`,
+  );
+  const list = new ListImport(draft.text, { read, invites: true, unticked });
   // So few missing people are probably no accident, and are shown at once.
   const MISSING_SHOWN_MAX = 5;
   let sendsMail = $state(false);
