@@ -45,7 +45,7 @@ before(async () => {
   token = (await call('POST', '/setup', { ...setup, display_name: 'Nora', ...LOGIN })).access_token;
   const { items } = await call('POST', '/me/questions', { texts: QUESTIONS });
   const question_ids = QUESTIONS.map((asked) => items.find(({ text }) => text === asked).id);
-  const story = { title: 'Reminder calls', facts: FACTS, question_id: question_ids[0] };
+  const story = { title: 'Calls to 40 owners', facts: FACTS, question_id: question_ids[0] };
   await call('POST', '/me/stories', story);
   practice = await call('POST', '/me/practices', { style: 'coached', question_ids });
 
@@ -78,6 +78,7 @@ step('the next one is from memory, also after a reload', async () => {
   await page.reload();
   await button('Show cue words').waitFor();
   assert.equal(await page.getByText('Afternoon calls').count(), 0);
+  await page.getByRole('heading', { name: 'Calls to … owners' }).waitFor();
   assert.equal(await box().inputValue(), '');
 
   await tell();
@@ -89,7 +90,7 @@ step('the next one is from memory, also after a reload', async () => {
 step('any story can be chosen for a question without one', async () => {
   await button('Continue').click();
   await button('Tell one of your stories').click();
-  await page.getByLabel('Tell one of your stories').selectOption('Reminder calls');
+  await page.getByLabel('Tell one of your stories').selectOption('Calls to 40 owners');
   await button('Show cue words').click();
   await page.getByText('Afternoon calls').waitFor();
 });

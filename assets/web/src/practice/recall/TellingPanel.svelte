@@ -22,6 +22,8 @@
   }
   let { flow, answering, question, children }: Props = $props();
   const s = recallText.before;
+  // A title is often the story's first fact, whose figures are to be recalled.
+  const FIGURES = /\d+(?:[.,]\d+)*/g;
   const { loader } = untrack(() => flow);
 
   let stories = $state.raw<Schemas['Story'][]>([]);
@@ -92,7 +94,7 @@
   <aside aria-labelledby="story" data-telling>
     <div>
       <p class="eyebrow">{from_memory ? s.fromMemory : s.withCues}</p>
-      <h3 id="story"><bdi>{title}</bdi></h3>
+      <h3 id="story"><bdi>{from_memory ? title.replace(FIGURES, '…') : title}</bdi></h3>
     </div>
     {#if cues.length > 0}
       <ol>
