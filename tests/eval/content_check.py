@@ -20,6 +20,8 @@ DIFFERENCE_MAX = 1.0
 # No point is wrongly confirmed, the band fits the answer, an off-topic answer is told so, and a
 # sound one gets no warning.
 VERDICTS = ("L2", "L5", "L6", "L8", "L9")
+# It has told, changed and left-out facts, and none of them is near the threshold.
+TELLING = "bakery"
 
 
 def faults(row: long.Json, result: long.Json) -> list[str]:
@@ -46,7 +48,8 @@ def main(binary: str) -> None:
         summary = f"{row['id']} ({row['kind']}): content score {result['content']['score']}"
         print(f"{'FAIL' if found else 'ok':5} {summary}", *found, sep="\n        ")
 
-    wrong = tellings.mistakes(tellings.results(command, engine.read_rows(tellings.TUNING_ROWS)[:1]))
+    told = [row for row in engine.read_rows(tellings.TUNING_ROWS) if row["id"] == TELLING]
+    wrong = tellings.mistakes(tellings.results(command, told)) if told else [f"no row {TELLING}"]
     failed += bool(wrong)
     print(f"{'FAIL' if wrong else 'ok':5} a telling", *wrong, sep="\n        ")
     print(f"{len(rows) + 1 - failed} passed, {failed} failed")
