@@ -13,6 +13,7 @@ mod schedule;
 mod subject;
 pub mod worker;
 
+use greenroom_domain::limit;
 use greenroom_domain::time::Time;
 use greenroom_store::query::interviews::content_check::PendingCheck;
 use greenroom_store::{Fault, query};
@@ -35,6 +36,10 @@ pub fn checker_since(app: &App) -> Option<Time> {
 /// The time by which old answers leave the queue. It pauses while the model is broken.
 pub fn queue_time(app: &App) -> Time {
     let now = app.replica.now();
+    if llm(app).is_some() && local_model::stamp(app).is_none() {
+        // All answers from before the LLM count as old, because their authors were not told of it.
+        return now.max(Time(crate::llm::since(app).0 + limit::CONTENT_PENDING_MS));
+    }
     app.content.outage().map_or(now, |outage| outage.began_at.min(now))
 }
 

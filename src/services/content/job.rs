@@ -9,6 +9,7 @@ use greenroom_domain::interviews::interview::InterviewKind;
 use greenroom_domain::practice::coaching::CoachingCommand;
 use greenroom_domain::refusal::RefusalCode;
 use greenroom_domain::schema_version::FINDINGS;
+use greenroom_domain::time::Time;
 use greenroom_feedback::{CheckStage, Checked, ContentModels, PausedCheck, Verdict, check_stage};
 use greenroom_inference::entailment::ModelError;
 use greenroom_runtime::pool::Requester;
@@ -24,6 +25,7 @@ use crate::content_state::drafts::Fingerprint;
 pub(super) struct ContentJob {
     pub(super) interview: InterviewId,
     pub(super) answer: AnswerId,
+    pub(super) answered_at: Time,
     /// The revision of key points that were chosen after the answer.
     pub(super) revision: Option<u32>,
     pub(super) owner: PersonId,
@@ -58,7 +60,16 @@ impl ContentJob {
             };
             let subject = CheckSubject::load(db, &analyser.rubrics, &room, &answers, engine, text)?;
             let (owner, kind) = (room.plan.owner, room.plan.kind);
-            Ok(Some(ContentJob { interview, answer: id, revision, owner, subject, analysis, kind }))
+            Ok(Some(ContentJob {
+                interview,
+                answer: id,
+                answered_at: answer.at,
+                revision,
+                owner,
+                subject,
+                analysis,
+                kind,
+            }))
         };
         app.replica.read(read).await
     }

@@ -2,6 +2,8 @@
 //!
 //! **Invariant:** the local model never waits for the LLM, and whatever goes wrong with the LLM, the
 //! local result is stored.
+//!
+//! **Invariant:** an answer from before the LLM was set up goes to it only at its author's request.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -14,8 +16,9 @@ use greenroom_store::Fault;
 use tokio::sync::Semaphore;
 
 use super::job::ContentJob;
-use super::{llm, llm_judge};
+use super::{llm, llm_judge, local_model};
 use crate::app::{App, SharedApp};
+use crate::llm::Llm;
 
 /// Answers that the LLM coaches at once: half of `pools::CHATS`, so that people can still ask it.
 pub(super) const TURNS: usize = 2;
@@ -34,7 +37,14 @@ pub(super) const TIMEOUTS_ALONE: u32 = 4;
 /// telling do not: they get no advice of their own.
 pub(super) fn is_wanted(app: &App, job: &ContentJob, local: &Checked) -> bool {
     let is_answer = job.kind == InterviewKind::Practice && job.subject.follows.is_none();
-    is_answer && !job.subject.input.is_telling && llm(app).is_some() && can_coach(local)
+    is_answer && !job.subject.input.is_telling && llm_for(app, job).is_some() && can_coach(local)
+}
+
+/// The LLM, unless the answer is older. Without a local model, such an answer is queued only on
+/// request ([`super::queue_time`]).
+fn llm_for<'a>(app: &'a App, job: &ContentJob) -> Option<Llm<'a>> {
+    let is_known = job.answered_at >= crate::llm::since(app) || local_model::stamp(app).is_none();
+    llm(app).filter(|_| is_known)
 }
 
 /// Stores a local result, with the LLM's coaching if that comes in time.
@@ -52,7 +62,7 @@ pub(super) async fn add_and_store(
     }
 
     let mut checked = local;
-    if let Some(client) = llm(&app).filter(|_| turn.is_ok()) {
+    if let Some(client) = llm_for(&app, &job).filter(|_| turn.is_ok()) {
         let points = checked.content.points.iter().enumerate();
         let open = points.filter(|(_, point)| point.status != PointStatus::Covered);
         let material = material(&job, &checked.content).with_open_points(open.map(|(at, _)| at));
@@ -71,7 +81,7 @@ pub(super) async fn add_and_store(
 /// The LLM's own result for a practice answer; `None` if it gives none. The person ticks the facts
 /// of a telling instead, because an LLM may accept a changed figure.
 pub(super) async fn alone(app: &App, job: &ContentJob) -> Option<Checked> {
-    let client = llm(app)
+    let client = llm_for(app, job)
         .filter(|_| job.kind == InterviewKind::Practice && !job.subject.input.is_telling)?;
     let unchecked = job.analysis.content.as_ref()?;
 

@@ -142,3 +142,24 @@ async fn one_answers_error_pauses_nothing_changes_no_parameter_and_is_counted() 
     let counts = json!({"answers": 5, "not_coached": {"filtered": 3, "status": 1}});
     assert_eq!(listed().await["coaching"], counts);
 }
+
+#[tokio::test]
+async fn an_answer_from_before_the_llm_is_sent_only_at_its_authors_request() {
+    let (server, org) = (HttpMock::start().await, start(&Vec::new()).await);
+    server.respond(constrained);
+    let api = org.person("candidate").await.api;
+    let body = json!({"kind": "practice", "kit_id": "backend-engineer"});
+    let practice = api.post("/api/v1/interviews", body).await.ok(201);
+    let practice = api.post(&fixtures::path(&practice, "/start"), json!({})).await.ok(200);
+    fixtures::answer(&api, &practice, 0, &format!("{} It was in Quxol.", fixtures::ANSWER)).await;
+    let is_sent = || server.requests().iter().any(|it| it.json().to_string().contains("Quxol"));
+
+    let settings = json!({"url": format!("{}/v1", server.url), "model": "tiny", "send_job": false});
+    org.admin.api.put("/api/v1/admin/llm", settings).await.ok(200);
+    // The oldest answer in the queue goes first.
+    assert_eq!(method(&api).await, "llm");
+    assert!(!is_sent());
+
+    api.post(&fixtures::path(&practice, "/check"), json!({})).await.ok(202);
+    until("the requested check", async || is_sent().then_some(())).await;
+}
