@@ -7,6 +7,7 @@
 use std::collections::BTreeMap;
 
 use greenroom_domain::id::{InterviewId, QuestionId};
+use greenroom_domain::interviews::analysis::Quote;
 use greenroom_domain::interviews::content_check::Content;
 use greenroom_domain::interviews::interview::QuestionReason;
 use greenroom_domain::interviews::room::Room;
@@ -107,16 +108,25 @@ impl QuestionAttempts {
         self.original(question) != question || self.part_of(question).is_some()
     }
 
-    /// The answers that count: without replaced attempts and their follow-ups.
-    pub fn latest(&self, mut answers: Vec<StoredAnswer>) -> Vec<StoredAnswer> {
+    /// The answers that count: without replaced attempts, their follow-ups, and the inconsistencies
+    /// with those.
+    pub fn latest(&self, answers: Vec<StoredAnswer>) -> Vec<StoredAnswer> {
         let last: BTreeMap<QuestionId, QuestionId> = answers
             .iter()
             .map(|stored| (self.original(stored.question_id), stored.question_id))
             .collect();
         let counts = |question| last.get(&self.original(question)) == Some(&question);
-        answers.retain(|stored| {
+        let (mut answers, replaced): (Vec<_>, Vec<_>) = answers.into_iter().partition(|stored| {
             counts(stored.question_id) && self.part_of(stored.question_id).is_none_or(counts)
         });
+
+        // A retry that repeats the words has an inconsistency of its own.
+        let is_replaced = |quote: &Quote| {
+            quote.source == "earlier" && replaced.iter().any(|it| it.text.contains(&quote.text))
+        };
+        for analysis in answers.iter_mut().filter_map(|stored| stored.analysis.as_mut()) {
+            analysis.conflicts.retain(|conflict| !is_replaced(&conflict.a));
+        }
         answers
     }
 

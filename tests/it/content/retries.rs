@@ -167,3 +167,18 @@ async fn correcting_an_answer_is_no_inconsistency() {
     let quoted = Vec::from_iter(ledger().await.iter().map(|entry| text(&entry["a"]["text"])));
     assert!(matches!(&quoted[..], [only] if only.contains("forty")), "{quoted:?}");
 }
+
+#[tokio::test]
+async fn correcting_the_earlier_of_two_answers_ends_their_inconsistency() {
+    let api = shared().await.person("candidate").await.api;
+    let practice = Practice::typed(&api, &["Whom did you lead?", "How large was the team?"]).await;
+    let mut first = practice.answer_first(&led("five")).await;
+    practice.answer(&practice.interview["questions"][1], &led("twelve")).await;
+
+    for (number, conflicts) in [("five", 1), ("twelve", 0)] {
+        first = practice.retry(&first, &led(number)).await;
+        assert_eq!(review(&practice).await["conflicts"].as_array().unwrap().len(), conflicts);
+    }
+    practice.finish().await;
+    assert_eq!(practice.report(|_| true).await["conflicts"], json!([]));
+}
