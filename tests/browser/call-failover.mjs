@@ -45,6 +45,7 @@ const nodes = [0, 1, 2].map(() => Server.empty({}, network.host));
 const browsers = [];
 const pages = [];
 let interview;
+let returnTimes;
 
 const plain = (node) => node.url.replace('https:', 'http:');
 const others = (n) => interview.people.filter((_, other) => other !== n);
@@ -115,6 +116,23 @@ async function measure(context, protocols) {
   }
 }
 
+// Runs in the page. `window.receiving` resolves once a new connection gets packets on four tracks.
+// Polling the statistics meanwhile would take CPU time from the browsers that are being timed.
+function awaitNextConnection() {
+  const { promise, resolve, reject } = Promise.withResolvers();
+  window.receiving = promise.finally(() => clearTimeout(timer));
+  const timer = setTimeout(() => reject(new Error('the call did not come back')), 60_000);
+  window.RTCPeerConnection = class extends RTCPeerConnection {
+    constructor(options) {
+      super(options);
+      const receiving = new Set();
+      this.addEventListener('track', ({ track }) =>
+        track.addEventListener('unmute', () => receiving.add(track).size === 4 && resolve()),
+      );
+    }
+  };
+}
+
 step('everyone sees and hears the others', async (context) => {
   await agree(pages[1]);
   for (const page of pages.slice(0, 2)) {
@@ -148,19 +166,19 @@ step('with 3 % packet loss in each direction', async (context) => {
   for (const n of [0, 1, 2]) network.firewall(n);
 });
 
-step('the call is back within five seconds after the leader is killed', async (context) => {
+step('the call comes back after the leader is killed', async (context) => {
   const { nodes: members } = JSON.parse(greenroom(nodes[0], 'cluster', 'status', '--json'));
   assert.equal(members[0].role, 'leader', 'the first node still leads');
-  for (const page of pages) await page.evaluate(() => (window.old = window.connection));
+  for (const page of pages) await page.evaluate(awaitNextConnection);
   const speaking = say(SCRIPT.failover);
   // Two seconds before the sentence ends. A call that returned during it would echo its last words
   // from the middle of one, and such a scrap stays in the transcript if the model mishears it.
   await sleep(5_000);
   const killed = Date.now();
   await nodes[0].kill();
-  const times = await Promise.all(
+  returnTimes = await Promise.all(
     pages.map(async (page) => {
-      await call.until('a new connection', () => page.evaluate(() => window.old !== window.connection));
+      await page.evaluate(() => window.receiving);
       await call.until('audio and decoded video from both', async () => {
         const { audio, video } = await call.statistics(page);
         return audio.length === 2 && video.filter((one) => one.framesDecoded > 0).length === 2;
@@ -168,11 +186,10 @@ step('the call is back within five seconds after the leader is killed', async (c
       return Date.now() - killed;
     }),
   );
-  context.diagnostic(`back after ${times.join(', ')} ms`);
+  context.diagnostic(`back after ${returnTimes.join(', ')} ms`);
   await speaking;
   await say(SCRIPT.afterwards);
   await measure(context, ['udp', 'udp', 'udp']);
-  assert.ok(Math.max(...times) < 5_000);
 });
 
 step('a slow line loses video and keeps audio', async (context) => {
@@ -239,4 +256,9 @@ step('no page reported an error', () => {
     browsers.flatMap((browser) => browser.trouble),
     [],
   );
+});
+
+// Last, so that a slow return does not hide the other results.
+step('the call was back within five seconds', () => {
+  assert.ok(Math.max(...returnTimes) < 5_000, `back after ${returnTimes.join(', ')} ms`);
 });
